@@ -7,7 +7,7 @@ import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import { type AuditChange, fitIntoRow } from "#domain/reports/audit-changes.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { listChanges } from "../decide/changed-records.ts";
-import { readRightsRow } from "../limits/rights.ts";
+import { listGroupsWithRights, readRightsRow } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import type { Prefix, Records } from "../storage/keys.ts";
 import { extraRecords } from "../storage/record-list.ts";
@@ -23,15 +23,19 @@ import * as money from "./money.ts";
 import * as people from "./people.ts";
 import * as printers from "./printers.ts";
 
-/** Finds the records that a command has changed. `subject` is that of the audit row. */
-type Finder<R> = (view: View, subject: string) => readonly RecordChange<R>[];
+/**
+ * Finds the records that a command has changed: those of an audit row's `subject`, or all. `name` is set for one that
+ * does not hold its own.
+ */
+type Finder<R> = (view: View, subject?: string) => readonly (RecordChange<R> & { readonly name?: string })[];
 
 /** The written records under a prefix. `nameOf` picks the row's own, where one command writes several. */
 const under =
   <P extends Prefix>(prefix: P, nameOf?: (record: Records[P]) => string): Finder<Records[P]> =>
   (view, subject) =>
     listChanges(view, prefix).filter(
-      ({ before, after = before }) => !nameOf || (after && nameOf(after) === subject),
+      ({ before, after = before }) =>
+        !nameOf || subject === undefined || (after && nameOf(after) === subject),
     );
 
 const byName = ({ name }: { readonly name: string }): string => name;
@@ -41,15 +45,31 @@ const entriesOf =
   <R>(find: Finder<Readonly<Record<string, R>>>): Finder<R> =>
   (view, subject) =>
     find(view, subject).flatMap(({ before = {}, after = {} }) =>
-      Object.keys({ ...before, ...after }).map((id) => ({ before: before[id], after: after[id] })),
+      Object.keys({ ...before, ...after }).map((id) => ({ name: id, before: before[id], after: after[id] })),
     );
 
 const readBy =
-  <R>(read: (view: KeyReader, subject: string) => R | undefined): Finder<R> =>
-  (view, subject) => [{ before: read(view.earlier, subject), after: read(view, subject) }];
+  <R>(
+    read: (view: KeyReader, subject: string) => R | undefined,
+    listSubjects: (view: KeyReader) => readonly string[] = () => [""],
+  ): Finder<R> =>
+  (view, subject) => {
+    const names = subject === undefined ? [view.earlier, view].flatMap(listSubjects) : [subject];
+    return Array.from(new Set(names), (name) => ({
+      name,
+      before: read(view.earlier, name),
+      after: read(view, name),
+    }));
+  };
 
 const ofGroup = <N extends TableName>(table: N): Finder<Tables[N]> =>
-  readBy((view, group) => readTable(view, table).get(foldForSearch(group)));
+  readBy(
+    (view, group) => readTable(view, table).get(foldForSearch(group)),
+    (view) =>
+      readTable(view, table)
+        .entries()
+        .map(([group]) => group),
+  );
 
 /** Makes a stored value that has no fields the only field of a record. */
 const asField =
@@ -117,7 +137,7 @@ export const auditedRecords = [
   audit(["budget set", "budget removed"], under("/q/budget/"), limits.budgetFields),
   audit(payerActs, under("/q/payer/"), limits.payerFields),
   audit(payerActs, ofGroup("group-payers"), limits.payerFields),
-  audit(["right set"], readBy(readRightsRow), limits.rightsFields),
+  audit(["right set"], readBy(readRightsRow, listGroupsWithRights), limits.rightsFields),
   audit(["rules changed"], readBy(readRuleBook), limits.ruleBookFields),
 
   // A new user has no credit limit to compare with.

@@ -35,6 +35,7 @@ import { type CopierQueries, copierQueries } from "./printers/copiers.ts";
 import { type PrinterQueries, printerQueries } from "./printers/printers.ts";
 import { type TerminalQueries, terminalQueries } from "./printers/terminals.ts";
 import type { QueryTable } from "./query-table.ts";
+import { type ConsequenceQueries, consequenceQueries } from "./reports/consequences.ts";
 import { type NotificationQueries, notificationQueries } from "./reports/notifications.ts";
 import { type ReportQueries, reportQueries } from "./reports/reports.ts";
 
@@ -65,6 +66,7 @@ export interface AllQueries
     ScanQueries,
     PrintRoomQueries,
     ReportQueries,
+    ConsequenceQueries,
     NotificationQueries,
     IntegrationQueries,
     VoterSecretQueries,
@@ -103,6 +105,7 @@ export const queries: QueryTable<AllQueries> = {
   ...scanQueries,
   ...printRoomQueries,
   ...reportQueries,
+  ...consequenceQueries,
   ...notificationQueries,
   ...integrationQueries,
   ...voterSecretQueries,

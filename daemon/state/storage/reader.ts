@@ -8,6 +8,12 @@ import type { PeopleIndex } from "../people/people-index.ts";
 import type { JobIndex } from "../release/job-index.ts";
 import type { Key, Prefix, RecordOf, Records } from "./keys.ts";
 
+/** Records that differ from the stored ones. `get` returns undefined for one that is absent. */
+export interface OtherRecords {
+  readonly keys: ReadonlySet<string>;
+  readonly get: (key: string) => unknown;
+}
+
 /** What a query can read: single records, ordered scans and the in-memory indexes. */
 export interface StateReader {
   get<K extends Key>(key: K): RecordOf<K> | undefined;
@@ -23,6 +29,8 @@ export interface StateReader {
   /** What an account without a limit may still spend while this box is cut off. */
   readonly unlimitedLeft?: (account: AccountId) => Money | undefined;
   readonly people: PeopleIndex;
+  /** Set in a rehearsal: the state on which it began, and what its commands have written. */
+  readonly rehearsal?: { readonly today: StateReader; readonly written: OtherRecords } | undefined;
   /** Domains that are accepted in a domain-qualified user name; any domain if absent. */
   readonly domains?: Domains;
   /** The document converters of this box, if any. */

@@ -5,7 +5,7 @@ import type { Account } from "#domain/money/account.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { safeguardsOf } from "../access/request-safeguards.ts";
 import { type Command, type Outcome, offlineRuleOf } from "../commands.ts";
-import { keys } from "./keys.ts";
+import { type Key, keys } from "./keys.ts";
 import { parseStored } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 import type { ReadableKeys } from "./records.ts";
@@ -48,8 +48,16 @@ export function startRehearsal(state: StateReader, readStored: ReadableKeys["get
     written.set(key, JSON.stringify({ ...stored, allowances: 0 }));
     return stored.allowances > 0 ? execute(command, browserToken) : outcome;
   };
-  return {
-    execute,
-    reader: Object.create(state, { get: { value: get }, scan: { value: scan } }) as StateReader,
+  const describe = (): StateReader["rehearsal"] => {
+    const parsed = new Map<string, unknown>();
+    // Every sample reads the settings again, and each person is read once.
+    const getParsed = (key: string): unknown => {
+      if (/^\/q\/(user|account)\//.test(key)) return get(key as Key);
+      if (!parsed.has(key)) parsed.set(key, get(key as Key));
+      return parsed.get(key);
+    };
+    return { today: state, written: { keys: new Set(written.keys()), get: getParsed } };
   };
+  const members = { get: { value: get }, scan: { value: scan }, rehearsal: { get: describe } };
+  return { execute, reader: Object.create(state, members) as StateReader };
 }

@@ -1,0 +1,67 @@
+// What a change does: whom it harms, and a line for each kind of record that it changes.
+import type { QueueName, UserId } from "./ids.ts";
+import type { Obstacle, PagePayer } from "./limits/print-terms.ts";
+import type { Money } from "./money/money.ts";
+import type { AuditValue } from "./reports/audit-changes.ts";
+
+/** A harm or a line counts all that it concerns, and names this many. */
+export const maxNamed = 200;
+
+export interface NamedPerson {
+  readonly id: UserId;
+  readonly name: string;
+}
+
+export type HarmFacts =
+  /** They could print a page before, or lacked only credit. With `isColor`, black pages still print. */
+  | { readonly kind: "cannot-print"; readonly obstacle: Obstacle; readonly isColor?: true }
+  /** Documents that wait could no longer be printed. The people are their owners. */
+  | { readonly kind: "documents"; readonly queue: QueueName }
+  /** Money could no longer be spent: that of people who leave, or that of the `budget` with this title. */
+  | { readonly kind: "money"; readonly budget?: string }
+  | { readonly kind: "payer"; readonly before: PagePayer; readonly after: PagePayer }
+  /** The price of an A4 page, at the machine where it changes most. */
+  | {
+      readonly kind: "price";
+      readonly service: "print" | "copy";
+      readonly isColor: boolean;
+      readonly before: Money;
+      readonly after: Money;
+    };
+
+/** Worst first. */
+export const harmKinds = ["cannot-print", "documents", "money", "payer", "price"] as const;
+
+export type Harm = HarmFacts & {
+  /** The number of people, of whom `people` names the first. */
+  readonly count: number;
+  readonly people: readonly NamedPerson[];
+  /** The number of documents, or the amount of money. */
+  readonly total: number;
+  /** The groups that all of these people leave. */
+  readonly leftGroups: readonly string[];
+};
+
+export interface ChangedRecord {
+  /** Its title or name. Empty for a record of which there is only one. */
+  readonly name: string;
+  /** As an audit row holds them. Both are absent for a secret. */
+  readonly before?: AuditValue;
+  readonly after?: AuditValue;
+}
+
+export interface ChangeLine {
+  /** The kind of record, as its audit acts begin: "printer", "user", "department". */
+  readonly record: string;
+  readonly way: "added" | "removed" | "changed";
+  /** For `changed`: the field, and an act by which `findAuditedField` finds its label and format. */
+  readonly field?: string;
+  readonly act: string;
+  readonly count: number;
+  readonly named: readonly ChangedRecord[];
+}
+
+export interface Consequences {
+  readonly harms: readonly Harm[];
+  readonly lines: readonly ChangeLine[];
+}

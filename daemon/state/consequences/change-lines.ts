@@ -1,0 +1,67 @@
+// Sums up the records that differ between two states, in one line for each kind of record and of change. The tables
+// of fields say what is compared, as they do for the audit log.
+import { type ChangedRecord, type ChangeLine, maxNamed } from "#domain/consequences.ts";
+import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { auditedRecords } from "../fields/audited-records.ts";
+import type { Key } from "../storage/keys.ts";
+import { toTrialStamp, View } from "../storage/transaction-view.ts";
+import type { ComparedStates } from "./compared-states.ts";
+
+/** What may name a record. */
+interface Nameable {
+  readonly title?: string;
+  readonly name?: string;
+  readonly login?: string;
+  readonly owner?: { readonly name: string };
+  readonly kind?: string;
+}
+
+type Heading = Omit<ChangeLine, "count" | "named">;
+
+const peoplePerStep = 200;
+
+/** Keys that a list writes for each person, and whose records have no table of fields. */
+const isLookup = /^\/q\/(account|login|card|linked)\//;
+
+export function* listChangeLines({ before, after, changed }: ComparedStates): LongWork<ChangeLine[]> {
+  const lines = new Map<string, Heading & { count: number; readonly named: ChangedRecord[] }>();
+  const add = (heading: Heading, record: ChangedRecord): void => {
+    const key = `${heading.record} ${heading.way} ${heading.field}`;
+    const line = lines.get(key) ?? { ...heading, count: 0, named: [] };
+    lines.set(key, line);
+    if (++line.count <= maxNamed) line.named.push(record);
+  };
+  const { people = [], others = [] } = Object.groupBy(changed, (key) =>
+    key.startsWith("/q/user/") ? "people" : "others",
+  );
+  // A table's head and its pages have to be compared in one step.
+  const steps = [others.filter((key) => !isLookup.test(key))];
+  for (let n = 0; n < people.length; n += peoplePerStep) steps.push(people.slice(n, n + peoplePerStep));
+  for (const step of steps) {
+    const view = new View((key) => ({ value: before.get(key as Key), revision: 0 }), toTrialStamp(after));
+    for (const key of step) view.writes.set(key, after.get(key as Key));
+    for (const audited of auditedRecords) {
+      const act = audited.acts[0] ?? "";
+      // Users are also listed under "user added", which compares fewer fields.
+      if (act === "user added" || (act === "user changed") === (step === steps[0])) continue;
+      yield;
+      for (const change of audited.find(view)) {
+        const [old, now] = [change.before, change.after] as (Nameable | undefined)[];
+        const { title, name, login, owner, kind } = { ...old, ...now };
+        const isUnit = audited.acts.some((each) => each === `${kind} removed`);
+        const record = isUnit && kind ? kind : act.replace(/ \w+$/, "");
+        const named = { name: title || owner?.name || name || login || change.name || "" };
+        if (!old !== !now) add({ record, way: now ? "added" : "removed", act }, named);
+        else
+          for (const { field, ...values } of audited.compare({ value: old }, { value: now }, []))
+            add({ record, way: "changed", field, act }, { ...named, ...toShown(field, old, now), ...values });
+      }
+    }
+  }
+  return [...lines.values()];
+}
+
+/** The audit log hides a person's name and login, because it lasts. Whoever changes them has to see them. */
+const toShown = (field: string, old?: Nameable, now?: Nameable): Omit<ChangedRecord, "name"> =>
+  field === "name" || field === "login" ? defined({ before: old?.[field], after: now?.[field] }) : {};

@@ -1,0 +1,157 @@
+// Finds who could no longer print after a change, and whose payer or price it changes. Each state decides the same
+// sample pages, once for each kind of person.
+import type { Reach } from "#domain/access/role-permissions.ts";
+import type { HarmFacts } from "#domain/consequences.ts";
+import type { UserId } from "#domain/ids.ts";
+import { priceOneCopy } from "#domain/jobs/charges/price.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import type { Obstacle, PagePayer } from "#domain/limits/print-terms.ts";
+import { budgetOwnerOf, type Purse, toBudgetName } from "#domain/limits/purse.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { pickDeciding } from "../fields/deciding-fields.ts";
+import { titleOfBudget } from "../money/budgets.ts";
+import { groupsOf, readNesting } from "../people/groups.ts";
+import type { IndexedPerson } from "../people/people-index.ts";
+import { PersonKinds } from "../people/person-kinds.ts";
+import { machineOf } from "../prices/copy-pricing.ts";
+import { pricesAtMachine } from "../prices/pricing.ts";
+import { PrintObstacles } from "../release/print-obstacles.ts";
+import type { SamplePrints } from "../release/sample-prints.ts";
+import { SampleSite } from "../release/sample-site.ts";
+import { keys } from "../storage/keys.ts";
+import type { StateReader } from "../storage/reader.ts";
+import type { ComparedStates } from "./compared-states.ts";
+import type { HarmList } from "./harm-list.ts";
+
+const pageKinds = [
+  { service: "print", isColor: false },
+  { service: "print", isColor: true },
+  { service: "copy", isColor: false },
+  { service: "copy", isColor: true },
+] as const;
+
+/** What holds for all people of a kind. */
+interface Terms {
+  readonly payer: Purse | "offered";
+  /** For each of `pageKinds`, its price by the machine's name. Printers at which it is refused are absent. */
+  readonly prices: readonly ReadonlyMap<string, Money>[];
+}
+
+interface Standing extends Pick<Terms, "payer" | "prices"> {
+  readonly user: User;
+  readonly obstacle: Obstacle | undefined;
+}
+
+function readTerms(state: StateReader, samples: SamplePrints): Terms {
+  const listPrintPrices = (isColor: boolean) =>
+    samples
+      .listAllowed(isColor ? "color" : "black")
+      .filter(({ at }) => at.isReachable)
+      .flatMap(({ at, priced }) => at.all.map(({ name }) => [name, listPriceOf(priced.quote)] as const));
+  const listCopyPrices = (isColor: boolean) =>
+    Array.from(state.scan("/q/copier/"), (copier) => {
+      const prices = pricesAtMachine(state, samples.user, machineOf(state, copier));
+      return [copier.name, priceOneCopy("copy", isColor, prices)] as const;
+    });
+  return {
+    payer: samples.describeNextPage("black")?.pays === "offered" ? "offered" : samples.choice.purse,
+    prices: pageKinds.map(
+      ({ service, isColor }) =>
+        new Map<string, Money>(service === "print" ? listPrintPrices(isColor) : listCopyPrices(isColor)),
+    ),
+  };
+}
+
+/** One of the two states. */
+class Side {
+  readonly state: StateReader;
+  readonly #obstacles: PrintObstacles;
+  readonly #kinds: PersonKinds<Terms>;
+  readonly #belongings = new Map<string, object>();
+
+  constructor(state: StateReader) {
+    this.state = state;
+    this.#obstacles = new PrintObstacles(state);
+    this.#kinds = new PersonKinds<Terms>(
+      new SampleSite(state),
+      (samples) => readTerms(state, samples),
+      (terms, { real, standIn }) =>
+        terms.payer === toBudgetName({ kind: "activity", name: standIn })
+          ? { ...terms, payer: toBudgetName({ kind: "activity", name: real }) }
+          : terms,
+    );
+  }
+
+  /** `indexed` is today's entry of the index, which holds for both states unless the person's record differs. */
+  judge(id: UserId, indexed: IndexedPerson | undefined): Standing | undefined {
+    const user = this.state.get(keys.user(id));
+    if (!user || user.closed || user.visit !== undefined) return undefined;
+    const person = indexed ?? this.#toPerson(user);
+    const terms = this.#kinds.find(person);
+    return (
+      terms && { user, payer: terms.payer, prices: terms.prices, obstacle: this.#obstacles.find(person) }
+    );
+  }
+
+  #toPerson(user: User): IndexedPerson {
+    const traits = pickDeciding.user(user);
+    const key = JSON.stringify(traits);
+    const belonging = this.#belongings.get(key) ?? traits;
+    this.#belongings.set(key, belonging);
+    return { id: user.id, login: foldForSearch(user.login), belonging, funds: 0 };
+  }
+
+  describePayer({ payer }: Standing): PagePayer {
+    if (payer === "offered" || payer === "credit" || payer === "establishment") return { pays: payer };
+    const owner = budgetOwnerOf(payer);
+    return { pays: "budget", title: owner ? titleOfBudget(this.state, owner) : payer };
+  }
+}
+
+/** Lists the kinds of page that are lost or whose price changes. A machine that comes or goes changes no price. */
+function comparePrices(before: Terms["prices"], after: Terms["prices"]): HarmFacts[] {
+  return pageKinds.flatMap((page, n): HarmFacts[] => {
+    const [old = new Map(), now = new Map()] = [before[n], after[n]];
+    if (page.service === "print" && page.isColor && old.size > 0 && now.size === 0)
+      return [{ kind: "cannot-print", obstacle: "right", isColor: true }];
+    const changes = [...old].flatMap(([machine, price]) =>
+      (now.get(machine) ?? price) === price ? [] : [{ before: price, after: now.get(machine) }],
+    );
+    const [largest] = changes.sort((a, b) => Math.abs(b.after - b.before) - Math.abs(a.after - a.before));
+    return largest ? [{ kind: "price", ...page, ...largest }] : [];
+  });
+}
+
+/** Somebody who comes or leaves is in the lines of the change, and is not harmed here. */
+export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: HarmList): LongWork<void> {
+  const [before, after] = [new Side(states.before), new Side(states.after)];
+  const compared = new Map<object, Map<object, readonly HarmFacts[]>>();
+  const listPriceHarms = ({ prices: old }: Standing, { prices: now }: Standing): readonly HarmFacts[] => {
+    const known = compared.get(old) ?? new Map<object, readonly HarmFacts[]>();
+    const found = known.get(now) ?? comparePrices(old, now);
+    compared.set(old, known.set(now, found));
+    return found;
+  };
+  for (const person of states.after.people.listActive({ words: [], within }, readNesting(states.after))) {
+    yield;
+    const indexed = states.changed.has(keys.user(person.id)) ? undefined : person;
+    const [old, now] = [before.judge(person.id, indexed), after.judge(person.id, indexed)];
+    if (!old || !now) continue;
+    const found: HarmFacts[] = [];
+    // To lack credit is usual, and must not hide that more stands in the way afterwards.
+    if (now.obstacle && now.obstacle !== old.obstacle && (!old.obstacle || old.obstacle === "credit"))
+      found.push({ kind: "cannot-print", obstacle: now.obstacle });
+    if (old.prices[0]?.size && now.prices[0]?.size) {
+      if (old.payer !== now.payer)
+        found.push({ kind: "payer", before: before.describePayer(old), after: after.describePayer(now) });
+      found.push(...listPriceHarms(old, now));
+    }
+    if (found.length === 0) continue;
+    const kept = groupsOf(after.state, now.user);
+    const leftGroups = groupsOf(before.state, old.user).filter((group) => !kept.includes(group));
+    for (const facts of found) harms.add(facts, { user: now.user, leftGroups });
+  }
+}

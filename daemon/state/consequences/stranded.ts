@@ -1,0 +1,71 @@
+// Finds the documents that could no longer be printed after a change, and the money that could no longer be spent.
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Budget } from "#domain/limits/budget.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { ownBalance } from "#domain/money/account.ts";
+import { listPrintersOfJob } from "../decide/jobs/payer-and-print-checks.ts";
+import { titleOfBudget, unitOfBudget } from "../money/budgets.ts";
+import { readBudget } from "../money/purse-funds.ts";
+import { Rehearsal } from "../release/release-explanation.ts";
+import { keys } from "../storage/keys.ts";
+import type { StateReader } from "../storage/reader.ts";
+import type { ComparedStates } from "./compared-states.ts";
+import type { HarmList } from "./harm-list.ts";
+
+/** Says whether the asker may know of a person, or of what belongs to nobody. */
+export type InScope = (user: UserId | undefined) => boolean;
+
+/** How far a document gets: 0 to no printer, 1 to printers that refuse it, 2 to its price. */
+function rateProspect(state: StateReader, { id }: Job, at: number): number {
+  const job = state.get(keys.job(id));
+  const printers = job ? listPrintersOfJob(state, job, job.ticket, state.engines) : [];
+  if (!job || printers.length === 0) return 0;
+  const rehearsal = new Rehearsal(state, "verdict", at);
+  return printers.some((printer) => rehearsal.examine(job, printer).priced) ? 2 : 1;
+}
+
+export function* findStrandedDocuments(
+  { before, after }: ComparedStates,
+  inScope: InScope,
+  harms: HarmList,
+): LongWork<void> {
+  for (const job of [...after.jobs.all()]) {
+    const owner = job.sender.user;
+    if (!isHeld(job) || !inScope(owner)) continue;
+    yield;
+    // Both are judged at one time, since opening hours strand nothing.
+    const prospect = rateProspect(after, job, after.at);
+    if (prospect < 2 && prospect < rateProspect(before, job, after.at))
+      harms.add(
+        { kind: "documents", queue: job.queue },
+        { user: owner && before.get(keys.user(owner)), amount: 1 },
+      );
+  }
+}
+
+const isSpendable = (state: StateReader, budget: Budget | undefined): boolean =>
+  budget !== undefined && !unitOfBudget(state, budget.owner).closed && !readBudget(state, budget).stopped;
+
+export function* findStrandedMoney(
+  { before, after, changed }: ComparedStates,
+  inScope: InScope,
+  harms: HarmList,
+): LongWork<void> {
+  for (const key of changed.values().filter((each) => each.startsWith("/q/user/"))) {
+    yield;
+    const user = after.get(key as `/q/user/${string}`);
+    if (!user?.closed || before.get(keys.user(user.id))?.closed !== false || !inScope(user.id)) continue;
+    const account = after.get(keys.account(userAccount(user.id)));
+    if (account && ownBalance(account) > 0)
+      harms.add({ kind: "money" }, { user, amount: ownBalance(account) });
+  }
+  for (const budget of inScope(undefined) ? before.scan("/q/budget/") : []) {
+    yield;
+    const id = budgetAccount(budget.owner);
+    if (isSpendable(after, after.get(keys.budget(id))) || !isSpendable(before, budget)) continue;
+    const amount = after.get(keys.account(id))?.balance ?? 0;
+    if (amount > 0) harms.add({ kind: "money", budget: titleOfBudget(before, budget.owner) }, { amount });
+  }
+}

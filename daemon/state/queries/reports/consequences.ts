@@ -1,0 +1,44 @@
+// The query for what a change does, before it is made or afterwards.
+import type { Consequences } from "#domain/consequences.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { listChangeLines } from "#state/consequences/change-lines.ts";
+import { compareWithEarlier, compareWithRehearsed } from "#state/consequences/compared-states.ts";
+import { HarmList } from "#state/consequences/harm-list.ts";
+import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
+import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
+
+export interface ConsequenceQueries {
+  /** Asked of a rehearsal, it says what all its commands would do. With `earlier` or `since`, what has happened. */
+  consequences: {
+    input: {
+      /** The records that have changed, by their keys, as they were. Undefined for one that did not exist. */
+      earlier?: ReadonlyMap<string, unknown>;
+      /** The time at which the earlier state is judged. */
+      since?: number;
+      scope?: Pick<OperatorScope, "reach" | "includesUser">;
+    };
+    answer: LongWork<Consequences>;
+  };
+}
+
+export const consequenceQueries: QueryTable<ConsequenceQueries> = {
+  // The lines need no scope, because an operator can rehearse only what they may change.
+  consequences: { answer: findConsequences, scope: { narrow: (query, scope) => ({ ...query, scope }) } },
+};
+
+function* findConsequences(
+  state: StateReader,
+  { earlier, since, scope }: QueryOf<ConsequenceQueries>,
+): LongWork<Consequences> {
+  const isPast = earlier !== undefined || since !== undefined;
+  const states = isPast ? compareWithEarlier(state, earlier, since) : compareWithRehearsed(state);
+  if (states.changed.size === 0 && since === undefined) return { harms: [], lines: [] };
+  const harms = new HarmList();
+  const inScope = scope?.includesUser ?? (() => true);
+  yield* findHarmedPeople(states, scope?.reach ?? "everywhere", harms);
+  yield* findStrandedDocuments(states, inScope, harms);
+  yield* findStrandedMoney(states, inScope, harms);
+  return { harms: harms.list(), lines: yield* listChangeLines(states) };
+}
