@@ -36,6 +36,7 @@ import { limits } from "#features/who-may-what/words.en.ts";
 import { admin } from "./en/admin.ts";
 import { cli } from "./en/cli.ts";
 import { connections } from "./en/connections.ts";
+import { consequences } from "./en/consequences.ts";
 import { events } from "./en/events.ts";
 import { find } from "./en/find.ts";
 import { help } from "./en/help.ts";
@@ -61,6 +62,7 @@ export const en = {
   ...network,
   ...cli,
   ...connections,
+  ...consequences,
   ...tills,
   ...vouchers,
   ...events,

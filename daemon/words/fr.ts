@@ -37,6 +37,7 @@ import type { Words } from "./en.ts";
 import { admin } from "./fr/admin.ts";
 import { cli } from "./fr/cli.ts";
 import { connections } from "./fr/connections.ts";
+import { consequences } from "./fr/consequences.ts";
 import { events } from "./fr/events.ts";
 import { find } from "./fr/find.ts";
 import { help } from "./fr/help.ts";
@@ -63,6 +64,7 @@ export const fr: Translation<Words> = {
   ...network,
   ...cli,
   ...connections,
+  ...consequences,
   ...tills,
   ...vouchers,
   ...events,

@@ -7,6 +7,7 @@ export const leases = {
   "audit.act.invoice checked": "{by} checked an invoice for {subject}.",
   "audit.act.invoice removed": "{by} removed an invoice for {subject}.",
   "thing.lease": "lease",
+  "change-line.thing.lease": { one: "{n} lease", other: "{n} leases" },
   "thing.invoice": "invoice",
   "field.invoice": "invoice",
   "field.revision": "price revision",

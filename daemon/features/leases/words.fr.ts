@@ -10,6 +10,7 @@ export const leases: Translation<typeof english> = {
   "audit.act.invoice checked": "{by} a vérifié une facture de {subject}.",
   "audit.act.invoice removed": "{by} a supprimé une facture de {subject}.",
   "thing.lease": "contrat",
+  "change-line.thing.lease": { one: "{n} contrat", other: "{n} contrats" },
   "thing.invoice": "facture",
   "field.invoice": "facture",
   "field.revision": "révision des prix",

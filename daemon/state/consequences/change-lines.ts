@@ -52,7 +52,8 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
         const isUnit = audited.acts.some((each) => each === `${kind} removed`);
         const record = isUnit && kind ? kind : act.replace(/ \w+$/, "");
         const named = { name: title || owner?.name || name || login || change.name || "" };
-        if (!old !== !now) add({ record, way: now ? "added" : "removed", act }, named);
+        // The record of all rules is stored with the first of them.
+        if (!old !== !now && record !== "rules") add({ record, way: now ? "added" : "removed", act }, named);
         else
           for (const { field, ...values } of audited.compare({ value: old }, { value: now }, []))
             add({ record, way: "changed", field, act }, { ...named, ...toShown(field, old, now), ...values });

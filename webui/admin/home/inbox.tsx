@@ -9,6 +9,7 @@ import { useContext, useState } from "react";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, Pending, PendingPage } from "#shared/layout/states.tsx";
+import { pagesOfObstacles } from "#words/printing/obstacle-pages.ts";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Slot } from "../parts/frame/slots.tsx";
@@ -115,15 +116,6 @@ function PrinterLine({ task: { printer, title, alert, waiting } }: TaskOf<"print
     </TaskLine>
   );
 }
-
-const pagesOfObstacles: Record<TaskOf<"blocked">["task"]["obstacle"], string> = {
-  right: "/admin/who-may-what",
-  rule: "/admin/rules",
-  quota: "/admin/who-may-what",
-  budget: "/admin/budgets",
-  "stopped-budget": "/admin/budgets",
-  credit: "/admin/who-may-what",
-};
 
 function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions } }: TaskOf<"blocked">) {
   const { say, language } = useWords();

@@ -20,12 +20,12 @@ import { findNameByLogin, nameAuthor, userNameOf } from "#http/person-names.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import { formatMoney, formatMonth } from "#words/format.ts";
+import { findText } from "#words/keyword-texts.ts";
 import { defaultPriceName } from "#words/money/price-names.ts";
 import { fill, type Language, say } from "#words/say.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
 import type { AuditEntry } from "../routes/audit.ts";
 import { describeAuditDetails } from "./change-details.ts";
-import { findText } from "./names.ts";
 
 type Sources = Pick<Core, "accounting" | "settings" | "currency" | "zone">;
 type Description = Pick<AuditEntry, "act" | "sentence" | "details">;

@@ -11,11 +11,11 @@ import {
   securityWays,
 } from "#runtime/logs/security-events.ts";
 import { formatWhen } from "#words/format.ts";
+import { findText } from "#words/keyword-texts.ts";
 import { toFullLanguage } from "#words/languages.ts";
 import { fill, type Language, say } from "#words/say.ts";
 import type { AuditEntry } from "../routes/audit.ts";
 import type { ReportsContext } from "../service.ts";
-import { findText } from "./names.ts";
 
 type Sources = Pick<ReportsContext, "accounting" | "zone" | "routes">;
 type Facts = LogFileLine["facts"];

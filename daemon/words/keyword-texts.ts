@@ -1,5 +1,5 @@
 // Translates the keywords of changes and security events.
-import { fill, isKey, type Language } from "#words/say.ts";
+import { fill, isKey, type Language } from "./say.ts";
 
 /** Returns the text of the first key that the catalogue has. */
 export function findText(language: Language, ...keys: readonly string[]): string | undefined {

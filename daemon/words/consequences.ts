@@ -1,0 +1,150 @@
+// Puts harms and the lines of a change into sentences.
+import type { ChangeLine, Harm } from "#domain/consequences.ts";
+import type { PagePayer } from "#domain/limits/print-terms.ts";
+import { money } from "#domain/money/money.ts";
+import { formatMoney, toUpperStart } from "./format.ts";
+import { localeOf } from "./languages.ts";
+import { pagesOfObstacles } from "./printing/obstacle-pages.ts";
+import { fill, isKey, type Language, say } from "./say.ts";
+
+export interface HarmReader {
+  readonly language: Language;
+  readonly currency: string;
+  /** The change has been made already. */
+  readonly isPast?: boolean;
+}
+
+interface HarmWords {
+  readonly sentence: string;
+  readonly details: string[];
+  readonly remedy: { readonly label: string; readonly path: string };
+}
+
+/** A summary names this many, and counts the others. */
+const maxSummarized = 2;
+
+/** As in "Ann, Ben and 10 others". `count` includes those that `names` lacks. */
+function summarizeNames(language: Language, names: readonly string[], count: number): string {
+  const shown = names.slice(0, count > maxSummarized + 1 ? maxSummarized : count);
+  const others = count > shown.length ? [say(language, "harm.others", { n: count - shown.length })] : [];
+  return shown.length === 0 ? "" : new Intl.ListFormat(localeOf(language)).format([...shown, ...others]);
+}
+
+/** `groups` are the titles of the groups that the people leave. */
+export function describeHarm(reader: HarmReader, harm: Harm, groups: readonly string[]): HarmWords {
+  const { language } = reader;
+  const { details, ...words } = describeFacts(reader, harm);
+  const people = harm.people.map(({ name }) => name);
+  const names = people.length === 0 ? [] : [`${summarizeNames(language, people, harm.count)}.`];
+  const left =
+    groups.length === 0
+      ? []
+      : [say(language, "harm.left-groups", { n: groups.length, groups: groups.join(", ") })];
+  return { ...words, details: [...names, ...left, ...details] };
+}
+
+function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): HarmWords {
+  const tense = isPast ? ".done" : "";
+  const n = harm.count;
+  const format = (amount: number): string => formatMoney(language, money(amount), currency);
+  const lift = (obstacle: keyof typeof pagesOfObstacles): HarmWords["remedy"] => ({
+    label: say(language, `home.blocked.${obstacle}.fix`),
+    path: pagesOfObstacles[obstacle],
+  });
+  switch (harm.kind) {
+    case "cannot-print":
+      return {
+        sentence: say(language, `harm.${harm.isColor ? "no-color" : "cannot-print"}${tense}`, { n }),
+        details: harm.isColor ? [] : [`${toUpperStart(say(language, `home.blocked.${harm.obstacle}`))}.`],
+        remedy: lift(harm.obstacle),
+      };
+    case "documents":
+      return {
+        sentence: say(language, `harm.documents${tense}`, { n: harm.total }),
+        details: [say(language, "harm.documents.queue", { queue: harm.queue })],
+        remedy: { label: say(language, "harm.documents.fix"), path: "/admin/jobs" },
+      };
+    case "money": {
+      const { budget } = harm;
+      const amount = format(harm.total);
+      if (budget !== undefined)
+        return {
+          sentence: say(language, `harm.budget${tense}`, { amount, budget }),
+          details: [],
+          remedy: lift("budget"),
+        };
+      return {
+        sentence: say(language, `harm.credit${tense}`, { amount, n }),
+        details: [],
+        remedy: { label: say(language, "harm.credit.fix"), path: "/admin/refunds/leavers" },
+      };
+    }
+    case "payer": {
+      const payers = { before: namePayer(language, harm.before), after: namePayer(language, harm.after) };
+      return {
+        sentence: say(language, `harm.payer${tense}`, { n }),
+        details: [say(language, "harm.payer.change", payers)],
+        remedy: lift("credit"),
+      };
+    }
+    case "price": {
+      const prices = { before: format(harm.before), after: format(harm.after) };
+      return {
+        sentence: say(language, `harm.price${tense}`, { n }),
+        details: [say(language, `harm.price.${harm.service}.${harm.isColor ? "color" : "black"}`, prices)],
+        remedy: { label: say(language, "harm.price.fix"), path: "/admin/prices" },
+      };
+    }
+  }
+}
+
+function namePayer(language: Language, { pays, title = "" }: PagePayer): string {
+  if (pays === "budget" || pays === "department") return say(language, "harm.payer.budget", { title });
+  return say(language, `harm.payer.${pays === "free" ? "offered" : pays}`);
+}
+
+/** `label` is that of the changed field. A kind of record without a noun of its own is a setting. */
+export function describeLine(
+  language: Language,
+  { record, way, field, count: n }: Omit<ChangeLine, "act" | "named">,
+  label: string,
+): string {
+  const own = `change-line.${record}.${field ?? way}`;
+  if (isKey(own)) return fill(language, own, { n });
+  const noun = `change-line.thing.${record.replaceAll(" ", "-")}`;
+  const things = fill(language, isKey(noun) ? noun : "change-line.thing.setting", { n });
+  return say(language, `change-line.${way}`, { n, things, field: label });
+}
+
+interface ShownRecord {
+  readonly name: string;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+function formatRecord(language: Language, { name, before, after }: ShownRecord): string {
+  const values = [before, after].filter((value) => value !== undefined).join(" → ");
+  if (name === "" || name === after) return values;
+  return values === "" ? name : say(language, "audit.fact", { name, value: values });
+}
+
+/** One or two records are shown with their values, and more of them by their names. */
+export function summarizeLine(language: Language, named: readonly ShownRecord[], count: number): string {
+  if (count <= maxSummarized) return named.map((record) => formatRecord(language, record)).join(" · ");
+  const names = named.map(({ name }) => name).filter((name) => name !== "");
+  return summarizeNames(language, names, count);
+}
+
+interface Worded {
+  readonly harms: readonly Pick<HarmWords, "sentence" | "details">[];
+  readonly lines: readonly { readonly sentence: string; readonly summary: string }[];
+}
+
+/** What the panel shows, as lines of plain text for a mail or the command line. */
+export function listConsequences(language: Language, { harms, lines }: Worded): string[] {
+  if (harms.length + lines.length === 0) return [say(language, "consequences.none")];
+  return [
+    ...harms.flatMap(({ sentence, details }) => [`! ${sentence}`, ...details.map((each) => `  ${each}`)]),
+    ...lines.flatMap(({ sentence, summary }) => [`- ${sentence}`, ...(summary ? [`  ${summary}`] : [])]),
+  ];
+}
