@@ -108,6 +108,7 @@ type TrimmedPrefix =
   | ("/k/receipt/" | "/q/lock/" | "/q/session/" | "/q/delegation/" | "/q/account/" | "/q/allowance/")
   | ("/q/payment/" | "/q/paid/" | "/q/refund/" | "/q/user/" | "/q/order/" | "/q/noticed-address/")
   | ("/q/token/" | "/q/linked/" | "/q/usage/" | "/q/received-mail/" | "/q/received-mails")
+  | ("/q/kept-act/" | "/k/kept-step/")
   | ("/q/mail-order/mail/" | "/q/mail-order/push/" | "/q/mail-orders" | "/q/voucher/" | "/q/voucher-batch/");
 
 /** The records that `amend` can rewrite. "/q/" stands for all that every box has. */

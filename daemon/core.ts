@@ -100,6 +100,8 @@ export interface Core {
   readonly random: Random;
   /** Notices reverse proxies that the settings do not name, or that do not name their clients. */
   readonly proxyWatch: ProxyWatch;
+  /** The id of each caller's last change at this box, if it can be undone. */
+  readonly lastActs: Map<string, string>;
   /** The assertions that decisions of this box have broken since it started. */
   readonly brokenAssertions: ReadonlySet<string>;
   readonly log: Log;

@@ -89,6 +89,7 @@ export const nouns: Readonly<Record<string, () => Promise<Command | readonly Com
   status: async () => (await import("#features/diagnosis/cli.ts")).statusCommand,
   establishment: async () => (await import("#features/settings/cli.ts")).establishmentCommand,
   settings: async () => (await import("#features/settings/cli.ts")).settingsCommand,
+  undo: async () => (await import("#features/settings/cli.ts")).undoCommand,
   "backup restore": async () => (await import("#features/backup/cli.ts")).backupCommands,
   "nightly-backup": async () => (await import("#features/backup/cli.ts")).nightlyBackupCommand,
   update: async () => (await import("#features/updates/cli.ts")).updateCommand,

@@ -42,6 +42,7 @@ import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
 import { handleWithSafeguards } from "./safeguards.ts";
 import { hideTitlesFrom } from "./title-hiding.ts";
+import { handleAsAct, undoHeader } from "./undo-offers.ts";
 import { discardUnreadBodies } from "./unread-body.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
@@ -234,7 +235,13 @@ function mountRoute(
           ),
         );
       const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
-      const respond = () => handleWithSafeguards(scopedContext, web.sessions, guarded);
+      const respond = async (): Promise<unknown> => {
+        const run = () => handleWithSafeguards(scopedContext, web.sessions, guarded);
+        if (method === "GET") return run();
+        const { answer, act } = await handleAsAct(context, route, caller.by, run);
+        if (act !== undefined) reply.header(undoHeader, act);
+        return answer;
+      };
       const answer = await (route.document && !route.hasOwnLimit
         ? web.uploads.admit(identityOf(caller.by), request.raw, respond)
         : respond());

@@ -132,6 +132,7 @@ export async function openCore(parts: CoreParts) {
     version,
     startedAt: clock.now(),
     proxyWatch: new ProxyWatch(clock),
+    lastActs: new Map(),
     brokenAssertions,
     role: engine.role,
     settings,

@@ -26,6 +26,12 @@ export const runsOnOlderData = (name: CommandName): boolean =>
 export const movesMoney = (name: CommandName): boolean =>
   name === "begin-payment" || typeof findCommandEntry(name)?.repeat === "function";
 
+/** Says whether an undo may restore what a command changes. It must be able to do so at any connected box. */
+export function mayBeUndone({ name }: Command): boolean {
+  const entry = findCommandEntry(name);
+  return entry?.offline === "never" && entry.observer !== "voter" && !movesMoney(name) && name !== "undo-act";
+}
+
 /** Says whether a command may be sent again when its answer was lost. */
 export const isIdempotent = ({ name, id }: Command): boolean =>
   id !== undefined || findCommandEntry(name)?.repeat === "idempotent";

@@ -32,6 +32,7 @@ import {
   receivedMailRetentionMs,
 } from "#domain/reports/mail-queue.ts";
 import { hourMs } from "#domain/time-units.ts";
+import { isTooOldToUndo } from "#domain/undo.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Command } from "#state/commands.ts";
 import type { IdempotencyRecord } from "#state/storage/keys.ts";
@@ -97,6 +98,8 @@ export async function trimStore({
     tries.every((at) => isOld(at, failedAttemptRetentionMs)),
   );
   const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now));
+  for (const prefix of ["/q/kept-act/", "/k/kept-step/"] as const)
+    await accounting.trim(prefix, (kept) => isTooOldToUndo(kept, now));
   await trimTaughtNames(accounting);
   if (!isClockRight) return { receipts, locks, sessions };
   await trimQuotas({ accounting, clock });

@@ -57,7 +57,7 @@ export type ApiInput<N extends RouteName> = ClientInput<Contract[N]>;
 export type Answer<N extends RouteName> = ClientAnswer<Contract[N]>;
 export type Body<N extends RouteName> = NonNullable<FieldOf<ApiInput<N>, "body">>;
 
-/** For use with `satisfies`, where a request must name every field of its body, as an undo must. */
+/** For use with `satisfies`, where a request must name every field of its body. */
 export type EveryField<Fields, Except extends keyof Fields = never> = Record<
   Exclude<keyof Fields, Except>,
   unknown
@@ -92,6 +92,9 @@ export const callApi = <N extends RouteName>(
   ...[options]: OptionalIfEmpty<ApiInput<N>, ApiInput<N> & Pick<RequestParts, "key" | "signal">>
 ): Promise<Answer<N>> => sendRequest(name, options ?? {});
 
+/** The act by which the box can undo a change, by the answer to that change. */
+export const actsByAnswer = new WeakMap<object, string | null>();
+
 /** {@link callApi} for the hooks, whose own types have checked the input. */
 export async function sendRequest<N extends RouteName>(
   name: N,
@@ -110,7 +113,9 @@ export async function sendRequest<N extends RouteName>(
       ...(signal ? { signal } : {}),
     });
     initialRevision ??= Number(response.headers.get("quoin-revision") ?? Number.NaN);
-    return (await readApiResponse(response)) as Answer<N>;
+    const answer = await readApiResponse(response);
+    actsByAnswer.set(Object(answer), response.headers.get("quoin-undo"));
+    return answer as Answer<N>;
   });
 }
 

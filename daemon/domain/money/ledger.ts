@@ -307,6 +307,8 @@ export interface AuditRow extends RowBase {
   readonly detail?: string;
   /** The values before and after. Absent in rows written before feature level 3. */
   readonly changes?: readonly AuditChange[];
+  /** The row records the undo of such an act, and `changes` are those of the undo. */
+  readonly undone?: true;
   /**
    * The faulty ledger row that this row corrects. The correction either adds `vat` and `moreVat` to that row,
    * or explains that row's receipt number (`receipt`).

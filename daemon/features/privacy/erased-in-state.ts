@@ -67,6 +67,8 @@ export async function eraseFromState(
   undatedAt: number,
 ): Promise<void> {
   const erase = createRecordEraser(erased, undatedAt);
+  // First, so that no undo brings back what is erased below.
+  await accounting.amend("/k/kept-step/", (step) => (namesErased(step, erased, step.at) ? undefined : step));
   const units = await eraseFromUnits(accounting, erased, undatedAt);
   await accounting.amend("/q/settings/", (stored) => withoutErasedInSettings(stored, erased, undatedAt));
   await accounting.amend("/q/large-acts", (acts) =>
@@ -184,14 +186,17 @@ function isRequestOfErased(
 function withoutErasedRequest(record: IdempotencyRecord, erased: ErasedPeople): IdempotencyRecord {
   const { fingerprint, outcome, at } = record;
   if (fingerprint.includes('"name":"erase-user"')) return record;
-  const isAboutThem = listTexts([JSON.parse(fingerprint), outcome]).some(
+  const isAboutThem = namesErased([JSON.parse(fingerprint), outcome], erased, at);
+  return isAboutThem ? { ...record, fingerprint: "{}", outcome: null } : record;
+}
+
+const namesErased = (value: unknown, erased: ErasedPeople, at: number): boolean =>
+  listTexts(value).some(
     (text) =>
       erased.has(text as UserId, at) ||
       erased.isMentionedIn(text, at) ||
       erased.isMentionedIn(text, at, "typed"),
   );
-  return isAboutThem ? { ...record, fingerprint: "{}", outcome: null } : record;
-}
 
 /** Lists the strings in a JSON value, at any depth. */
 export function listTexts(value: unknown): string[] {

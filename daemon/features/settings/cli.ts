@@ -1,4 +1,4 @@
-// The `establishment` command: shows or sets the establishment's name, logo and description.
+// The commands `undo`, and `establishment`, which shows or sets the establishment's name, logo and description.
 
 import type { Context } from "#cli/context.ts";
 import { choice, command, flag, type Say, text, usageError } from "#cli/declare.ts";
@@ -14,6 +14,8 @@ import { calendarOptions, listCalendarLines } from "./cli/calendar.ts";
 import type { EstablishmentView } from "./routes/establishment.ts";
 
 export { settingsCommand } from "./cli/settings.ts";
+
+export const undoCommand = command("undo", { route: "POST /api/v1/undo", done: "cli.undo.done" });
 
 export const establishmentCommand = command("establishment [name]", {
   options: {

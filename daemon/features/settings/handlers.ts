@@ -1,5 +1,5 @@
 // The API handlers of the settings feature.
-import { signatureOf } from "#domain/access/actor.ts";
+import { identityOf, signatureOf } from "#domain/access/actor.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -77,6 +77,11 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
       const refused = await sharedSettings.choose(setting, { ...meant, ...signatureOf(by), accounting });
       return refused ?? buildSettingsView(context, language);
     },
+  },
+
+  "POST /api/v1/undo": ({ accounting, lastActs }, { body, by }) => {
+    const act = body.act ?? lastActs.get(identityOf(by));
+    return act === undefined ? refuse("cannot-undo") : accounting.execute({ name: "undo-act", by, act });
   },
 
   "POST /api/v1/box/restart": async (context, { by }) => {

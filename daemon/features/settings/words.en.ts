@@ -5,6 +5,7 @@ import { placeKinds } from "./words/place-kinds.en.ts";
 import { settingPlaces } from "./words/setting-places.en.ts";
 import { settingsPage } from "./words/settings-page.en.ts";
 import { sharing } from "./words/sharing.en.ts";
+import { undo } from "./words/undo.en.ts";
 import { vocabularies } from "./words/vocabularies.en.ts";
 
 export const words = {
@@ -15,4 +16,5 @@ export const words = {
   ...settingPlaces,
   ...settingsPage,
   ...sharing,
+  ...undo,
 };

@@ -5,6 +5,7 @@ import { placeKinds } from "./words/place-kinds.fr.ts";
 import { settingPlaces } from "./words/setting-places.fr.ts";
 import { settingsPage } from "./words/settings-page.fr.ts";
 import { sharing } from "./words/sharing.fr.ts";
+import { undo } from "./words/undo.fr.ts";
 import { vocabularies } from "./words/vocabularies.fr.ts";
 
 export const words = {
@@ -15,4 +16,5 @@ export const words = {
   ...settingPlaces,
   ...settingsPage,
   ...sharing,
+  ...undo,
 };

@@ -4,6 +4,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import type { Safeguards } from "#domain/access/safeguards.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Command } from "../commands.ts";
+import { withActMark } from "./request-acts.ts";
 
 export interface GuardedRequest {
   readonly safeguards: Safeguards;
@@ -22,13 +23,14 @@ export function guardRequest(by: Actor, safeguards: Safeguards): Readonly<Guarde
 
 export const safeguardsOf = (by: Actor): Safeguards | undefined => requests.get(by)?.safeguards;
 
-/** Sends a command with the safeguards of its request, if it has any. */
+/** Sends a command with its request's safeguards and the mark of its act, if it has any. */
 export async function sendGuarded<Sent extends { readonly outcome: unknown }>(
   command: Command,
   send: (command: Command) => Promise<Sent>,
 ): Promise<Sent> {
   const request = requests.get(command.by);
-  const sent = await send(request ? { ...command, safeguards: request.safeguards } : command);
+  const marked = withActMark(command);
+  const sent = await send(request ? { ...marked, safeguards: request.safeguards } : marked);
   if (request && !isRefusal(sent.outcome)) request.hasChanged = true;
   return sent;
 }

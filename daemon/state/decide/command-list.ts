@@ -92,6 +92,7 @@ import { type MailOrderCommands, mailOrderCommands } from "./reports/mail-queue.
 import { type NotificationCommands, notificationCommands } from "./reports/notifications.ts";
 import { type ReportMailCommands, reportMailCommands } from "./reports/report-mails.ts";
 import { type WebhookCommands, webhookCommands } from "./reports/webhooks.ts";
+import { type UndoCommands, undoCommands } from "./undo/undo-act.ts";
 
 export interface AllCommands
   extends JobCommands,
@@ -180,6 +181,7 @@ export interface AllCommands
     SettingsCommands,
     SecretWithdrawalCommands,
     AuditCommands,
+    UndoCommands,
     ExecutedCommands,
     SystemCommands {}
 
@@ -271,6 +273,7 @@ const commands: CommandTable<AllCommands> = {
   ...settingsCommands,
   ...secretWithdrawalCommands,
   ...auditCommands,
+  ...undoCommands,
   ...executedCommands,
 };
 

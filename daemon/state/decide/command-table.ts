@@ -8,6 +8,7 @@ import type { CommandId } from "#domain/ids.ts";
 import type { Actor, MoneyRow } from "#domain/money/ledger.ts";
 import type { RoleScope } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
+import type { ActMark } from "#domain/undo.ts";
 import type { View } from "../storage/transaction-view.ts";
 
 /** Fields that every command has. */
@@ -25,6 +26,8 @@ export interface CommandHeader<Name = string> {
    * for.
    */
   readonly safeguards?: Safeguards;
+  /** The operator's request that caused the command. What the command changes is then kept for an undo. */
+  readonly partOf?: ActMark;
 }
 
 /** An interface that maps each name to an input and its answer on success. */

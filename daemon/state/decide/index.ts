@@ -4,6 +4,7 @@
 import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/access/safeguards.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { ActMark } from "#domain/undo.ts";
 import {
   type Command,
   type CommandName,
@@ -30,6 +31,8 @@ import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-ident
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
+import { keepStep } from "./undo/keep-step.ts";
+import { checkMayStillAct } from "./undo/undo-rights.ts";
 
 /**
  * Returns a command's outcome and leaves the command's writes in the view. If the command is refused, the
@@ -49,9 +52,9 @@ export function decide<N extends CommandName>(command: Command<N>, view: View): 
   if (isOlderData(meta) && !runsOnOlderData(name) && !view.stamp.preview) return refuse("upgrade-under-way");
   const entry = findCommandEntry(name);
   if (!entry || (entry.isNew && !isEveryBoxUpdated(view))) return refuse("upgrade-under-way");
-  // The safeguards are no part of what is asked, so they must not reach a record or a repeat's fingerprint.
-  const { safeguards, ...asked } = command as Command;
-  const context = { entry, view, safeguards };
+  // These two are no part of what is asked, so they must not reach a record or a repeat's fingerprint.
+  const { safeguards, partOf, ...asked } = command as Command;
+  const context = { entry, view, safeguards, partOf };
   return (
     id === undefined ? decideWithinSafeguards(asked, context) : decideOnce(asked, id, context)
   ) as Outcome<N>;
@@ -61,6 +64,7 @@ interface DecisionContext {
   readonly entry: AnyCommandEntry;
   readonly view: View;
   readonly safeguards: Safeguards | undefined;
+  readonly partOf: ActMark | undefined;
 }
 
 /** Also reads the box's epoch, so that the transaction fails if the box is declared dead meanwhile. */
@@ -116,11 +120,16 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   recordLoginSpans(view);
   followPeopleInRules(view);
   recordVisitSites(view);
-  recordCredentialSetters(view, command);
+  // A credential that is restored is still the work of whoever had set it.
+  if (command.name !== "undo-act") recordCredentialSetters(view, command);
+  if (context.partOf) keepStep(view, command, context.partOf);
   return outcome;
 }
 
-function authorizeAndDecide(command: Command, { entry, view }: DecisionContext): Outcome {
+function authorizeAndDecide(
+  command: Command,
+  { entry, view }: Pick<DecisionContext, "entry" | "view">,
+): Outcome {
   const observer = typeof entry.observer === "function" ? entry.observer(command) : entry.observer;
   const permission = typeof entry.permission === "function" ? entry.permission(command) : entry.permission;
   const reach = paysOutVoucher(command) ? undefined : findLimitedReach(command, permission, view);
@@ -131,5 +140,11 @@ function authorizeAndDecide(command: Command, { entry, view }: DecisionContext):
       ? decideLocalChange(command, reach, view, (checked) => entry.decide(checked, view))
       : ((reach && checkNamedInReach(command, reach, view)) ?? entry.decide(command, view)));
   if (isRefusal(outcome)) return outcome;
-  return (reach && checkRowsInReach(reach, view)) ?? checkNoEscalation(command, view) ?? outcome;
+  const notAsAct = command.name === "undo-act" ? checkMayStillAct(command, view, decideAgain) : undefined;
+  return notAsAct ?? (reach && checkRowsInReach(reach, view)) ?? checkNoEscalation(command, view) ?? outcome;
+}
+
+function decideAgain(command: Command, view: View): Outcome {
+  const entry = findCommandEntry(command.name);
+  return entry ? authorizeAndDecide(command, { entry, view }) : refuse("upgrade-under-way");
 }

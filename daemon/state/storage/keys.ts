@@ -94,6 +94,7 @@ import type { ReportMail } from "#domain/reports/report-mail.ts";
 import type { Message, NoticeDefaults } from "#domain/reports/user-notification.ts";
 import type { Webhook } from "#domain/reports/webhook.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import type { KeptAct, KeptStep } from "#domain/undo.ts";
 import type { ExtraRecords } from "./record-list.ts";
 import type { TableName, TableRecords } from "./table-records.ts";
 
@@ -302,6 +303,8 @@ export const keys = {
   updateReport: (box: BoxId) => `/q/update-report/${box}` as const,
   issuers: (id: BoxId) => `/q/issuer/${id}` as const,
   epoch: (id: BoxId) => `/q/epoch/${id}` as const,
+  keptAct: (id: string) => `/q/kept-act/${id}` as const,
+  keptStep: (id: string, step: number) => `/k/kept-step/${id}/${step}` as const,
   row: (id: RowId) => `/k/row/${id}` as const,
   ack: (box: string) => `/k/ack/${box}` as const,
   trimmed: "/k/trimmed",
@@ -479,6 +482,9 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/epoch/": Epoch;
   /** Encrypted secrets of a payment contract, by the provider's field name. */
   "/k/contract/": Readonly<Record<string, string>>;
+  /** An operator's recent request, and what its commands changed, for its undo. */
+  "/q/kept-act/": KeptAct;
+  "/k/kept-step/": KeptStep;
   "/k/row/": OutboxRow;
   "/k/receipt/": IdempotencyRecord;
   /** The revision up to which one box has copied the outbox, and that up to which it was emptied. */

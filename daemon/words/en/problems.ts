@@ -246,6 +246,12 @@ export const problems = {
   "refused.password-common": "This password is too easy to guess. Try a few unrelated words.",
   "refused.card-awaited": "Card read. Confirm it on your page.",
   "refused.card-taken": "This card already belongs to someone. Ask an administrator to free it.",
+  "refused.cannot-undo": "There is no change that can be undone.",
+  "refused.cannot-undo.changed": "Nothing was undone: “{changed}” has been changed again since.",
+  "refused.cannot-undo.moved": "Nothing was undone: the account of “{moved}” has been used since.",
+  "refused.cannot-undo.erased":
+    "Nothing was undone: somebody whom this change concerns has been erased since.",
+  "refused.cannot-undo.old": "This change is too old to be undone.",
   "refused.changed-meanwhile": "Somebody else just changed this. Check it, then save again.",
   "refused.changed-meanwhile.named":
     "Somebody else just changed the {kind} “{name}”. Check it, then save again.",

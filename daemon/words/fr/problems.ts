@@ -267,6 +267,11 @@ export const problems: Translation<typeof english> = {
   "refused.card-awaited": "Carte lue. Confirmez-la sur votre page.",
   "refused.card-taken":
     "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
+  "refused.cannot-undo": "Aucune modification ne peut être annulée.",
+  "refused.cannot-undo.changed": "Rien n'a été annulé : « {changed} » a de nouveau changé depuis.",
+  "refused.cannot-undo.moved": "Rien n'a été annulé : le compte de « {moved} » a servi depuis.",
+  "refused.cannot-undo.erased": "Rien n'a été annulé : une personne concernée a été effacée depuis.",
+  "refused.cannot-undo.old": "Cette modification est trop ancienne pour être annulée.",
   "refused.changed-meanwhile":
     "Quelqu'un d'autre vient de modifier cette fiche. Vérifiez-la, puis enregistrez de nouveau.",
   "refused.changed-meanwhile.named":

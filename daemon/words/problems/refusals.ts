@@ -147,6 +147,10 @@ export const refusalRules = {
   "scan-not-delivered": { ...badGateway, more: { detail: ["detail"] } },
   "scan-not-made": { ipp: "server-error-device-error", http: 502, more: { detail: ["detail"] } },
   "card-taken": conflict,
+  "cannot-undo": {
+    ...conflict,
+    more: { changed: ["changed"], moved: ["moved"], erased: ["erased"], old: ["old"] },
+  },
   "changed-meanwhile": { ipp: "client-error-not-possible", http: 412, more: { named: ["kind", "name"] } },
   "code-refused": { ...conflict, more: { digits: ["digits"] } },
   "code-wrong": unauthenticated,

@@ -72,6 +72,12 @@ export const samples: Samples<CommandName> = {
   "init-box": (_, n) => ({ by, box, boxName: "box", incarnation: "i", currency: n % 2 ? "EUR" : "CHF" }),
   "record-executed": () => ({ by, commands: [] }),
   "record-acts": () => ({ by, acts: [{ act: "network set", subject: "" }] }),
+  "undo-act": (world) => {
+    const act = `a${world.revision}`;
+    world.execute({ name: "set-unit", by, unit: { kind: "activity", name: "chess" } });
+    world.execute({ name: "remove-unit", by, kind: "activity", unit: "chess", partOf: { id: act } });
+    return { by, act };
+  },
   "add-join-token": (world, n) => ({
     by,
     hash: `h${world.revision}`,

@@ -417,6 +417,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     },
     books: fakeBooks(world, readers),
     proxyWatch: new ProxyWatch(clock),
+    lastActs: new Map(),
     brokenAssertions: new Set(),
     catchUp: () => Promise.resolve(),
     indexed: Promise.resolve(),

@@ -4,7 +4,7 @@ import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useAction } from "#shared/actions.ts";
-import { type Body, callApi, type EveryField } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -251,20 +251,9 @@ function CountingFields({ form }: PartProps) {
 function RemoveCopierButton({ copier, done }: { readonly copier: CopierView; readonly done: () => void }) {
   const { say } = useWords();
   const params = { copier: copier.name };
-  const { title = "", price = "" } = copier;
-  const restored = { title, price, ...toDraft(copier) } satisfies EveryField<
-    Body<"PUT /api/v1/copiers/{copier}">,
-    "version"
-  >;
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/copiers/{copier}", { params })}
-      back={() =>
-        callApi("PUT /api/v1/copiers/{copier}", {
-          params,
-          body: toRequestBody(restored),
-        })
-      }
       sentence={say("admin.copier.removed", { name: copier.name })}
       done={done}
     />

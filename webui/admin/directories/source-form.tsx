@@ -5,7 +5,7 @@ import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { type Body, callApi, type EveryField } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
@@ -23,7 +23,7 @@ import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { splitList } from "../parts/lists/split-list.ts";
 import { RemoveButton } from "../parts/remove.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
-import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
+import { DirectoryFields, newDirectory } from "./source-directory.tsx";
 import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 
@@ -246,8 +246,6 @@ function ListForm({ source, done }: Props) {
   );
 }
 
-const withoutCertificate = ({ clientCertificate: _gone, ...rest }: Directory): Directory => rest;
-
 function ListFileButton(props: {
   readonly isDisabled: boolean;
   readonly choose: (file: File | null) => void;
@@ -270,23 +268,11 @@ function ListFileButton(props: {
 
 function RemoveSourceButton({ source, done }: { readonly source: SourceView; readonly done: () => void }) {
   const { say } = useWords();
-  const { name, title = name, order, domains, paused, directory, cloud, list, scim } = source;
+  const { name, title = name } = source;
   const params = { source: name };
-  // The key is gone with the source, and a certificate is not saved without it.
-  const body = defined({
-    title,
-    order,
-    domains,
-    paused,
-    directory: directory && withoutCertificate(directory),
-    cloud,
-    list,
-    scim,
-  } satisfies EveryField<Body<"PUT /api/v1/sources/{source}">, "version" | "password" | "clientKey">);
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/sources/{source}", { params })}
-      back={() => callApi("PUT /api/v1/sources/{source}", { params, body })}
       sentence={say("source.removed", { name: title })}
       done={done}
     />

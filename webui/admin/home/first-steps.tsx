@@ -1,8 +1,7 @@
 // Checklist of the setup steps that remain. A step disappears once it is done or declined.
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
@@ -12,28 +11,27 @@ import { type StepName, stepUrl } from "../parts/first-steps.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { undoOf } from "../parts/undo.ts";
 import classes from "./home.module.css";
-
-const setDeclined = (step: StepName, declined: boolean) =>
-  callApi("PUT /api/v1/first-run/steps/{step}", { params: { step }, body: { declined } });
 
 export function UnfinishedSetupNotice() {
   const { say } = useWords();
-  const { data: steps = [], refetch } = useQuery({
+  const { data: steps = [] } = useQuery({
     ...firstStepsQuery,
     enabled: usePermissions()("settings.change"),
   });
   // What a cut-off box has done is not in the ledger yet, and the steps could not be taken.
   const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
-  const decline = useAction((step: StepName) => setDeclined(step, true), {
-    toast: (_, step) => ({
-      sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
-      undo: async () => {
-        await setDeclined(step, false);
-        await refetch();
-      },
-    }),
-  });
+  const decline = useApiAction(
+    "PUT /api/v1/first-run/steps/{step}",
+    (step: StepName) => ({ params: { step }, body: { declined: true } }),
+    {
+      toast: (answer, step) => ({
+        sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
+        undo: undoOf(answer),
+      }),
+    },
+  );
   const waiting = steps.filter(({ state }) => state === "waiting");
   if (waiting.length === 0 || isCutOff) return null;
   return (

@@ -105,7 +105,7 @@ function LeaseRecord({ lease, checks }: Props) {
       <Aside title={say("lease.edit")} opened={aside.open === "terms"} close={aside.close}>
         <ReloadableForm>
           <LeaseForm printer={printer} lease={lease} done={aside.close}>
-            <RemoveLease lease={lease} checks={checks} />
+            <RemoveLease lease={lease} />
           </LeaseForm>
         </ReloadableForm>
       </Aside>
@@ -113,19 +113,13 @@ function LeaseRecord({ lease, checks }: Props) {
   );
 }
 
-function RemoveLease({ lease: { printer, title, terms }, checks }: Props) {
+function RemoveLease({ lease: { printer, title } }: Pick<Props, "lease">) {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const params = { printer };
-  const restore = async (): Promise<void> => {
-    await callApi("PUT /api/v1/leases/{printer}", { params, body: terms });
-    for (const { invoice } of checks.toReversed())
-      await callApi("POST /api/v1/leases/{printer}/invoices", { params, body: invoice });
-  };
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/leases/{printer}", { params })}
-      back={restore}
       sentence={say("lease.removed", { name: title })}
       done={() => navigate("/admin/leases")}
     />
@@ -182,9 +176,6 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
                 callApi("DELETE /api/v1/leases/{printer}/invoices/{invoice}", {
                   params: { printer, invoice: id },
                 })
-              }
-              back={() =>
-                callApi("POST /api/v1/leases/{printer}/invoices", { params: { printer }, body: invoice })
               }
               sentence={say("lease.invoice.removed")}
               done={download.reset}

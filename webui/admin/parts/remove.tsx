@@ -3,19 +3,19 @@ import { useAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { undoOf } from "./undo.ts";
 
 interface Props {
-  readonly act: () => Promise<unknown>;
-  readonly back: () => Promise<unknown>;
+  readonly act: () => Promise<object>;
   readonly sentence: string;
   readonly done: () => void;
 }
 
-export function RemoveButton({ act, back, sentence, done }: Props) {
+export function RemoveButton({ act, sentence, done }: Props) {
   const { say } = useWords();
   const remove = useAction(act, {
     onSuccess: () => done(),
-    toast: () => ({ sentence, undo: back }),
+    toast: (answer) => ({ sentence, undo: undoOf(answer) }),
   });
   return (
     <>

@@ -15,6 +15,7 @@ import { useDepartmentGroup } from "../parts/class-groups.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { undoOf } from "../parts/undo.ts";
 import { saveUnit, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 
@@ -24,11 +25,11 @@ interface Move {
 }
 
 /** Puts a group into `parent` or takes it out, and keeps its other parents. */
-async function moveGroup(parent: string, { child, isInside }: Move): Promise<void> {
+async function moveGroup(parent: string, { child, isInside }: Move): Promise<object> {
   const { units } = await callApi("GET /api/v1/groups", { query: { search: child, limit: 1000 } });
   const { parents = [], version = 0 } = units.find(({ name }) => name === child) ?? {};
   const others = parents.filter((name) => foldForSearch(name) !== foldForSearch(parent));
-  await saveUnit("group", child, { parents: isInside ? [...others, parent] : others, version });
+  return saveUnit("group", child, { parents: isInside ? [...others, parent] : others, version });
 }
 
 export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
@@ -39,11 +40,11 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const { typed } = form.values;
   const nest = useAction((move: Move) => moveGroup(unit.name, move), {
     onSuccess: () => form.reset(),
-    toast: (_, { child, isInside }) => {
+    toast: (answer, { child, isInside }) => {
       const names = { name: titleOf(child), unit: unitTitle(unit) };
       return {
         sentence: say(isInside ? "group.children.added" : "group.children.removed", names),
-        undo: () => moveGroup(unit.name, { child, isInside: !isInside }),
+        undo: undoOf(answer),
       };
     },
   });

@@ -6,7 +6,7 @@ import { useState } from "react";
 import type { UnitView } from "#features/people/routes/units.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
-import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
@@ -17,6 +17,7 @@ import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { describeOutcome } from "../parts/lists/bulk-result.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { usePersonName } from "../parts/person-name.ts";
+import { undoOf } from "../parts/undo.ts";
 import { unitTitle } from "../parts/unit-kinds.ts";
 import { ActPreviewList, useActPreview } from "./act-preview.tsx";
 import { PeopleList } from "./people-list.tsx";
@@ -49,7 +50,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
 }
 
 /** Adds users to a site, group, department or activity, or removes them from it, and offers an undo. */
-function useMembership({ kind, name, title }: UnitView, done: () => void, asks: boolean) {
+function useMembership({ kind, name, title }: UnitView, done: () => void, asks = false) {
   const words = useWords();
   const unitLabel = unitTitle({ name, ...defined({ title }) });
   const send = (act: MembershipAction, users: readonly string[], key: string) =>
@@ -62,18 +63,12 @@ function useMembership({ kind, name, title }: UnitView, done: () => void, asks: 
       send(act, users, key),
     {
       onSuccess: done,
-      toast: (result, { act }) => {
-        const undoKey = newIdempotencyKey();
-        return {
-          sentence: describeOutcome(words, result, (n) =>
-            words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: unitLabel }),
-          ),
-          undo:
-            result.done.length === 0
-              ? undefined
-              : () => send(act === "join" ? "leave" : "join", result.done, undoKey),
-        };
-      },
+      toast: (result, { act }) => ({
+        sentence: describeOutcome(words, result, (n) =>
+          words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: unitLabel }),
+        ),
+        undo: undoOf(result),
+      }),
       retries: true,
     },
   );
@@ -125,14 +120,11 @@ interface RemoveProps {
 function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
   const { say } = useWords();
   const [isOpen, setOpen] = useState(false);
-  // An undo brings members back as they were, and in doubt as asked ones.
-  const wereAsked =
-    unit.kind === "activity" && chosen.some((each) => each.optionalActivities?.includes(unit.name));
   const close = (): void => {
     setOpen(false);
     done();
   };
-  const { mutate, error, isPending } = useMembership(unit, close, wereAsked);
+  const { mutate, error, isPending } = useMembership(unit, close);
   const preview = useActPreview(
     chosen,
     isOpen ? { act: "leave", kind: unit.kind, unit: unit.name } : undefined,

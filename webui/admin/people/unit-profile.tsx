@@ -5,12 +5,10 @@ import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
 import { useAction } from "#shared/actions.ts";
-import type { EveryField } from "#shared/api.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { defined } from "#words/defined.ts";
 import { clusterQuery } from "../cluster/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -19,6 +17,7 @@ import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
+import { undoOf } from "../parts/undo.ts";
 import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
@@ -148,24 +147,6 @@ function SiteFacts({ unit }: Props) {
   );
 }
 
-/** Returns what has to be saved to bring a deleted unit back. */
-function toChange({ kind, manager, audience, ...unit }: UnitView): UnitChange {
-  const { title = "", comment = "", closed, zone = "", boxes = [], parents = [], department = "" } = unit;
-  const isSite = kind === "site";
-  const isGroup = kind === "group";
-  return defined({
-    title,
-    comment,
-    closed,
-    manager: manager?.login ?? "",
-    zone: isSite ? zone : undefined,
-    boxes: isSite ? boxes : undefined,
-    parents: isGroup ? parents : undefined,
-    department: isGroup ? department : undefined,
-    audience,
-  } satisfies EveryField<UnitChange, "version">);
-}
-
 export function UnitMenu({ unit }: Props) {
   const { say } = useWords();
   const [, navigate] = useLocation();
@@ -173,9 +154,9 @@ export function UnitMenu({ unit }: Props) {
   const toggle = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
   const remove = useAction(() => deleteUnit(kind, name), {
     onSuccess: () => navigate(unitListUrl(kind)),
-    toast: () => ({
+    toast: (answer) => ({
       sentence: say("unit.removed", { name: unitTitle(unit) }),
-      undo: () => saveUnit(kind, name, toChange(unit)),
+      undo: undoOf(answer),
     }),
   });
   if (!usePermissions()(kind === "group" || kind === "activity" ? "local.change" : "settings.change"))

@@ -3,15 +3,14 @@ import { Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { UserView } from "#features/people/routes/users.ts";
-import { useAction } from "#shared/actions.ts";
+import { type Toast, useAction } from "#shared/actions.ts";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { foldForSearch } from "#words/index.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { EndingKeys } from "../parts/inputs/ending-keys.tsx";
 import { GroupInput, UnitInput } from "../parts/inputs/unit-input.tsx";
@@ -19,6 +18,7 @@ import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
+import { undoOf } from "../parts/undo.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ActPreviewList, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
@@ -127,69 +127,33 @@ function useUserAction(users: readonly UserView[], done: () => void) {
   return useAction(
     async (action: ListAct, key) => {
       const body = { users: users.map(({ id }) => id), what: action };
-      return { ...(await callApi("POST /api/v1/users/acts", { body, key })), key };
+      return { result: await callApi("POST /api/v1/users/acts", { body, key }), key };
     },
     {
       onSuccess: done,
-      toast: (result, action) => {
-        const undoPayments = async (): Promise<void> => {
-          const body = { key: result.key, users: result.done, reason: say("acts.undone") };
-          assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]);
-        };
-        const undoBodies = buildUndoRequests(
-          users.filter(({ id }) => result.done.includes(id)),
-          action,
-          say("acts.undone"),
-        );
-        // Give each undo request a fixed idempotency key, so that a double click or a retry undoes only once.
-        const undoRequests = undoBodies.map((body) => ({ body, key: newIdempotencyKey() }));
-        const undoChanges = async (): Promise<void> => {
-          const answers = undoRequests.map((request) => callApi("POST /api/v1/users/acts", request));
-          assertUndone(words, await Promise.all(answers));
-        };
-        return {
-          sentence: describeOutcome(words, result, (n) => describeResult(action, n)),
-          undo:
-            action.act === "top-up" && result.done.length > 0
-              ? undoPayments
-              : undoRequests.length === 0
-                ? undefined
-                : undoChanges,
-        };
-      },
+      toast: ({ result, key }, action) => ({
+        sentence: describeOutcome(words, result, (n) => describeResult(action, n)),
+        undo: undoOf(result) ?? toReversal(words, action, result.done, key),
+      }),
       retries: true,
     },
   );
 }
 
-/**
- * Builds the requests that undo a bulk action: one request for each distinct value that the users had before.
- * Closing an account cannot be undone, and payments have a route of their own.
- */
-function buildUndoRequests(
-  users: readonly UserView[],
-  action: ListAct,
-  reason: string,
-): { users: string[]; what: UserAct }[] {
-  if (action.act === "close" || action.act === "top-up" || users.length === 0) return [];
-  if ("unit" in action) {
-    const moved = users.filter(
-      ({ groups }) =>
-        groups.map(foldForSearch).includes(foldForSearch(action.unit)) === (action.act === "leave"),
-    );
-    const what = { ...action, act: action.act === "join" ? "leave" : "join" } as const;
-    return moved.length === 0 ? [] : [{ users: moved.map(({ id }) => id), what }];
-  }
-  if (action.act === "adjust") {
-    const amount = -action.amount;
-    return [{ users: users.map(({ id }) => id), what: { act: "adjust", amount, reason } }];
-  }
-  const restoringActionOf = ({ department = "", limited }: UserView): UserAct =>
-    action.act === "department" ? { act: "department", department } : { act: "limit", limited };
-  return [...Map.groupBy(users, (user) => JSON.stringify(restoringActionOf(user))).values()].flatMap(
-    (group) =>
-      group.slice(0, 1).map((user) => ({ users: group.map(({ id }) => id), what: restoringActionOf(user) })),
-  );
+/** Money is undone by new rows. `key` is the idempotency key of the action. */
+function toReversal(words: Words, action: ListAct, users: string[], key: string): Toast["undo"] {
+  if (users.length === 0) return undefined;
+  const reason = words.say("acts.undone");
+  if (action.act === "top-up")
+    return async () =>
+      assertUndone(words, [
+        await callApi("POST /api/v1/top-ups/reversals", { body: { key, users, reason } }),
+      ]);
+  if (action.act !== "adjust") return undefined;
+  // With a fixed key, a double click or a retry undoes only once.
+  const what = { act: "adjust", amount: -action.amount, reason } as const;
+  const request = { body: { users, what }, key: newIdempotencyKey() };
+  return async () => assertUndone(words, [await callApi("POST /api/v1/users/acts", request)]);
 }
 
 interface ActionFields {

@@ -5,7 +5,6 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { NetworksView } from "#features/network/routes/place-networks.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
@@ -16,6 +15,7 @@ import { Aside, AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { splitList } from "../parts/lists/split-list.ts";
+import { undoOf } from "../parts/undo.ts";
 import { WordChoice } from "../who-may-what/word-choice.tsx";
 import classes from "./reach.module.css";
 
@@ -63,7 +63,7 @@ function useSaveNetworks({ named, elsewhere, loginsElsewhere, version }: Network
       },
       toast: (saved) => ({
         sentence: say("networks.saved"),
-        undo: () => callApi("PUT /api/v1/establishment", { body: { networks, version: saved.version } }),
+        undo: undoOf(saved),
       }),
     },
   );

@@ -197,10 +197,7 @@ function DomainFields({ form }: PartProps) {
   );
 }
 
-/**
- * Buttons to test and to remove the sign-on service. The browser never receives the service's secret, so
- * undoing a removal restores the service without its secret.
- */
+/** Buttons to test and to remove the sign-on service. */
 function ServiceActions({
   service,
   done,
@@ -209,16 +206,7 @@ function ServiceActions({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const {
-    name,
-    title = name,
-    register,
-    version: _version,
-    secret: _secret,
-    metadataRead: _read,
-    problem: _problem,
-    ...body
-  } = service;
+  const { name, title = name, register } = service;
   const params = { service: name };
   const origin = register && new URL(register.start).origin;
   return (
@@ -230,7 +218,6 @@ function ServiceActions({
       )}
       <RemoveButton
         act={() => callApi("DELETE /api/v1/sign-in-services/{service}", { params })}
-        back={() => callApi("PUT /api/v1/sign-in-services/{service}", { params, body: { ...body, title } })}
         sentence={say("services.removed", { name: title })}
         done={done}
       />

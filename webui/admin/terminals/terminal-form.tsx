@@ -2,7 +2,7 @@
 
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { type Body, callApi, type EveryField } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -61,12 +61,8 @@ export function TerminalForm({ terminal, printer, done }: Props) {
   );
 }
 
-/**
- * Button that removes a terminal. The undo cannot restore the screens that were paired with the terminal,
- * because their pairing URLs were shown only once.
- */
 function RemoveTerminalButton({
-  terminal: { name, printers, screens },
+  terminal: { name, screens },
   done,
 }: {
   readonly terminal: SiteTerminal;
@@ -74,11 +70,9 @@ function RemoveTerminalButton({
 }) {
   const { say } = useWords();
   const params = { terminal: name };
-  const body = { printers } satisfies EveryField<Body<"PUT /api/v1/terminals/{terminal}">, "version">;
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/terminals/{terminal}", { params })}
-      back={() => callApi("PUT /api/v1/terminals/{terminal}", { params, body })}
       sentence={
         screens > 0
           ? say("admin.terminal.removed.screens", { n: screens, name })

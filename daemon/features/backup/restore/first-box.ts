@@ -57,6 +57,7 @@ export async function resetClusterMembership(
       })),
   ]);
   await deleteKeysUnder(store, "/k/ack/", "/k/trimmed", "/q/join/", keys.rollout, "/q/update-report/");
+  await deleteKeysUnder(store, "/q/kept-act/", "/k/kept-step/");
   return own;
 }
 

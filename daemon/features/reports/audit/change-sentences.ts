@@ -85,11 +85,12 @@ function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Descri
   const typed = splitSubject(row).other;
   const isPerson = listConcerned(row).some(({ login }) => login === typed);
   const other = (isPerson && findNameByLogin(sources, typed, row.at)) || typed || erased;
+  const sentence = isAuditAct(act)
+    ? fill(language, `audit.act.${act}`, { by, subject, other })
+    : say(language, "audit.unknown-act", { by, act });
   return {
     act,
-    sentence: isAuditAct(act)
-      ? fill(language, `audit.act.${act}`, { by, subject, other })
-      : say(language, "audit.unknown-act", { by, act }),
+    sentence: row.undone ? say(language, "audit.undone", { by, sentence }) : sentence,
     details: describeAuditDetails(row, {
       accounting: sources.accounting,
       currency: sources.currency,

@@ -227,6 +227,10 @@ export const readEstablishment: Reader<"/q/establishment"> = ({ before, after })
 export const readBackupPlan: Reader<"/q/nightly-backup"> = ({ before, after }) =>
   when(after && after.version !== before?.version, access);
 
+/** An undo needs the re-authentication that its act needed. */
+export const readKeptAct: Reader<"/q/kept-act/"> = ({ after }) =>
+  when(after?.state === "undone" && after.needsProof, access);
+
 /** A visitor's voucher for their remaining credit gives nothing. */
 export const readVoucher: Reader<"/q/voucher/"> = ({ before, after }, _view, by) =>
   when(!before && after && by.kind === "operator", { given: after?.amount ?? 0 });

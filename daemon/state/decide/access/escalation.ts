@@ -8,7 +8,7 @@ import type { QuotaOwner } from "#domain/limits/quota.ts";
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { User } from "#domain/people/user.ts";
 import { parseAccount, splitWindowsNames } from "#domain/people/windows-name.ts";
-import { oneFact, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, oneFact, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { gainsOfferedPages } from "#state/limits/offering-quotas.ts";
 import { judgeStoredRight, listGroupsWithRights, readRightsOf } from "#state/limits/rights.ts";
@@ -17,7 +17,7 @@ import { listGainedPurses, listOwnPurses } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
-import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { userOfLogin } from "../users.ts";
 import {
   administersDepartmentsOf,
@@ -79,7 +79,7 @@ type CommandCheck<C> = (
   command: C,
   earlier: RightsView,
   operator: LimitedOperator,
-  after: KeyReader,
+  after: View,
 ) => Refusal | undefined;
 
 const checkOwnerNotAbove: CommandCheck<QuotaOwner> = ({ kind, name }, earlier, operator) => {
@@ -97,6 +97,17 @@ const checkOpenedPurses: CommandCheck<UserId> = (id, earlier, operator, after) =
   )
     ? undefined
     : refuseBecause("purses", person.login);
+};
+
+/** An undo gives back what its act took away, which its author may have no right to give. */
+const checkRestored: CommandCheck<unknown> = (_, earlier, operator, after) => {
+  const people = [keys.payer, keys.budgetMember].flatMap((keyOf) => listWritten(after, keyOf("" as UserId)));
+  const printers = listWritten(after, keys.printer("" as PrinterName)) as PrinterName[];
+  const widened = printers.find((name) =>
+    wouldWidenRights(earlier, name, after.get(keys.printer(name))?.groups ?? []),
+  );
+  if (widened !== undefined) return refuseBecause("groups", widened);
+  return people.map((id) => checkOpenedPurses(id as UserId, earlier, operator, after)).find(isRefusal);
 };
 
 /** Checks of what the records of users do not show. */
@@ -137,6 +148,7 @@ const commandChecks: { readonly [N in Command["name"]]?: CommandCheck<Command<N>
       ? undefined
       : notAllowed;
   },
+  "undo-act": checkRestored,
   "set-printer": ({ printer, groups }, earlier) =>
     groups !== undefined && wouldWidenRights(earlier, printer, groups)
       ? refuseBecause("groups", printer)

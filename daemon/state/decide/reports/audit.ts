@@ -1,6 +1,7 @@
 // The audit log: one row in the ledger for each change that an operator makes.
 
 import { defined } from "#domain/defined.ts";
+import type { AuditRow } from "#domain/money/ledger.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
@@ -52,14 +53,20 @@ export function appendAuditRow(
   detail?: string,
   reason?: string,
 ): void {
+  appendRow(view, command, { act, subject, ...defined({ detail, reason }) });
+}
+
+/** Records that an act was undone. The row keeps the act's name, and its values go the other way. */
+export const appendUndoneRow = (view: View, command: Pick<CommandHeader, "by">, row: OutsideAct): void =>
+  appendRow(view, command, { ...row, undone: true });
+
+function appendRow(
+  view: View,
+  { by }: Pick<CommandHeader, "by">,
+  row: OutsideAct & Pick<AuditRow, "reason" | "undone">,
+): void {
   const serial = (view.get(keys.auditCount) ?? 0) + 1;
   view.put(keys.auditCount, serial);
-  const changes = findAuditChanges(view, act, subject);
-  view.append(`audit.${serial}`, {
-    kind: "audit",
-    act,
-    subject,
-    by: command.by,
-    ...defined({ detail, reason, changes: changes.length > 0 ? changes : undefined }),
-  });
+  const changes = findAuditChanges(view, row.act, row.subject);
+  view.append(`audit.${serial}`, { kind: "audit", ...row, by, ...(changes.length > 0 && { changes }) });
 }

@@ -9,6 +9,7 @@ import type { Rollout, UpdateReport } from "#domain/boxes/rollout.ts";
 import type { BoxId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { HeldPayment } from "#domain/money/held-payment.ts";
+import type { KeptAct } from "#domain/undo.ts";
 import { listPostParts, type PostPart } from "#state/box-post.ts";
 import {
   type BoxForecast,
@@ -45,6 +46,7 @@ export interface ClusterQueries {
   level: { input: object; answer: number };
   /** Whether what this release adds is switched on. */
   "every-box-updated": { input: object; answer: boolean };
+  "kept-act": { input: { act: string }; answer: KeptAct | undefined };
   incarnation: { input: object; answer: string };
 }
 
@@ -81,5 +83,6 @@ export const clusterQueries: QueryTable<ClusterQueries> = {
   "update-report": { answer: (state, { box }) => state.get(keys.updateReport(box)), scope: "unscoped" },
   level: { answer: (state) => featureLevelOf(state.get(keys.meta)), scope: "unscoped" },
   "every-box-updated": { answer: (state) => isEveryBoxUpdated(state), scope: "unscoped" },
+  "kept-act": { answer: (state, { act }) => state.get(keys.keptAct(act)), scope: "unscoped" },
   incarnation: { answer: (state) => state.get(keys.meta)?.incarnation ?? "", scope: "unscoped" },
 };

@@ -28,6 +28,10 @@ const peopleTrials: Trials = {
   "POST /users": ({ login, site, department }) => ({ body: { login: `${login}-2`, site, department } }),
   "POST /guests": ({ site, department }) => ({ body: { endsAt, site, department } }),
   "PATCH /users/{login}": send({ comment: "changed", groups: ["pupils"], activities: ["choir"] }),
+  "POST /undo": async ({ asAdministrator, login }) => {
+    await asAdministrator(`PATCH users/${login}`, { comment: "a mistake" });
+    return { body: {}, isOwn: true };
+  },
   ...all(["POST /slips/preview", "POST /slips"], ({ login }) => ({ body: { logins: [`${login}-2`] } })),
   ...all(["POST /users/{login}/cards", "POST /users/{login}/cards/remove"], ({ digits }) => ({
     body: { number: `FE${digits}` },

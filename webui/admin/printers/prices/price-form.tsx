@@ -286,21 +286,12 @@ function ScheduledChange({
   );
 }
 
-function RemovePriceButton({ price: { name, version: _version, next, ...prices }, done }: SavedProps) {
+function RemovePriceButton({ price: { name }, done }: SavedProps) {
   const { say } = useWords();
   const params = { price: name };
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/prices/{price}", { params })}
-      back={async () => {
-        await callApi("PUT /api/v1/prices/{price}", { params, body: prices });
-        if (!next) return;
-        const { day, ...scheduledPrices } = next;
-        await callApi("PUT /api/v1/prices/{price}", {
-          params,
-          body: { ...withRemovals(scheduledPrices, prices), from: day },
-        });
-      }}
       sentence={say("admin.price.removed", { name })}
       done={done}
     />

@@ -12,6 +12,7 @@ import { useAction, useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { undoOf } from "../../parts/undo.ts";
 import { PrinterCalibration, useCalibrating } from "./printer-calibration.tsx";
 
 /** Returns the buttons for the head of a printer's page, and the outcome of the last one, to show below the head. */
@@ -21,7 +22,7 @@ export function usePrinterActions(printer: PrinterView) {
   const { name, uri, title } = printer;
   const [aside, setAside] = useState<{ readonly title: string; readonly content: ReactNode }>();
   const params = { printer: name };
-  const savePrinter = (extra: { kept?: string; keepsDevice?: boolean; outOfService?: boolean }) =>
+  const savePrinter = (extra: { keepsDevice?: boolean; outOfService?: boolean }) =>
     callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, ...extra } });
   const isOtherDevice = printer.formerModel !== undefined || printer.reasons.includes("printer-replaced");
   const refresh = useAction(() => savePrinter({ keepsDevice: !isOtherDevice }));
@@ -34,9 +35,9 @@ export function usePrinterActions(printer: PrinterView) {
     { params },
     {
       onSuccess: () => navigate("/admin/printers"),
-      toast: ({ kept }) => ({
+      toast: (answer) => ({
         sentence: say("admin.printer.removed", { name: title || name }),
-        undo: () => savePrinter({ kept }),
+        undo: undoOf(answer),
       }),
     },
   );

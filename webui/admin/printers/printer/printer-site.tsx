@@ -15,6 +15,7 @@ import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
+import { undoOf } from "../../parts/undo.ts";
 
 function useSites(): readonly UnitView[] {
   const may = usePermissions();
@@ -76,9 +77,9 @@ function AddPrinterSelect({
 }) {
   const { say, printerName } = useWords();
   const { mutate, error, isPending } = useAction((printer: PrinterView) => moveToSite(printer, unit.name), {
-    toast: (_, printer) => ({
+    toast: (answer, printer) => ({
       sentence: say("site.printer.added", { printer: printerName(printer.name), site: unitTitle(unit) }),
-      undo: () => moveToSite(printer, printer.site ?? ""),
+      undo: undoOf(answer),
     }),
   });
   if (others.length === 0) return null;

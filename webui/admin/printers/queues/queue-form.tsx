@@ -238,11 +238,9 @@ function ReleaseModeSelect(props: Bound<QueueView["release"]>) {
 
 function RemoveQueueButton({ queue, done }: { readonly queue: QueueView; readonly done: () => void }) {
   const { say } = useWords();
-  const { version: _version, ...restored } = queue;
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/queues/{queue}", { params: { queue: queue.name } })}
-      back={() => putQueue(restored)}
       sentence={say("admin.queue.removed", { name: queue.name })}
       done={done}
     />

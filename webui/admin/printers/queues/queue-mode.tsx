@@ -6,17 +6,17 @@ import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { undoOf } from "../../parts/undo.ts";
 import { putQueue } from "./queue-form.tsx";
 
 export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
   const { say, optionsOf } = useWords();
-  const { version: _version, ...previous } = queue;
   const { mutate, error, isPending, variables } = useAction(
     (mode: QueueView["mode"]) => putQueue({ ...queue, mode }),
     {
-      toast: (_, mode) => ({
+      toast: (answer, mode) => ({
         sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }),
-        undo: () => putQueue(previous),
+        undo: undoOf(answer),
       }),
     },
   );

@@ -1,0 +1,43 @@
+// What the box keeps of an operator's request, an *act*, so that the operator can undo it.
+import { minuteMs } from "./time-units.ts";
+
+/** How long an act can be undone. What was kept is personal data, so this is short. */
+export const undoWithinMs = 15 * minuteMs;
+
+/** Tells a command which act it is part of. */
+export interface ActMark {
+  readonly id: string;
+  /** The request's route asks for re-authentication, whatever its commands write. */
+  readonly needsProof?: true;
+}
+
+/** What every box knows of an act. It names nobody. */
+export interface KeptAct extends Pick<ActMark, "needsProof"> {
+  readonly at: number;
+  /** `partial`: one of its commands could not be kept, so none is undone. */
+  readonly state: "kept" | "partial" | "undone";
+  readonly steps: number;
+  /** How many keys its undo writes, and the length of what is kept. One transaction must hold the undo. */
+  readonly writes: number;
+  readonly length: number;
+}
+
+/** A record before a command and after it. A value is absent if the record was. */
+export interface KeptRecord {
+  readonly key: string;
+  readonly before?: unknown;
+  readonly after?: unknown;
+}
+
+/** One command of an act, with what it changed. Only voters have it. */
+export interface KeptStep {
+  readonly at: number;
+  readonly command: object;
+  readonly records: readonly KeptRecord[];
+  /** The command's audit rows. */
+  readonly audited: readonly { readonly act: string; readonly subject: string; readonly detail?: string }[];
+}
+
+/** A time far in the future counts too, since the clock must have been set back. */
+export const isTooOldToUndo = ({ at }: { readonly at: number }, now: number): boolean =>
+  Math.abs(now - at) >= undoWithinMs;

@@ -1,0 +1,31 @@
+// Makes an undo need what its act needed: the act's commands are decided once more on the restored records, with
+// the rights that their author has now, and nothing of that is stored.
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { Key } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import { findOperator } from "../access/limited-operators.ts";
+import { listKeptSteps } from "./undo-act.ts";
+
+/** Call it after the undo has written to `view`. `decide` must check the permission and reach of a command. */
+export function checkMayStillAct(
+  { act, by }: Command<"undo-act">,
+  view: View,
+  decide: (command: Command, view: View) => Outcome,
+): Refusal | undefined {
+  const earlier = { ...view.stamp, get: view.earlier.get };
+  if (view.writes.size === 0 || findOperator(earlier, by) === "unlimited") return undefined;
+  const written = new Map<string, unknown>();
+  const read = (key: string) => ({
+    value: written.has(key) ? written.get(key) : view.peek(key as Key),
+    revision: 0,
+  });
+  for (const step of listKeptSteps(view, act)) {
+    const { version: _seen, ...command } = step?.command as Command & { readonly version?: number };
+    const trial = new View(read, view.stamp, view.past);
+    const outcome = decide({ ...command, by } as Command, trial);
+    if (isRefusal(outcome)) return outcome;
+    for (const [key, value] of trial.writes) written.set(key, value);
+  }
+  return undefined;
+}

@@ -1,0 +1,161 @@
+// Tests the box's undo through the API: what comes back, when it is refused, and that it gives no right.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { CopierName, SourceName } from "#domain/ids.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { undoWithinMs } from "#domain/undo.ts";
+import { keys } from "#state/storage/keys.ts";
+import {
+  type ApiAnswer,
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+
+const by = { kind: "operator", name: "cli" } as const;
+let requests = 0;
+
+function ask(caller: Endpoint, line: string, body?: object): Promise<ApiAnswer> {
+  const [method = "", path = ""] = line.split(" ");
+  const headers = { "idempotency-key": `undo-test-${++requests}` };
+  return requestApi(caller, method, `/api/v1/${path}`, { body, headers });
+}
+
+/** Sends a change that has to succeed, and returns the act by which it can be undone, if any. */
+async function change(caller: Endpoint, line: string, body?: object): Promise<unknown> {
+  const answer = await ask(caller, line, body);
+  assert.equal(answer.status, 200, `${line}: ${answer.text}`);
+  return answer.headers["quoin-undo"];
+}
+
+const undo = (caller: Endpoint, act: unknown): Promise<ApiAnswer> => ask(caller, "POST undo", { act });
+
+const readAll = ({ box }: ServedBox, pattern: RegExp): object =>
+  Object.fromEntries(
+    [...box.world.records].flatMap(([key, { value }]) => (pattern.test(key) ? [[key, value]] : [])),
+  );
+
+async function assertComesBack(it: ServedBox, removal: string, pattern: RegExp, n: number): Promise<void> {
+  const before = readAll(it, pattern);
+  assert.equal(Object.keys(before).length, n);
+  const act = await change(it.web, removal);
+  assert.notDeepEqual(readAll(it, pattern), before);
+  assert.equal((await undo(it.web, act)).status, 200);
+  assert.deepEqual(readAll(it, pattern), before);
+}
+
+test("a removed copier comes back with the trial that made it controlled", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PUT copiers/library", { address: "simulated:library", terminal: "hall" });
+  const key = keys.copier("library" as CopierName);
+  const trial = { counted: 3, made: 3, at: it.box.world.now };
+  it.box.world.apply(new Map([[key, { ...(it.box.world.get(key) as object), trial }]]));
+  await assertComesBack(it, "DELETE copiers/library", /^\/q\/copier\//, 1);
+});
+
+test("a removed activity comes back with its budget, and the audit log has both acts", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PUT activities/choir", { title: "Choir" });
+  await change(it.web, "PATCH budgets/activity/choir", { code: "2421" });
+  await assertComesBack(it, "DELETE activities/choir", /choir$|count\/activity-budget/, 4);
+  assert.deepEqual(
+    it.box.world.rows.slice(-4).map((row) => row.kind === "audit" && [row.act, row.undone]),
+    [
+      ["budget removed", undefined],
+      ["activity removed", undefined],
+      ["budget removed", true],
+      ["activity removed", true],
+    ],
+  );
+});
+
+test("a removed directory comes back with the secret that only voters hold", async () => {
+  await using it = await startFurnishedApi();
+  const source = { name: "staff" as SourceName, kind: "cloud", secret: "sealed 00ff", options: {} } as const;
+  it.box.world.must({ name: "set-source", by, source });
+  await assertComesBack(it, "DELETE sources/staff", /source\/staff$/, 2);
+});
+
+test("an act on many people is undone whole, or not at all if one of them was changed again", async () => {
+  await using it = await startFurnishedApi();
+  const ids = [
+    (await ask(it.web, "GET users/ann")).json.id,
+    (await ask(it.web, "POST users", { login: "bob" })).json.id,
+  ];
+  const move = (department: string) =>
+    change(it.web, "POST users/acts", { users: ids, what: { act: "department", department } });
+  const listDepartments = async () =>
+    (await ask(it.web, "GET users")).json.users.map(({ department }: { department?: string }) => department);
+  await move("maths");
+  await undo(it.web, await move("letters"));
+  assert.deepEqual(await listDepartments(), ["maths", "maths"]);
+  const act = await move("letters");
+  await change(it.web, "PATCH users/ann", { comment: "moves in May" });
+  const { json } = await undo(it.web, act);
+  assert.deepEqual([json.code, json.with], ["cannot-undo", { changed: "Ann Martin" }]);
+  assert.deepEqual(await listDepartments(), ["letters", "letters"]);
+});
+
+test("money offers no undo, and a payment since stops the undo of an account's terms", async () => {
+  await using it = await startFurnishedApi();
+  const act = await change(it.web, "PATCH users/ann", { overdraft: 10_000 });
+  assert.equal(await change(it.web, "POST users/ann/top-ups", { amount: 100, reason: "cash" }), undefined);
+  assert.deepEqual((await undo(it.web, act)).json.with, { moved: "ann" });
+  assert.equal((await ask(it.web, "GET users/ann")).json.balance, 50_100);
+});
+
+test("without an act the caller's last change is undone, and a repeated undo changes nothing", async () => {
+  await using it = await startFurnishedApi();
+  const act = await change(it.socket, "PATCH users/ann", { department: "maths" });
+  assert.equal((await undo(it.web, undefined)).json.code, "cannot-undo");
+  assert.equal((await undo(it.socket, undefined)).status, 200);
+  assert.equal((await ask(it.web, "GET users/ann")).json.department, undefined);
+  const { revision } = it.box.world;
+  assert.deepEqual([(await undo(it.socket, act)).status, it.box.world.revision], [200, revision]);
+});
+
+test("a change is too old to be undone after a quarter of an hour", async () => {
+  await using it = await startFurnishedApi();
+  const act = await change(it.web, "PATCH users/ann", { department: "maths" });
+  it.box.world.now += undoWithinMs;
+  assert.deepEqual((await undo(it.web, act)).json.with, { old: 1 });
+});
+
+test("only its author undoes a change, and only while they may still make it", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PATCH users/ann", { site: "north" });
+  const nora = await signInBrowser(it, "nora", ["administrator"], { sites: ["north"] });
+  const boss = await signInBrowser(it, "boss", ["administrator"]);
+  assert.equal((await undo(nora, await change(nora, "PATCH users/ann", { comment: "one" }))).status, 200);
+  const act = await change(nora, "PATCH users/ann", { comment: "two" });
+  assert.equal((await undo(boss, act)).json.code, "account-authorization-failed");
+  await change(it.web, "PATCH users/nora", { scope: { sites: ["south"] } });
+  assert.equal((await undo(nora, act)).status, 404);
+  assert.equal((await ask(it.web, "GET users/ann")).json.comment, "two");
+});
+
+test("an operator cannot give back by an undo a payer that they may only take away", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PATCH users/ann", { site: "north" });
+  await change(it.web, "PUT payers/user/ann", { pays: "establishment" });
+  const nora = await signInBrowser(it, "nora", ["administrator"], { sites: ["north"] });
+  const { json } = await undo(nora, await change(nora, "DELETE payers/user/ann"));
+  assert.deepEqual([json.code, json.with], ["account-authorization-failed", { purses: "ann" }]);
+});
+
+test("giving a card back needs re-authentication, and giving an administrator back an approval", async () => {
+  await using site = await startWithTwoAdministrators();
+  const { it, boss } = site;
+  await signInBrowser(it, "third", ["administrator"]);
+  await site.switchOnApprovals();
+  const demotion = await change(boss, "PATCH users/third", { roles: [] });
+  assert.equal((await undo(boss, demotion)).json.code, "approval-needed");
+  site.skip(10 * minuteMs);
+  await change(boss, "POST users/ann/cards", { number: "04FFEE11" });
+  const removal = await change(boss, "POST users/ann/cards/remove", { number: "04FFEE11" });
+  site.skip(10 * minuteMs);
+  assert.equal((await undo(boss, removal)).json.code, "proof-needed");
+});
