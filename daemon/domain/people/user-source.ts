@@ -69,10 +69,22 @@ export interface SourceRun {
   readonly detail?: string;
   /** Number of users whose removal awaits an administrator's confirmation. */
   readonly awaits?: number;
+  /** The units that seem renamed. Their people stay in them until an operator answers. */
+  readonly doubts?: readonly DoubtedUnit[];
   /** The directory server's change marker, from which the next incremental synchronisation continues. */
   readonly marker?: string;
   /** How many users left in recent days, for the safeguard against mass removals. */
   readonly left?: readonly Leavers[];
+}
+
+export const doubtedKinds = ["department", "group"] as const;
+
+/** A unit that has vanished from a source, while most of its `people` are `now` in one that is new. */
+export interface DoubtedUnit {
+  readonly kind: (typeof doubtedKinds)[number];
+  readonly name: string;
+  readonly now: string;
+  readonly people: number;
 }
 
 interface Leavers {

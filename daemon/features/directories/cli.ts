@@ -55,10 +55,17 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
   }),
   command("run <name>", {
     help: "cli.help.source.run",
-    options: { "dry-run": dryRunOption, leavers: text("cli.option.leavers").parse(Number) },
-    async run(context, { name, dryRun, ...body }) {
+    options: {
+      "dry-run": dryRunOption,
+      leavers: text("cli.option.leavers").parse(Number),
+      same: text("cli.option.same-unit"),
+      other: text("cli.option.other-unit"),
+    },
+    async run(context, { name, dryRun, same, other, ...body }) {
       if (dryRun) return preview(context, name);
-      const request = { params: { source: name }, body };
+      const unit = await findDoubt(context, name, same ?? other);
+      const answer = unit && { unit: { ...unit, isSame: same !== undefined } };
+      const request = { params: { source: name }, body: { ...body, ...answer } };
       return waitForRun(context, await context.client.call("POST /api/v1/sources/{source}/runs", request));
     },
   }),
@@ -68,6 +75,13 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
     done: "cli.removed",
   }),
 ]);
+
+/** Finds the kind of a unit in doubt. The box refuses one that it has not asked about. */
+async function findDoubt({ client }: Context, source: string, name: string | undefined) {
+  if (name === undefined) return undefined;
+  const { run } = (await client.call("GET /api/v1/sources/{source}", { params: { source } })).source;
+  return { kind: run?.doubts?.find((each) => each.name === name)?.kind ?? "department", name } as const;
+}
 
 async function preview({ client, say }: Context, name: string): Promise<Output> {
   const value = await client.call("POST /api/v1/sources/{source}/preview", { params: { source: name } });
@@ -106,6 +120,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     const lines = [
       say("cli.source.done", { read, added, changed, left }),
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
+      run.doubts?.map(({ name: unit, now }) => say("cli.source.doubt", { unit, now })),
       run.unused,
       ...rows,
       await mentionUnaskedActivities(context),

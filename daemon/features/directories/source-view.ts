@@ -56,6 +56,10 @@ function buildRunView(
   const { endedAt, counts, problem, awaits } = run;
   const progress = endedAt === undefined ? context.sources.progress(run.source) : undefined;
   const code = codeOf(problem);
+  const doubts = run.doubts?.map((doubt) => {
+    const found = context.accounting.query({ name: "unit", kind: doubt.kind, unit: doubt.name });
+    return { ...doubt, title: found?.unit.title ?? doubt.name };
+  });
   return {
     run: run.run,
     full: run.full,
@@ -66,7 +70,7 @@ function buildRunView(
     ...(code
       ? { problem: toProblemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
       : {}),
-    ...defined({ awaits }),
+    ...defined({ awaits, doubts }),
     ...(endedAt === undefined ? {} : describeListParts(language, context.sources.unused(run.source))),
   };
 }

@@ -15,6 +15,7 @@ export const directoryPages: readonly ConsolePage[] = [
       {
         codes: [
           "source-awaits",
+          "source-doubt",
           "source-problem",
           "source-secret-ends",
           "source-certificate-ends",

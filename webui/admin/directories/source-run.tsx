@@ -13,6 +13,7 @@ import { RelativeTime } from "#shared/relative-time.tsx";
 import { collatorOf } from "#shared/tables/table-view.ts";
 import { RowProblems, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
+import { DoubtedUnit } from "./doubted-unit.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is
@@ -20,7 +21,7 @@ import { SettingLink } from "../parts/settings/setting-link.tsx";
  */
 export function toneOfSource({ paused, run }: SourceView): Tone {
   if (run?.endedAt === undefined) return run === undefined ? "unknown" : "waiting";
-  if (run.awaits !== undefined || run.problem) return "needs";
+  if (run.awaits !== undefined || run.doubts || run.problem) return "needs";
   return paused ? "unknown" : "ready";
 }
 
@@ -32,7 +33,7 @@ export function describeSourceState({ say }: Words, { paused, run }: SourceView)
     if (total !== undefined) return say("source.state.saving", { done, total });
     return read === 0 ? say("source.state.reading") : say("source.state.reading.count", { n: read });
   }
-  if (run.awaits !== undefined) return say("source.state.awaits");
+  if (run.awaits !== undefined || run.doubts) return say("source.state.awaits");
   if (run.problem) return say("source.state.problem");
   return say(paused ? "source.state.paused" : "source.state.ready");
 }
@@ -66,6 +67,10 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
         </ErrorAlert>
       )}
       {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
+      {!isRunning &&
+        run?.doubts?.map((doubt) => (
+          <DoubtedUnit key={`${doubt.kind} ${doubt.name}`} source={source.name} doubt={doubt} />
+        ))}
       <LastRunRejections source={source} />
       <Group gap="xs">
         <Button

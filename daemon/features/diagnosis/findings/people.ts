@@ -128,7 +128,11 @@ export function* checkUserSources(
     yield { level: isUrgent ? "needs" : "advice", code, subject: source, facts };
   }
   for (const { name: subject, title: name = subject, paused } of accounting.query({ name: "sources" })) {
-    const { awaits, problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
+    const { awaits, doubts = [], problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
+    for (const { kind, name: unit, now } of doubts.slice(0, 1)) {
+      const before = accounting.query({ name: "unit", kind, unit })?.unit.title ?? unit;
+      yield { level: "needs", code: "source-doubt", subject, facts: { name, subject, before, now } };
+    }
     if (awaits !== undefined)
       yield { level: "needs", code: "source-awaits", subject, facts: { name, subject, n: awaits } };
     else if (problem !== undefined && !paused)

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
-import type { RunCounts } from "#domain/people/user-source.ts";
+import { doubtedKinds, type RunCounts } from "#domain/people/user-source.ts";
 import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
@@ -75,6 +75,20 @@ const run = z
       .int()
       .exactOptional()
       .describe("Users missing from the source, kept until an administrator confirms."),
+    doubts: z
+      .array(
+        z.object({
+          kind: z.enum(doubtedKinds),
+          name: z.string(),
+          title: z.string(),
+          now: z.string(),
+          people: z.int(),
+        }),
+      )
+      .exactOptional()
+      .describe(
+        "The units that seem to be called `now`. Their people stay in them until a run has the answer.",
+      ),
   })
   .meta({ id: "SourceRun" });
 
@@ -303,6 +317,12 @@ export const sourceRoutes = defineRoutes("people", {
         .min(1)
         .exactOptional()
         .describe("The number of departures that the administrator confirms."),
+      unit: z
+        .strictObject({ kind: z.enum(doubtedKinds), name: z.string().max(1_000), isSame: z.boolean() })
+        .exactOptional()
+        .describe(
+          "Answers one of the last run's `doubts`. The same unit is renamed, and keeps its settings.",
+        ),
     }),
     answer: sourceView,
   },

@@ -9,6 +9,7 @@ import type { SourceName } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
 import { isRenaming } from "#domain/people/person-names.ts";
 import {
+  type DoubtedUnit,
   listsEverybody,
   type RunCounts,
   readsChanges,
@@ -37,6 +38,7 @@ import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
+import { findDoubtedUnits, holdBack, readUnitNames, withUnitNames } from "./renamed-units.ts";
 import { keepRunAlive } from "./run-heartbeat.ts";
 import {
   loadCloudReader,
@@ -91,6 +93,8 @@ interface RunRequest {
   /** The number of departing users whose removal an administrator has confirmed. */
   readonly leavers?: number;
   readonly same?: RowAnswers | undefined;
+  /** The answer to whether a unit that seems renamed is the same. */
+  readonly unit?: Pick<DoubtedUnit, "kind" | "name"> & { readonly isSame: boolean };
 }
 
 /** How many users are written at once, in one batch. A larger batch would delay the release of print jobs. */
@@ -149,8 +153,32 @@ export class SourceRuns {
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
     const source = this.#deps.accounting.query({ name: "source", source: name });
     if (!source) return notFound("source", name);
-    const started = await this.#begin(source, request);
+    const started = (await this.#renameUnit(name, request)) ?? (await this.#begin(source, request));
     return isRefusal(started) ? started : started.run;
+  }
+
+  /** Gives a unit the name that its source has for it now, if the request says that they are the same. */
+  async #renameUnit(source: SourceName, { by, unit }: RunRequest): Promise<Refusal | undefined> {
+    const { accounting } = this.#deps;
+    if (!unit) return undefined;
+    const { kind, name, isSame } = unit;
+    const { doubts = [] } = accounting.query({ name: "run", source }) ?? {};
+    const title = doubts.find((each) => each.kind === kind && each.name === name)?.now;
+    if (title === undefined) return notFound(kind, name);
+    const renamed =
+      isSame && (await accounting.execute({ name: "set-unit", by, unit: { kind, name, title, source } }));
+    return isRefusal(renamed) ? renamed : undefined;
+  }
+
+  /** Lists the units that seem renamed, except one that the request says is another. */
+  async #findDoubts(
+    { comparison, known }: RunComparison,
+    answered: RunRequest["unit"],
+  ): Promise<DoubtedUnit[]> {
+    const { accounting } = this.#deps;
+    if (!accounting.query({ name: "every-box-updated" })) return [];
+    const doubts = await finishInTurns(findDoubtedUnits(accounting, comparison.changed, known));
+    return doubts.filter(({ kind, name }) => kind !== answered?.kind || name !== answered.name);
   }
 
   /** Reads the whole user source, and rehearses its synchronisation with all leavers confirmed. */
@@ -339,7 +367,7 @@ export class SourceRuns {
   async #apply(
     source: Source,
     run: Pick<SourceRun, "run" | "left" | "marker">,
-    { by: requester, full, leavers = 0 }: RunRequest,
+    { by: requester, full, leavers = 0, unit }: RunRequest,
     compared: RunComparison,
     done = noChanges(),
   ): Promise<RunResult> {
@@ -383,7 +411,8 @@ export class SourceRuns {
       .filter(([id, person]) => person.isLeaving && !returningIds.has(id))
       .map(([, person]) => person);
     await this.#closeLeavers(by, [...before, ...leaving]);
-    await forEachInBatches(changed, async (person) => {
+    const doubts = await this.#findDoubts(compared, unit);
+    await forEachInBatches(holdBack(changed, doubts), async (person) => {
       const { id, login } = person.person;
       const former = known.get(id) ?? this.#deps.accounting.query({ name: "user-by-login", login });
       const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
@@ -399,8 +428,9 @@ export class SourceRuns {
     const marker = isRightMissing && readsChanges(source) ? run.marker : compared.marker;
     return {
       counts,
-      // A run of changes would miss nobody, and so drop the question about the leavers.
-      ...defined({ marker: needsConfirmation && readsChanges(source) ? "" : marker }),
+      // A run of changes would miss nobody, and so drop the question about the leavers or the units.
+      ...defined({ marker: (needsConfirmation || doubts.length > 0) && readsChanges(source) ? "" : marker }),
+      ...(doubts.length > 0 ? { doubts } : {}),
       ...(needsConfirmation ? { awaits: leaving.length } : {}),
       ...(leavers > 0 && !needsConfirmation ? { confirmed: true } : {}),
     };
@@ -414,6 +444,7 @@ export class SourceRuns {
   ): Promise<RunComparison | SourceProblem> {
     const { known, units } = await loadKnownUsers(this.#deps, source.name);
     const comparison = new SourceComparison(known, (person) => digestPerson(this.#deps.secrets, person));
+    const names = readUnitNames(this.#deps.accounting, source.name);
     const opened =
       source.kind === "list"
         ? await openList(this.#deps, this.#files, {
@@ -447,8 +478,8 @@ export class SourceRuns {
         return { comparison, known, units, sender, marker, titles, isWhole, unused };
       }
       for await (const checked of inTurns(value)) {
-        comparison.add(checked);
-        const { person } = checked;
+        const person = checked.person && withUnitNames(checked.person, names);
+        comparison.add(person ? { ...checked, person } : checked);
         const user = person && known.get(person.id)?.user;
         if (user) comparison.problems.push(...listUnbookedCredit(this.#deps, source.name, person, user));
       }
@@ -491,12 +522,8 @@ interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
   readonly unused: UnusedParts | undefined;
 }
 
-interface RunResult {
+interface RunResult extends Pick<SourceRun, "problem" | "detail" | "awaits" | "doubts" | "marker"> {
   readonly counts: RunCounts;
-  readonly problem?: string;
-  readonly detail?: string;
-  readonly awaits?: number;
-  readonly marker?: string;
   readonly confirmed?: boolean;
 }
 

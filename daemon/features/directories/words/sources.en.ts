@@ -19,6 +19,12 @@ export const sources = {
   "source.state.saving": "{done} of {total} saved",
   "source.state.ready": "Up to date",
   "source.state.awaits": "Your decision",
+  "source.doubt": "Is it the same?",
+  "source.doubt.department": "One department has vanished, and another has appeared with {n} of its people.",
+  "source.doubt.group": "One group has vanished, and another has appeared with {n} of its people.",
+  "source.doubt.meanwhile": "Until you answer, these people print as before.",
+  "source.doubt.yes": "Yes, it has a new name",
+  "source.doubt.no": "No, it is another",
   "source.state.problem": "Not readable",
   "source.state.paused": "Paused",
   "source.counts": "{added} added, {changed} updated, {left} left",
@@ -157,6 +163,9 @@ export const sources = {
   "doctor.login-shared": "Two accounts share the login {login}: one made here, and {name} ({other}).",
   "doctor.login-shared.remedy":
     "Change the login of the one made here. Until then, documents sent under it reach neither. If both are one person, put their card on the other.",
+  "doctor.source-doubt": "In the directory {name}, is “{now}” the new name of “{before}”?",
+  "doctor.source-doubt.remedy":
+    "Answer on the directory's page. To see the question here: quoin sources run {subject}",
   "doctor.source-awaits": {
     one: "{n} person is missing in the directory {name}.",
     other: "{n} people are missing in the directory {name}.",
@@ -194,6 +203,9 @@ export const sources = {
   "cli.source.added": "Saved. {n} people found in a first look.",
   "cli.source.would": "Would add {added}, change {changed} and close {left}.",
   "cli.source.done": "{read} people read: {added} added, {changed} changed, {left} left.",
+  "cli.source.doubt": "Is “{now}” the new name of “{unit}”? Answer with --same or --other, and the old name.",
+  "cli.option.same-unit": "A department or group that has only changed its name",
+  "cli.option.other-unit": "A department or group whose people have moved to another",
   "cli.source.awaits": "{n} people are missing there. To close them: quoin sources run {name} --leavers {n}",
   "cli.source.none": "No directory yet.",
   "source.kind.scim": "SCIM",

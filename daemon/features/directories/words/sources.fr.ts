@@ -22,6 +22,12 @@ export const sources: Translation<typeof english> = {
   "source.state.saving": "{done} sur {total} enregistrées",
   "source.state.ready": "À jour",
   "source.state.awaits": "À vous de décider",
+  "source.doubt": "Est-ce le même ?",
+  "source.doubt.department": "Un département a disparu, un autre est apparu avec {n} de ses membres.",
+  "source.doubt.group": "Un groupe a disparu, un autre est apparu avec {n} de ses membres.",
+  "source.doubt.meanwhile": "D'ici votre réponse, ces personnes impriment comme avant.",
+  "source.doubt.yes": "Oui, il a changé de nom",
+  "source.doubt.no": "Non, c'est un autre",
   "source.state.problem": "Illisible",
   "source.state.paused": "En pause",
   "source.counts": "{added} ajoutées, {changed} mises à jour, {left} parties",
@@ -161,6 +167,9 @@ export const sources: Translation<typeof english> = {
   "doctor.login-shared": "Deux comptes ont l'identifiant {login} : l'un créé ici, et {name} ({other}).",
   "doctor.login-shared.remedy":
     "Changez l'identifiant du compte créé ici. D'ici là, aucun ne reçoit les documents envoyés sous ce nom. Si c'est la même personne, mettez sa carte sur l'autre.",
+  "doctor.source-doubt": "Dans l'annuaire {name}, « {now} » est-il le nouveau nom de « {before} » ?",
+  "doctor.source-doubt.remedy":
+    "Répondez sur la page de l'annuaire. Pour voir la question ici : quoin sources run {subject}",
   "doctor.source-awaits": {
     one: "{n} personne manque dans l'annuaire {name}.",
     other: "{n} personnes manquent dans l'annuaire {name}.",
@@ -198,6 +207,10 @@ export const sources: Translation<typeof english> = {
   "cli.source.added": "Enregistré. {n} personnes trouvées au premier essai.",
   "cli.source.would": "Ajouterait {added}, modifierait {changed} et fermerait {left}.",
   "cli.source.done": "{read} personnes lues : {added} ajoutées, {changed} modifiées, {left} parties.",
+  "cli.source.doubt":
+    "« {now} » est-il le nouveau nom de « {unit} » ? Répondez par --same ou --other, et l'ancien nom.",
+  "cli.option.same-unit": "Un département ou un groupe qui a seulement changé de nom",
+  "cli.option.other-unit": "Un département ou un groupe dont les membres sont passés dans un autre",
   "cli.source.awaits": "{n} personnes y manquent. Pour les fermer : quoin sources run {name} --leavers {n}",
   "cli.source.none": "Aucun annuaire.",
   "source.kind.scim": "SCIM",

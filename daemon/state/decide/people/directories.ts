@@ -55,7 +55,7 @@ export interface DirectoryCommands {
      * towards the safeguard against mass removals in later sync runs.
      */
     input: { source: SourceName; run: number; counts: RunCounts; confirmed?: boolean } & Partial<
-      Pick<SourceRun, "problem" | "detail" | "awaits" | "marker">
+      Pick<SourceRun, "problem" | "detail" | "awaits" | "doubts" | "marker">
     >;
     answer: SourceRun;
   };
@@ -189,11 +189,13 @@ function continueRun(command: Command<"continue-run">, view: View): SourceRun | 
 function endRun(command: Command<"end-run">, view: View): SourceRun | Refusal {
   const run = findActiveRun(view, command);
   if ("refused" in run) return run;
-  const { counts, problem, detail, awaits, marker = run.marker, confirmed = false } = command;
+  const { counts, problem, detail, awaits, doubts, marker = run.marker, confirmed = false } = command;
   const left = confirmed ? [] : addRecentLeavers(run.left ?? [], { at: view.at, people: counts.left });
+  // A run that read nobody leaves the questions open.
+  const open = problem === undefined ? doubts : run.doubts;
   const fullAt = run.full && problem === undefined ? view.at : run.fullAt;
   const ended = withoutEmpty<SourceRun>(
-    { ...run, endedAt: view.at, fullAt, counts, problem, detail, awaits, marker, left },
+    { ...run, endedAt: view.at, fullAt, counts, problem, detail, awaits, doubts: open, marker, left },
     { full: { keepsEmpty: true } },
   );
   view.put(keys.run(command.source), ended);

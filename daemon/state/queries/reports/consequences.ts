@@ -1,4 +1,4 @@
-// The query for what a change does, before it is made or afterwards.
+// Queries about what a change does, before it is made or afterwards.
 import type { Consequences } from "#domain/consequences.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { listChangeLines } from "#state/consequences/change-lines.ts";
@@ -6,6 +6,8 @@ import { compareWithEarlier, compareWithRehearsed } from "#state/consequences/co
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
 import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
+import { PersonKinds } from "#state/people/person-kinds.ts";
+import { SampleSite } from "#state/release/sample-site.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
 
@@ -21,16 +23,37 @@ export interface ConsequenceQueries {
     };
     answer: LongWork<Consequences>;
   };
+  /** Those of the units whose members have other rights, prices, quotas or payers than people outside them. */
+  "deciding-units": {
+    input: { kind: "department" | "group"; units: readonly string[] };
+    answer: LongWork<ReadonlySet<string>>;
+  };
 }
 
 export const consequenceQueries: QueryTable<ConsequenceQueries> = {
   // The lines need no scope, because an operator can rehearse only what they may change.
   consequences: { answer: findConsequences, scope: { narrow: (query, scope) => ({ ...query, scope }) } },
+  "deciding-units": { answer: findDecidingUnits, scope: "unscoped" },
 };
+
+function* findDecidingUnits(
+  state: StateReader,
+  { kind, units }: QueryOf<ConsequenceQueries, "deciding-units">,
+): LongWork<ReadonlySet<string>> {
+  const kinds = new PersonKinds(new SampleSite(state), () => ({}));
+  const outside = kinds.imagine({});
+  const deciding = new Set<string>();
+  for (const name of units) {
+    if (kinds.imagine(kind === "group" ? { groups: [name] } : { department: name }) !== outside)
+      deciding.add(name);
+    yield;
+  }
+  return deciding;
+}
 
 function* findConsequences(
   state: StateReader,
-  { earlier, since, scope }: QueryOf<ConsequenceQueries>,
+  { earlier, since, scope }: QueryOf<ConsequenceQueries, "consequences">,
 ): LongWork<Consequences> {
   const isPast = earlier !== undefined || since !== undefined;
   const states = isPast ? compareWithEarlier(state, earlier, since) : compareWithRehearsed(state);

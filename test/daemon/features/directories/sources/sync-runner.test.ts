@@ -447,3 +447,49 @@ test("an account that was closed by hand stays closed until its source has dropp
   await read(rows(0, 3));
   assert.equal(named("p2")?.id, user);
 });
+
+/** Three people in a department that has a budget, and two in one that has no setting. */
+async function setUpDepartments(t: TestContext) {
+  const site = await setUp(t);
+  const list = (paid: string, plain = "Hall"): string =>
+    [
+      "login;department",
+      ...["a", "b", "c"].map((login) => `${login};${paid}`),
+      `d;${plain}`,
+      `e;${plain}`,
+    ].join("\n");
+  await site.read(list("Registry"));
+  const owner = { kind: "department", name: "Registry" } as const;
+  await site.accounting.execute({ name: "set-budget", by, owner, change: { pays: true } });
+  const answer = async (isSame: boolean) => {
+    const begun = await site.runs.run(school, { by, full: true, unit: { ...owner, isSame } });
+    return isRefusal(begun) ? assert.fail(begun.refused) : site.ended(begun);
+  };
+  return { ...site, list, answer };
+}
+
+test("a department with a budget that seems renamed keeps its people until the answer, and then its name is new", async (t) => {
+  const { read, list, named, answer, accounting } = await setUpDepartments(t);
+  const doubts = [{ kind: "department", name: "Registry", now: "Admissions", people: 3 }];
+  assert.deepEqual((await read(list("Admissions", "Lobby"))).doubts, doubts);
+  assert.deepEqual((await read(list("Admissions", "Lobby"))).doubts, doubts);
+  assert.deepEqual([named("a")?.department, named("d")?.department], ["Registry", "Lobby"]);
+  assert.equal((await answer(true)).doubts, undefined);
+  const later = await read(`${list("Admissions", "Lobby")}\nf;Admissions`);
+  assert.deepEqual([later.counts?.added, later.counts?.changed, later.doubts], [1, 0, undefined]);
+  assert.partialDeepStrictEqual(accounting.query({ name: "unit", kind: "department", unit: "Registry" }), {
+    unit: { title: "Admissions" },
+    members: 4,
+  });
+});
+
+test("people move once the new department is said to be another, and at once if somebody stays in the old one", async (t) => {
+  const { read, list, named, answer, runs } = await setUpDepartments(t);
+  assert.equal((await read(list("Registry").replace("a;Registry", "a;Art"))).doubts, undefined);
+  assert.equal(named("a")?.department, "Art");
+  await read(list("Admissions").replace("a;Admissions", "a;Art"));
+  assert.equal((await answer(false)).doubts, undefined);
+  assert.equal(named("b")?.department, "Admissions");
+  const unit = { kind: "department", name: "Registry", isSame: true } as const;
+  assert.ok(isRefusal(await runs.run(school, { by, full: true, unit })), "nothing is asked any more");
+});

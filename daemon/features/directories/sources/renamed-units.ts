@@ -1,0 +1,128 @@
+// Finds the departments and groups that a source seems to have renamed, and keeps their people in them until an
+// operator says whether they are the same. A unit that was renamed keeps its stored name, and gets the new one as its
+// title, by which the source's people then find it.
+import type { Accounting } from "#accounting.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { type DoubtedUnit, doubtedKinds } from "#domain/people/user-source.ts";
+import type { FoundPerson } from "./source-person.ts";
+import type { ChangedPerson, KnownPerson } from "./sync-plan.ts";
+
+type Queries = Pick<Accounting, "query">;
+type Kind = DoubtedUnit["kind"];
+type Belonging = Pick<FoundPerson["fields"], "department" | "groups">;
+
+/** For each kind of unit, the stored name that stands for a name in the source. */
+export type UnitNames = Readonly<Record<Kind, ReadonlyMap<string, string>>>;
+
+/** An operator can answer only so many questions, and a run's record has to hold them. */
+const maxDoubts = 50;
+
+const listUnits = ({ department, groups = [] }: Belonging, kind: Kind): readonly string[] =>
+  kind === "group" ? groups : department ? [department] : [];
+
+const toUnitNames = (list: (kind: Kind) => (readonly [string, string])[]): UnitNames => ({
+  department: new Map(list("department")),
+  group: new Map(list("group")),
+});
+
+/** Lists the units of a source by their titles, unless another unit has that title as its name. */
+export const readUnitNames = (accounting: Queries, source: SourceName): UnitNames =>
+  toUnitNames((kind) =>
+    accounting
+      .query({ name: "units", kind })
+      .flatMap(({ unit: { name, title, source: from } }) =>
+        from === source && title && !accounting.query({ name: "unit", kind, unit: title })
+          ? [[title, name] as const]
+          : [],
+      ),
+  );
+
+/** Returns the very same person if none of their units has another name. */
+export function withUnitNames(person: FoundPerson, names: UnitNames): FoundPerson {
+  const { department, groups } = person.fields;
+  const hasOther = (kind: Kind): boolean =>
+    listUnits(person.fields, kind).some((name) => names[kind].has(name));
+  if (!doubtedKinds.some(hasOther)) return person;
+  const fields = {
+    ...person.fields,
+    ...(department && { department: names.department.get(department) ?? department }),
+    ...(groups && { groups: [...new Set(groups.map((name) => names.group.get(name) ?? name))] }),
+  };
+  return { ...person, fields };
+}
+
+/** How many people leave a unit, and how many of them come to each other one. */
+interface Departures {
+  people: number;
+  readonly to: Map<string, number>;
+}
+
+function* countDepartures(
+  accounting: Queries,
+  changed: readonly ChangedPerson[],
+  known: ReadonlyMap<string, KnownPerson>,
+): LongWork<Record<Kind, Map<string, Departures>>> {
+  const departures = { department: new Map<string, Departures>(), group: new Map<string, Departures>() };
+  for (const { person } of changed) {
+    const id = known.get(person.id)?.user;
+    const user = id && accounting.query({ name: "user", id });
+    if (!user || user.closed) continue;
+    for (const kind of doubtedKinds) {
+      const [before, now] = [listUnits(user, kind), listUnits({ ...user, ...person.fields }, kind)];
+      const gained = now.filter((name) => !before.includes(name));
+      for (const lost of before.filter((name) => !now.includes(name))) {
+        const from = departures[kind].get(lost) ?? { people: 0, to: new Map<string, number>() };
+        departures[kind].set(lost, from);
+        from.people += 1;
+        for (const name of gained) from.to.set(name, (from.to.get(name) ?? 0) + 1);
+      }
+    }
+    yield;
+  }
+  return departures;
+}
+
+/**
+ * Lists the units that all their people leave, most of them for one that is new. Nothing is asked about a single
+ * person, or about a unit on which nobody's printing depends.
+ */
+export function* findDoubtedUnits(
+  accounting: Queries,
+  changed: readonly ChangedPerson[],
+  known: ReadonlyMap<string, KnownPerson>,
+): LongWork<DoubtedUnit[]> {
+  const departures = yield* countDepartures(accounting, changed, known);
+  const doubts: DoubtedUnit[] = [];
+  for (const kind of doubtedKinds) {
+    const find = (unit: string) => accounting.query({ name: "unit", kind, unit });
+    const candidates = [...departures[kind]].flatMap(([name, { people, to }]) => {
+      if (people < (find(name)?.members ?? 0)) return [];
+      const [likeliest] = [...to].filter(([now]) => !find(now)).sort(([, a], [, b]) => b - a);
+      return likeliest && likeliest[1] > Math.max(1, people / 2)
+        ? [{ kind, name, now: likeliest[0], people: likeliest[1] }]
+        : [];
+    });
+    if (candidates.length === 0) continue;
+    const units = candidates.map(({ name }) => name);
+    const deciding = yield* accounting.query({ name: "deciding-units", kind, units });
+    // Two units that become one are merged, not renamed.
+    const byNewName = Map.groupBy(
+      candidates.filter(({ name }) => deciding.has(name)),
+      ({ now }) => now,
+    );
+    doubts.push(...byNewName.values().flatMap((same) => (same.length === 1 ? same : [])));
+  }
+  return doubts.slice(0, maxDoubts);
+}
+
+/** Keeps people in the units that are in doubt. Without a digest, the next run reads them again. */
+export function holdBack(changed: readonly ChangedPerson[], doubts: readonly DoubtedUnit[]): ChangedPerson[] {
+  const names = toUnitNames((kind) =>
+    doubts.flatMap((doubt) => (doubt.kind === kind ? [[doubt.now, doubt.name] as const] : [])),
+  );
+  return changed.map((each) => {
+    const person = withUnitNames(each.person, names);
+    return person === each.person ? each : { ...each, person, digest: "" };
+  });
+}
