@@ -48,9 +48,10 @@ export interface ExecutorOptions<Command, Outcome, Stamp> {
   /**
    * Creates the metadata that `decide` gets with a command, such as the time. `order` is the command's place
    * in its batch. `isMixed` says that it may read newer values of some keys beside older ones of others. Such
-   * records can contradict each other, and its commit would then fail.
+   * records can contradict each other, and its commit would then fail. `pendingKeys` lists the keys that it reads in
+   * a newer state than the projection has, which a search of the projection would miss.
    */
-  readonly stamp: (order: number, isMixed: boolean) => Stamp;
+  readonly stamp: (order: number, isMixed: boolean, pendingKeys: () => readonly string[]) => Stamp;
   /** Called with each committed batch before its commands resolve. Must not throw or block. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
   /**
@@ -168,13 +169,14 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     const { projection, decide, stamp } = this.#options;
     if (projection.revision >= this.#newerUpTo) this.#newerValues.clear();
     const decided: QueuedProposal<Command, Outcome>[] = [];
+    const pendingKeys = (): string[] => [...this.#newerValues.keys(), ...batch.writes.keys()];
     let taken = 0;
     for (const proposal of this.#waiting) {
       try {
         const decision = decide(
           proposal.command,
           batch.read,
-          stamp(decided.length, this.#newerValues.size > 0),
+          stamp(decided.length, this.#newerValues.size > 0, pendingKeys),
         );
         if (!batch.add(decision.reads, decision.writes)) {
           if (decided.length > 0) break; // the batch is full, so this command is run again in the next one

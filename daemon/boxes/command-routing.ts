@@ -59,7 +59,7 @@ export function startCommandRouting(
           }),
         );
       },
-      stamp: (order, isMixed) => ({ at: now(), order, isMixed }),
+      stamp: (order, isMixed, pendingKeys) => ({ at: now(), order, isMixed, pendingKeys }),
       pause: () => clock.sleep(electionRetryMs * patience),
     });
     const records = createRecordReader(replica);

@@ -317,7 +317,8 @@ export interface RefusalFacts extends ExtraFacts {
   "public-address-unreadable": None;
   "logo-too-large": None;
   "logo-unreadable": None;
-  "still-in-use": Thing;
+  // With `removed`, the thing is what uses it. `n` counts the documents that wait in a queue.
+  "still-in-use": Thing & { titles?: string; removedKind?: string; removed?: string; n?: number };
   "group-inherited": Named; // the person is in the group only through their department or another group
   // A group would be in itself (`circle`), in a `closed` group, or over `n` levels deep.
   "nesting-impossible": { circle?: string; closed?: string; n?: number };

@@ -274,6 +274,7 @@ async function openAccounting(
         accountsLabeled,
         storedGroup: (unit) => accounting.query({ name: "unit", kind: "group", unit })?.unit,
         loginHolder: (login, at) => accounting.query({ name: "login-holder", login, at }),
+        keysNaming: (named, prefix) => accounting.query({ name: "keys-naming", named, prefix }),
         ownershipOf: (reach) => accounting.query({ name: "ownership", reach }),
       },
       books.findCommand,

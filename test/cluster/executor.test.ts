@@ -204,6 +204,17 @@ describe("the executor's limits", () => {
     }
     assert.deepEqual(stamped, [false, true, false, false]);
   });
+
+  test("a command's stamp lists the keys that a lagging replica lacks, and those of its own batch", async () => {
+    const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
+    const stamped: (readonly string[])[] = [];
+    const stamp = (_order: number, _isMixed: boolean, pendingKeys: () => readonly string[]): number =>
+      stamped.push(pendingKeys());
+    const executor = world.executorOn(world.store, frozen, { stamp });
+    await executor.propose(addCommand("a"));
+    await Promise.all([executor.propose(addCommand("b")), executor.propose(addCommand("c"))]);
+    assert.deepEqual(stamped, [[], ["a"], ["a", "b"]]);
+  });
 });
 
 test("a command waits for the local replica to catch up when a key that it depends on has changed", async () => {

@@ -21,6 +21,8 @@ const fixedElsewhere: readonly FindingCode[] = [
   "data-open",
   "data-readonly",
   "data-unreadable",
+  "name-dangles",
+  "name-needed",
   "no-answer",
   "no-engine",
   "no-poppler",

@@ -185,6 +185,7 @@ export const auditActs = {
   "checklist changed": { thing: "boxes" },
   "cut plan set": { thing: "boxes" },
   "establishment set": { thing: "boxes" },
+  "dangling name dropped": { thing: "boxes" },
   "address marked shared": { thing: "boxes" },
   "address marked private": { thing: "boxes" },
   "network set": { thing: "boxes" },

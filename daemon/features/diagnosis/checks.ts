@@ -79,6 +79,7 @@ import {
   checkUnconfirmed,
   checkUnexplainedPages,
 } from "./findings/printing.ts";
+import { checkReferences } from "./findings/references.ts";
 import { checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
 import { checkExposedSecrets, checkSharedSettings, checkZone } from "./findings/settings.ts";
 import { checkLostSecrets, checkTakeovers } from "./findings/takeover.ts";
@@ -112,6 +113,7 @@ export const checkSite = (context: DiagnosisContext, language: Language): Promis
     () => checkSecondFactors(context),
     () => checkApiKeys(context),
     () => checkLeavers(context),
+    () => checkReferences(context, language),
     () => checkCredentials(context),
     () => checkSignInServices(context, language),
     () => checkSharedLogins(context),

@@ -1,8 +1,10 @@
 // The API handlers of the diagnosis feature.
 
 import { describeTestResult, testNameOfBoxes, testPublicAddress } from "#features/network/index.ts";
+import { dropDanglingNames } from "#http/dangling-names.ts";
 import type { Handlers } from "#http/handler.ts";
 import own from "#package.json" with { type: "json" };
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { nodeVersion } from "#runtime/machine.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import { listDestinationViews } from "./connections/destinations.ts";
@@ -92,4 +94,13 @@ export const handlers: Handlers<typeof routes, DiagnosisContext> = {
   "GET /api/v1/findings": async (context, { language }) => ({
     findings: await listFindings(context, language),
   }),
+
+  "DELETE /api/v1/dangling-names": async (context, { by }) => {
+    const dangling = await finishInTurns(context.accounting.query({ name: "dangling-names" }));
+    return dropDanglingNames(
+      context,
+      dangling.filter(({ isNeeded }) => !isNeeded),
+      by,
+    );
+  },
 };

@@ -101,6 +101,8 @@ export const leaseRecords: RecordTable<LeaseRecords> = {
       fields: leaseFields,
     },
     isKept: true,
+    // Invoices still come after a machine has gone back.
+    references: { fields: { printer: "kept" } },
     texts: { lessor: "label", machine: "label", reference: "label" },
   },
 };

@@ -9,5 +9,5 @@ export interface MeterRecords {
 }
 
 export const meterRecords: RecordTable<MeterRecords> = {
-  "/q/meter/": { effects: "none", endsWithDevice: true },
+  "/q/meter/": { effects: "none", references: { keyedBy: { names: "device", key: meterKey }, fields: {} } },
 };

@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { ContractName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { PaymentContract } from "#domain/money/payment.ts";
-import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import { isSafeAddress } from "#features/sign-in/index.ts";
 import type { HandlerInput } from "#http/route.ts";
 import type { Outcome } from "#state/commands.ts";
@@ -123,12 +123,5 @@ export async function removeContract(
   by: Actor,
 ): Promise<Outcome<"remove-payment-contract"> | Refusal> {
   if (!accounting.query({ name: "payment-contract", contract })) return notFound("contract", contract);
-  // Refuse while payments are open, because checking their status needs the contract's secrets.
-  const isUsed = accounting
-    .query({ name: "payments-open" })
-    .some(
-      (payment) => payment.contract === contract && (payment.state === "open" || payment.state === "pending"),
-    );
-  if (isUsed) return refuse("still-in-use", { kind: "contract", name: contract });
   return accounting.execute({ name: "remove-payment-contract", by, contract });
 }

@@ -6,7 +6,6 @@ import { findNamedBox } from "#domain/boxes/box-names.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId, SourceName } from "#domain/ids.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
-import { displayName } from "#domain/printers/printing.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { withUser } from "#http/find-user.ts";
@@ -107,7 +106,7 @@ export async function setUnit(
   return { unit: outcome, members };
 }
 
-/** Removes a site, group, department or activity, unless it has members or printers. */
+/** Removes a site, group, department or activity, unless it has members. */
 export async function removeUnit(
   core: Core,
   { kind, name }: UnitKey,
@@ -115,11 +114,6 @@ export async function removeUnit(
 ): Promise<Outcome<"remove-unit">> {
   const found = core.accounting.query({ name: "unit", kind, unit: name });
   if (!found) return notFound(kind, name);
-  const printer =
-    kind === "site"
-      ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)
-      : undefined;
-  if (printer) return refuse("still-in-use", { kind: "printer", name: displayName(printer) });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
   return core.accounting.execute({ name: "remove-unit", by, kind, unit: found.unit.name });
 }

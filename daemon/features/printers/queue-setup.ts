@@ -6,7 +6,8 @@ import type { PrinterName, QueueName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { QueueDriver } from "#domain/printers/queue-driver.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { dropDanglingNames } from "#http/dangling-names.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
 import type { queueRoutes } from "./routes/queues.ts";
@@ -51,13 +52,19 @@ const buildPauseField = (paused: boolean, before: Queue | undefined): Pick<Queue
   pausedSince: paused ? before?.pausedSince || 0 : false,
 });
 
-/** Removes a queue. With `ifEmpty`, refuses while it holds jobs. */
-export const removeQueue = async (
+/** Removes a queue in which no document waits. With `ifEmpty`, one that is being printed keeps it too. */
+export async function removeQueue(
   { accounting }: Core,
   queue: QueueName,
   { ifEmpty }: { readonly ifEmpty?: boolean },
   by: Actor,
-): Promise<Outcome<"remove-queue">> =>
-  ifEmpty && accounting.query({ name: "jobs", queue }).length > 0
-    ? refuse("still-in-use", { kind: "queue", name: queue })
-    : accounting.execute({ name: "remove-queue", by, queue });
+): Promise<Outcome<"remove-queue">> {
+  if (ifEmpty && accounting.query({ name: "jobs", queue }).length > 0)
+    return refuse("still-in-use", { kind: "queue", name: queue });
+  const outcome = await accounting.execute({ name: "remove-queue", by, queue });
+  // It may have had more personal addresses than one transaction takes. If this is refused, they are a task.
+  const named = { kind: "queue", name: queue } as const;
+  if (!isRefusal(outcome) && accounting.query({ name: "keys-naming", named, prefix: "/q/token/" }).length > 0)
+    await dropDanglingNames({ accounting }, [named], by);
+  return outcome;
+}

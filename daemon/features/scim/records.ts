@@ -22,8 +22,11 @@ export interface ScimRecordTypes {
 }
 
 export const scimRecords: RecordTable<ScimRecordTypes> = {
-  "/q/scim-resource/": { effects: "none" },
+  "/q/scim-resource/": { effects: "none", references: { fields: { source: "own-command" } } },
   "/q/scim-lookup/": { effects: "none" },
-  "/q/scim-member/": { effects: "none" },
-  "/q/scim-changes/": { effects: "none" },
+  "/q/scim-member/": {
+    effects: "none",
+    references: { fields: { source: "own-command", group: "own-command" } },
+  },
+  "/q/scim-changes/": { effects: "none", references: { fields: { source: "own-command" } } },
 };

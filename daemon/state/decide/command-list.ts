@@ -85,6 +85,7 @@ import { type CopierCommands, copierCommands } from "./printers/copier-setup.ts"
 import { type PrinterCommands, printerCommands } from "./printers/printers.ts";
 import { type QueueCommands, queueCommands } from "./printers/queues.ts";
 import { type TerminalCommands, terminalCommands } from "./printers/terminals.ts";
+import { type DanglingNameCommands, danglingNameCommands } from "./references/dangling-names.ts";
 import { type AlertCommands, alertCommands } from "./reports/alerts.ts";
 import { type AuditCommands, auditCommands } from "./reports/audit.ts";
 import { type IncidentCommands, incidentCommands } from "./reports/incidents.ts";
@@ -182,6 +183,7 @@ export interface AllCommands
     SecretWithdrawalCommands,
     AuditCommands,
     UndoCommands,
+    DanglingNameCommands,
     ExecutedCommands,
     SystemCommands {}
 
@@ -274,6 +276,7 @@ const commands: CommandTable<AllCommands> = {
   ...secretWithdrawalCommands,
   ...auditCommands,
   ...undoCommands,
+  ...danglingNameCommands,
   ...executedCommands,
 };
 

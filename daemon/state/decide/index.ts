@@ -30,6 +30,7 @@ import { assertAccounts } from "./money/account-assertions.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
+import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
 import { keepStep } from "./undo/keep-step.ts";
 import { checkMayStillAct } from "./undo/undo-rights.ts";
@@ -113,6 +114,8 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   if (isRefusal(outcome)) return outcome;
   const refused = safeguards && checkSafeguards(safeguards, listEffects(view, command.by));
   if (refused) return refused;
+  const inUse = applyReferences(view, command);
+  if (inUse) return inUse;
   assertAccounts(view);
   endUnfitSlips(view, command);
   recordAccountControl(view, command);

@@ -122,7 +122,7 @@ export const auditedRecords = [
     printers.readerProfileFields,
   ),
 
-  audit(["price set", "price removed"], under("/q/price/"), money.priceProfileFields),
+  audit(["price set", "price removed"], under("/q/price/", byName), money.priceProfileFields),
   audit(["regular grant set", "regular grant removed"], ofGroup("grant-plans"), money.grantPlanFields),
   audit(["till added", "till changed", "till removed"], under("/q/till/", byName), money.tillFields),
   audit(contractActs, under("/q/contract/"), money.contractFields),

@@ -37,6 +37,7 @@ import { type TerminalQueries, terminalQueries } from "./printers/terminals.ts";
 import type { QueryTable } from "./query-table.ts";
 import { type ConsequenceQueries, consequenceQueries } from "./reports/consequences.ts";
 import { type NotificationQueries, notificationQueries } from "./reports/notifications.ts";
+import { type ReferenceQueries, referenceQueries } from "./reports/references.ts";
 import { type ReportQueries, reportQueries } from "./reports/reports.ts";
 
 export interface AllQueries
@@ -69,6 +70,7 @@ export interface AllQueries
     ConsequenceQueries,
     NotificationQueries,
     IntegrationQueries,
+    ReferenceQueries,
     VoterSecretQueries,
     OperatorQueries,
     CredentialTrustQueries,
@@ -108,6 +110,7 @@ export const queries: QueryTable<AllQueries> = {
   ...consequenceQueries,
   ...notificationQueries,
   ...integrationQueries,
+  ...referenceQueries,
   ...voterSecretQueries,
   ...operatorQueries,
   ...credentialTrustQueries,

@@ -4,6 +4,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import type { Effect } from "#domain/access/safeguards.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import type { FieldTable } from "../fields/field-table.ts";
+import type { NamesOthers, ReferenceEntry } from "../references/reference.ts";
 
 export interface RecordChange<R> {
   readonly before: R | undefined;
@@ -20,11 +21,16 @@ export interface RecordEntry<R> {
   readonly audit?: { readonly acts: readonly AuditAct[]; readonly fields: FieldTable<R> };
   /** Keeps the records parsed in memory, for queries that list them often (`kept-records.ts`). */
   readonly isKept?: true;
-  /** The key ends in a printer's name or `copier:NAME`, and the record is deleted with that device. */
-  readonly endsWithDevice?: true;
+  /** What becomes of the record when something that it names is removed. Needed if it names anything. */
+  readonly references?: unknown;
   /** The fields in which an erasure looks for names, besides the usual ones such as `note`. */
   readonly texts?: Readonly<Record<string, "label" | "typed">>;
 }
 
 /** One entry for each key prefix of the interface `T`. */
-export type RecordTable<T> = { readonly [P in keyof T]: RecordEntry<T[P]> };
+export type RecordTable<T> = {
+  readonly [P in keyof T]: RecordEntry<T[P]> &
+    (NamesOthers<T[P]> extends true
+      ? { readonly references: ReferenceEntry<T[P]> }
+      : { readonly references?: ReferenceEntry<T[P]> });
+};

@@ -9,6 +9,7 @@ import type { BudgetOwner } from "#domain/limits/purse.ts";
 import { type AuditRow, fieldsWithInnerTexts, type Row } from "#domain/money/ledger.ts";
 import type { Unit } from "#domain/people/organisational-unit.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
+import type { Named } from "#domain/references.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import type { OwnedThings } from "../access/owned-things.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
@@ -239,6 +240,10 @@ export interface Stamp {
   readonly accountsLabeled?: (label: string) => readonly BudgetOwner[];
   /** Finds the record of a group, however its name is spelled. No condition of the transaction either. */
   readonly storedGroup?: (name: string) => Unit | undefined;
+  /** Lists the keys under a prefix whose records name a thing, as this box's copy of the state has them. */
+  readonly keysNaming?: (named: Named, prefix: string) => readonly string[];
+  /** Lists the keys that the decision reads in a newer state than that copy has, such as those of its own batch. */
+  readonly pendingKeys?: () => readonly string[];
   /** Tells what lies wholly within some sites and departments. Its searches are no conditions either. */
   readonly ownershipOf?: (reach: Required<RoleScope>) => OwnedThings;
 }

@@ -342,6 +342,12 @@ export const problems = {
   "refused.too-large-to-store.parts": "This changes too much at once. Do it in smaller parts.",
   "refused.too-large-to-store.long": "This name is too long to save. Choose a shorter one.",
   "refused.still-in-use": "This can't be removed: it is still in use.",
+  "refused.still-in-use.by":
+    "The {removedKind} “{removed}” can't be removed: it is still in use ({kind}: {titles}).",
+  "refused.still-in-use.documents": {
+    one: "{n} document waits in the queue “{name}”. Move or delete it first.",
+    other: "{n} documents wait in the queue “{name}”. Move or delete them first.",
+  },
   "refused.still-in-use.named": "The {kind} “{name}” can't be removed: it is still in use.",
   "refused.strength-too-low": "The sender couldn't be verified. Sign in, then send the document again.",
 

@@ -379,6 +379,12 @@ export const problems: Translation<typeof english> = {
   "refused.too-large-to-store.long":
     "Ce nom est trop long pour être enregistré. Choisissez-en un plus court.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
+  "refused.still-in-use.by":
+    "Suppression impossible : {removedKind} « {removed} » sert encore ({kind} : {titles}).",
+  "refused.still-in-use.documents": {
+    one: "{n} document attend dans la file « {name} ». Déplacez-le ou supprimez-le d'abord.",
+    other: "{n} documents attendent dans la file « {name} ». Déplacez-les ou supprimez-les d'abord.",
+  },
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
   "refused.strength-too-low":
     "L'expéditeur n'a pas pu être vérifié. Connectez-vous, puis renvoyez le document.",

@@ -153,7 +153,7 @@ function formatString(language: Language, name: keyof AnyFacts, fact: string, cu
   if (name === "resized") return sizeText(language, fact);
   if (name === "reason") return reasonSentence(language, fact) ?? fact;
   const thing = `thing.${fact.replaceAll(" ", "-")}`;
-  if (name === "kind" && isKey(thing)) return fill(language, thing, {});
+  if ((name === "kind" || name === "removedKind") && isKey(thing)) return fill(language, thing, {});
   const option = `lacks.${fact}`;
   if (name === "option" && isKey(option)) return fill(language, option, {});
   const right = `right.${fact}`;

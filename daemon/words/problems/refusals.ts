@@ -494,7 +494,14 @@ export const refusalRules = {
   "public-address-unreadable": badRequest,
   "logo-too-large": unusable,
   "logo-unreadable": unusable,
-  "still-in-use": { ...conflict, more: { named: ["kind", "name"] } },
+  "still-in-use": {
+    ...conflict,
+    more: {
+      by: ["removedKind", "removed", "kind", "titles"],
+      documents: ["name", "n"],
+      named: ["kind", "name"],
+    },
+  },
   "strength-too-low": { ...forbidden, reason: "account-info-needed" },
   "test-page-not-printed": { ...conflict, more: { reason: ["name", "reason"] } },
   "receipt-counted": conflict,

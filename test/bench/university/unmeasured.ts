@@ -32,6 +32,7 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "POST /tills/{till}/vouchers",
   ],
   "it is one transaction, whose size is limited whatever the site's": ["POST /undo"],
+  "it needs names that an earlier release left behind": ["DELETE /dangling-names"],
   "it needs boxes whose settings differ": ["POST /settings/choice"],
   "it writes one record, about an address other than the benchmark's own": [
     "PUT /shared-addresses/{address}",

@@ -367,6 +367,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "PUT /api/v1/transfers": "mts",
   "GET /api/v1/ledger/entries": "mlhuts",
   "GET /api/v1/ledger/vat": "muts",
+  "DELETE /api/v1/dangling-names": "mts",
   "GET /api/v1/findings": "mnts",
   "GET /api/v1/audit/changes": "mluts",
   "GET /api/v1/audit/changes/file": "mluts",

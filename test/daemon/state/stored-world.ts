@@ -16,7 +16,12 @@ function readText(world: World, key: string): { value: string; revision: number 
 
 /** Decides a command without applying it. */
 export const decideAside = (world: World, command: Command): DecisionOnKeys =>
-  decideOnKeys(command, (key) => readText(world, key), { at: world.now, box, order: 0 });
+  decideOnKeys(command, (key) => readText(world, key), {
+    at: world.now,
+    box,
+    order: 0,
+    keysNaming: world.keysNaming,
+  });
 
 export const rehearseIn = (world: World, reader: StateReader) =>
   startRehearsal(

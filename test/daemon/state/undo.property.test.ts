@@ -10,7 +10,11 @@ import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
 import type { World } from "./world.ts";
 
-const kinds = (Object.keys(samples) as CommandName[]).filter((name) => mayBeUndone({ name } as Command) && name !== "report-copier");
+/** The second can make the box an observer, at which an undo needs a browser. */
+const leftOut: readonly CommandName[] = ["report-copier", "report-box"];
+const kinds = (Object.keys(samples) as CommandName[]).filter(
+  (name) => mayBeUndone({ name } as Command) && !leftOut.includes(name),
+);
 
 /** What tells that the act and its undo took place. */
 const traceKeys = /^\/k\/(row|receipt|kept-step)\/|^\/q\/(kept-act\/|mail-order\/|config$|count\/audit$)/;

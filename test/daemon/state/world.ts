@@ -11,6 +11,7 @@ import { decide } from "#state/decide/index.ts";
 import { findViolations } from "#state/invariants.ts";
 import { listAccountsLabeled } from "#state/money/account-labels.ts";
 import { People } from "#state/people/people.ts";
+import { listKeysNaming } from "#state/references/naming-records.ts";
 import type { Key, Prefix, RecordOf, Records } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import { type EarlierRows, type Stamp, View } from "#state/storage/transaction-view.ts";
@@ -38,6 +39,9 @@ export class World {
   /** A fake box replaces this by one that also knows its jobs. */
   ownershipOf: NonNullable<Stamp["ownershipOf"]> = (reach) =>
     new Ownership(partial<StateReader>({ ...this.reader, people: new People(this.reader).index }), reach);
+
+  readonly keysNaming: NonNullable<Stamp["keysNaming"]> = (named, prefix) =>
+    listKeysNaming(this.reader, named, prefix);
 
   get(key: string): unknown {
     return this.records.get(key)?.value;
@@ -82,6 +86,7 @@ export class World {
           .filter(({ to, endsAt }) => to === user && this.now < endsAt)
           .map(({ from }) => from),
       ownershipOf: this.ownershipOf,
+      keysNaming: this.keysNaming,
       accountsLabeled: (label: string) => listAccountsLabeled(this.reader, label),
       ...defined({ userSigningInBy: this.userSigningInBy }),
     };

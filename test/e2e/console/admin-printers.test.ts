@@ -129,7 +129,7 @@ test("the console prints a free, logged test page or explains why not, and finds
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name: "Retirer" }).click();
   // must be the new refusal, not the previous action's
-  await page.getByText("Suppression impossible : file « school »").waitFor();
+  await page.getByText("sert encore (file : ").waitFor();
   assert.deepEqual(await fetchEndedJobs(box), []);
   const { lines } = await box.client.call("GET /api/v1/log", { query: { text: "test page odile" } });
   assert.deepEqual(

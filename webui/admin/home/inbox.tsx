@@ -21,6 +21,7 @@ import {
   formatSince,
   toneOfAlert,
 } from "../printers/printer/printer-state.tsx";
+import { DanglingNamesLine } from "./dangling-names-task.tsx";
 import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
@@ -92,6 +93,7 @@ function Task({ task }: { readonly task: TaskView }) {
     case "pile":
       return <PileLine task={task} />;
     case "finding":
+      if (task.finding.code === "name-dangles") return <DanglingNamesLine task={task} />;
       return task.similar ? <FoldedFindingsLine task={task} /> : <FindingLine task={task} />;
     default:
       return <Slot name="task" with={{ task }} />;

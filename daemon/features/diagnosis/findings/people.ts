@@ -60,10 +60,6 @@ export function* checkLeavers({ accounting, scope }: Core): Iterable<FindingFact
   for (const { login, name, leftSource } of accounting.query({ name: "role-holders" }))
     if (leftSource !== undefined)
       yield { level: "needs", code: "leaver-role", subject: login, facts: { person: name || login } };
-  const names = accounting
-    .query({ name: "leaver-rules" })
-    .map(({ title, leaver }) => `${title} (${leaver.name || leaver.login})`);
-  if (names.length > 0) yield { level: "needs", code: "leaver-rule", facts: { names: joinNames(names) } };
   const titles = accounting.query({ name: "budgets" }).flatMap(({ owner }) => {
     const { manager, title = owner.name } = accounting.query({ name: "budget", owner }) ?? {};
     return manager && accounting.query({ name: "user", id: manager })?.closed ? title : [];

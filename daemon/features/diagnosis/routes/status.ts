@@ -3,7 +3,7 @@ import { z } from "zod";
 import { shutOutReasons } from "#domain/boxes/offline-status.ts";
 import { verification } from "#features/credit/routes.ts";
 import { clockView } from "#features/network/routes.ts";
-import { defineRoutes } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { optionalFlag, time } from "#http/schemas/shapes.ts";
 import type { ReportedCode } from "#words/finding-codes.ts";
 
@@ -111,5 +111,14 @@ export const boxRoutes = defineRoutes("box", {
     summary: { en: "Detected problems and their remedies", fr: "Les problèmes détectés et leurs solutions" },
     permission: "box.see",
     answer: z.object({ findings: z.array(finding) }),
+  },
+  "DELETE /api/v1/dangling-names": {
+    summary: {
+      en: "Take the names of removed things out of the settings that still have them",
+      fr: "Retirer des réglages les noms d'éléments supprimés qui y restent",
+    },
+    permission: "settings.change",
+    ...usualSafeguards,
+    answer: z.object({ dropped: z.number().int() }),
   },
 });

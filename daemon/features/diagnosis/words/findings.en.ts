@@ -1,6 +1,15 @@
 // English texts for the headline of the findings, and for findings about the cluster and backups.
 
 export const findings = {
+  "doctor.name-needed": "Removed, but still needed: {names}.",
+  "doctor.name-needed.remedy": "Add it again under the same name, or choose another where it is needed.",
+  "doctor.name-dangles": "Removed, but still named: {names}.",
+  "doctor.name-dangles.remedy":
+    "Clear these names on the home page, or they will apply to whatever gets them next. A rule that depends on one is switched off.",
+  "reference.named": "{kind} “{name}”",
+  "reference.drop": "Clear these names",
+  "reference.dropped": "The names are cleared.",
+  "thing.right": "rights",
   "findings.none": "Everything works.",
   "findings.advice": "Nothing urgent, but there is advice to read.",
   "findings.needs": { one: "{n} problem to fix.", other: "{n} problems to fix." },

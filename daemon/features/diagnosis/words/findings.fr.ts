@@ -3,6 +3,15 @@ import type { Translation } from "#words/shape.ts";
 import type { findings as english } from "./findings.en.ts";
 
 export const findings: Translation<typeof english> = {
+  "doctor.name-needed": "Des éléments supprimés sont encore nécessaires : {names}.",
+  "doctor.name-needed.remedy": "Recréez-les sous le même nom, ou choisissez-en d'autres là où ils servent.",
+  "doctor.name-dangles": "Des éléments supprimés sont encore cités : {names}.",
+  "doctor.name-dangles.remedy":
+    "Retirez ces noms depuis l'accueil, sinon ils vaudront pour ce qui les reprendra. Une règle qui en dépend est désactivée.",
+  "reference.named": "{kind} « {name} »",
+  "reference.drop": "Retirer ces noms",
+  "reference.dropped": "Les noms sont retirés.",
+  "thing.right": "droits",
   "findings.none": "Tout fonctionne.",
   "findings.advice": "Rien d'urgent, mais des conseils sont à lire.",
   "findings.needs": { one: "{n} problème à régler.", other: "{n} problèmes à régler." },

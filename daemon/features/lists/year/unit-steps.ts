@@ -44,7 +44,10 @@ export async function undoUnitStep(
     if (isRefusal(await accounting.execute({ name: "set-quota", by, quota: { ...before, now: true } })))
       return false;
   }
-  return !wasCreated || !isRefusal(await accounting.execute({ name: "remove-unit", by, kind, unit: name }));
+  return (
+    !wasCreated ||
+    !isRefusal(await accounting.execute({ name: "remove-unit", by, kind, unit: name, onlyRecord: true }))
+  );
 }
 
 /** Takes the imported balance back and removes the budget. One that was charged, changed or set as a payer stays. */

@@ -166,8 +166,8 @@ export const priceRoutes = defineRoutes("prices", {
   },
   "DELETE /api/v1/prices/{price}": {
     summary: {
-      en: "Remove a price profile that no printer uses",
-      fr: "Retirer un profil de prix qu'aucune imprimante n'utilise",
+      en: "Remove a price profile that no printer or copier uses",
+      fr: "Retirer un profil de prix qu'aucune imprimante ni aucun copieur n'utilise",
     },
     permission: "local.change",
     ...usualSafeguards,

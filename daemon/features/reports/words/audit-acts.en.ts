@@ -149,6 +149,7 @@ export const auditActs = {
   "audit.act.setting changed": "{by} changed the setting “{subject}”.",
   "audit.act.checklist changed": "{by} changed the list of first steps.",
   "audit.act.cut plan set": "{by} set the plan for outages.",
+  "audit.act.dangling name dropped": "{by} took “{subject}”, which no longer exists, out of the settings.",
   "audit.act.establishment set": "{by} set the establishment's name and logo.",
   "audit.act.place set": "{by} set the language, currency and time zone.",
   "audit.act.taught name removed": "{by} removed a recognised computer of {subject}.",

@@ -150,6 +150,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.setting changed": "{by} a modifié le réglage « {subject} ».",
   "audit.act.checklist changed": "{by} a modifié la liste des premiers pas.",
   "audit.act.cut plan set": "{by} a réglé le plan en cas de coupure.",
+  "audit.act.dangling name dropped": "{by} a retiré des réglages « {subject} », qui n'existe plus.",
   "audit.act.establishment set": "{by} a réglé le nom et le logo de l'établissement.",
   "audit.act.place set": "{by} a réglé la langue, la monnaie et le fuseau horaire.",
   "audit.act.taught name removed": "{by} a retiré un ordinateur reconnu de {subject}.",

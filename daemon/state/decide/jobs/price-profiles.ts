@@ -24,10 +24,8 @@ import { auditChange, versionConflict } from "../printers/setup-changes.ts";
 export interface PriceCommands {
   /** Sets a price profile; omitted paper sizes keep their prices. */
   "set-price": { input: { profile: PriceChange } & SeenVersion; answer: PriceProfile };
-  /**
-   * Refused while a printer uses the price profile. `usedBy` lists the printers that the caller saw using it.
-   */
-  "remove-price": { input: { price: PriceName; usedBy: readonly PrinterName[] }; answer: Done };
+  /** Only a box of the previous release reads `usedBy`, the printers that have the price profile. */
+  "remove-price": { input: { price: PriceName; usedBy?: readonly PrinterName[] }; answer: Done };
 }
 
 export const priceCommands: CommandTable<PriceCommands> = {
@@ -40,7 +38,6 @@ type Command<N extends keyof PriceCommands> = CommandOf<PriceCommands, N>;
 export const defaultPrice = "default" as PriceName;
 /** Maximum price factor in permille: 100 times the base price. */
 const maxPermille = 100_000;
-const maxNamesShown = 5;
 
 function setPrice(command: Command<"set-price">, view: View): PriceProfile | Refusal {
   const { name, from, ...change } = command.profile;
@@ -117,9 +114,6 @@ function validatePrices(typed: Prices): Refusal | undefined {
 
 function removePrice(command: Command<"remove-price">, view: View): Done | Refusal {
   if (!view.get(keys.price(command.price))) return notFound("price", command.price);
-  const using = command.usedBy.filter((name) => view.get(keys.printer(name))?.price === command.price);
-  if (using.length > 0)
-    return refuse("still-in-use", { kind: "printer", name: using.slice(0, maxNamesShown).join(", ") });
   view.delete(keys.price(command.price));
   return auditChange(view, command, "price removed", command.price);
 }

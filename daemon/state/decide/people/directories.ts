@@ -150,7 +150,7 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
 function removeSource(command: Command<"remove-source">, view: View): Done {
   if (!view.get(keys.source(command.source))) return done;
   view.delete(keys.source(command.source));
-  view.deleteExisting(keys.run(command.source), keys.voterSecrets({ kind: "source", name: command.source }));
+  view.deleteExisting(keys.voterSecrets({ kind: "source", name: command.source }));
   appendAuditRow(view, command, "source removed", command.source);
   return done;
 }

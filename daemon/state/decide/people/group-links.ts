@@ -59,9 +59,3 @@ function linkDepartment(view: View, department: string, group: string, isLinked:
   const groups = [...linked.filter((each) => each !== group), ...(isLinked ? [group] : [])];
   putGroupLink(view, "department-groups", department, groups.length === 0 ? undefined : groups);
 }
-
-/** Finds a group that is directly inside this one. */
-export const findChildGroup = (view: View, parent: string): string | undefined =>
-  readTable(view, "group-parents")
-    .values()
-    .find(({ parents }) => includesGroup(parents, parent))?.name;

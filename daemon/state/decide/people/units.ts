@@ -12,7 +12,7 @@ import { adoptUnitName, bookDueRefill } from "../limits/budget-booking.ts";
 import { removeBudget } from "../limits/budgets.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { findChildGroup, relinkGroup } from "./group-links.ts";
+import { relinkGroup } from "./group-links.ts";
 
 export interface UnitCommands {
   /** Adds or changes a site, group, department or activity. An empty string removes a field. */
@@ -22,8 +22,11 @@ export interface UnitCommands {
     } & SeenVersion;
     answer: Unit;
   };
-  /** Removes a unit's settings. Users keep its name in their records. */
-  "remove-unit": { input: { kind: UnitKind; unit: string }; answer: Done };
+  /**
+   * Removes a unit with all that is set for it. Users keep its name in their records. `onlyRecord` takes back the
+   * making of its record, and leaves what was set for its name before.
+   */
+  "remove-unit": { input: { kind: UnitKind; unit: string; onlyRecord?: true }; answer: Done };
 }
 
 export const unitCommands: CommandTable<UnitCommands> = {
@@ -63,10 +66,8 @@ export function setUnit(command: Command<"set-unit">, view: View): Unit | Refusa
   return unit;
 }
 
-/** Deletes the record of a unit, and its budget, which must be empty. Users who belong to it are not changed. A group that holds groups stays. */
+/** Deletes the record of a unit, and its budget, which must be empty. Users who belong to it are not changed. */
 function removeUnit({ kind, unit: name, ...command }: Command<"remove-unit">, view: View): Done | Refusal {
-  if (kind === "group" && findChildGroup(view, name) !== undefined)
-    return refuse("still-in-use", { kind, name });
   const inUse = (kind === "department" || kind === "activity") && removeBudget(view, command, { kind, name });
   if (inUse) return inUse;
   const before = view.get(keys.unit(kind, name));

@@ -4,7 +4,6 @@ import { defined } from "#domain/defined.ts";
 import { type CopierName, isName, type UserId } from "#domain/ids.ts";
 import type { Copier, FoundCounters } from "#domain/printers/copier.ts";
 import type { PanelSetup } from "#domain/printers/copier-panel.ts";
-import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { listFieldsWith } from "#state/fields/field-facts.ts";
@@ -15,7 +14,6 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { deleteDeviceRecords } from "./device-records.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface CopierCommands {
@@ -122,7 +120,6 @@ function reportCopier(
 function removeCopier(command: Command<"remove-copier">, view: View): Done | Refusal {
   if (!view.get(keys.copier(command.copier))) return notFound("copier", command.copier);
   view.delete(keys.copier(command.copier));
-  deleteDeviceRecords(view, copierMeterName(command.copier));
   auditChange(view, command, "copier removed", command.copier);
   return done;
 }

@@ -24,7 +24,6 @@ import { type CommandOf, type CommandTable, type Done, done, usualRules } from "
 import { defaultPrice } from "../jobs/price-profiles.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { endAlerts } from "../reports/alerts.ts";
-import { deleteDeviceRecords } from "./device-records.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface PrinterCommands {
@@ -67,7 +66,8 @@ export interface PrinterCommands {
     } & PageEvidence;
     answer: Done;
   };
-  "remove-printer": { input: { printer: PrinterName; usedBy: readonly QueueName[] }; answer: Done };
+  /** Only a box of the previous release reads `usedBy`, the queues that have the printer. */
+  "remove-printer": { input: { printer: PrinterName; usedBy?: readonly QueueName[] }; answer: Done };
 }
 
 /**
@@ -230,12 +230,7 @@ function describeDevice(
 
 function removePrinter(command: Command<"remove-printer">, view: View): Done | Refusal {
   if (!view.get(keys.printer(command.printer))) return notFound("printer", command.printer);
-  for (const name of command.usedBy) {
-    if (view.get(keys.queue(name))?.printers.includes(command.printer))
-      return refuse("still-in-use", { kind: "queue", name });
-  }
   view.delete(keys.printer(command.printer));
-  deleteDeviceRecords(view, command.printer);
   endAlerts(view, { kind: "printer", name: command.printer });
   return auditChange(view, command, "printer removed", command.printer);
 }

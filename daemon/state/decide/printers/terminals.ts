@@ -18,9 +18,9 @@ export interface TerminalCommands {
     input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
     answer: Terminal;
   };
-  /** Removes a terminal and its screens. `screens` lists those that the caller saw bound to it. */
+  /** Only a box of the previous release reads `screens`, those that are bound to the terminal. */
   "remove-terminal": {
-    input: { terminal: TerminalName; screens: readonly string[] };
+    input: { terminal: TerminalName; screens?: readonly string[] };
     answer: Done;
   };
   /** Sets a reader profile, or removes it if `form` is absent. */
@@ -66,8 +66,6 @@ function setReaderProfile(command: Command<"set-reader-profile">, view: View): R
 
 function removeTerminal(command: Command<"remove-terminal">, view: View): Done | Refusal {
   if (!view.get(keys.terminal(command.terminal))) return notFound("terminal", command.terminal);
-  for (const id of command.screens)
-    if (view.get(keys.screen(id))?.terminal === command.terminal) view.delete(keys.screen(id));
   view.delete(keys.terminal(command.terminal));
   return auditChange(view, command, "terminal removed", command.terminal);
 }

@@ -2,6 +2,7 @@
 // session, is never restored: an act that writes one offers no undo.
 import type { Account } from "#domain/money/account.ts";
 import type { KeptRecord } from "#domain/undo.ts";
+import { holders } from "#state/references/naming-records.ts";
 import { keys, type Prefix } from "#state/storage/keys.ts";
 import { extraRecords } from "#state/storage/record-list.ts";
 import type { TableName } from "#state/storage/table-records.ts";
@@ -83,7 +84,9 @@ const restored: readonly string[] = [
   ...ofPeople,
   ...ofSite,
   ...restoredTables.flatMap((table) => [keys.table(table), `/q/page/${table}/`]),
-  ...extraRecords.flatMap(([prefix, { audit, endsWithDevice }]) => (audit || endsWithDevice ? [prefix] : [])),
+  ...extraRecords.flatMap(([prefix, { audit }]) => (audit ? [prefix] : [])),
+  // What goes with a removed thing comes back with it.
+  ...holders.flatMap(({ place, keyedBy }) => (keyedBy ? [place] : [])),
 ];
 
 /** These say that something happened, which stays true after its undo. */

@@ -1,11 +1,8 @@
-// Finds people who have left: by a login that may be somebody else's today, and in the rules that name them.
-import { approverOf, listConditionPeople, type NamedPerson } from "#domain/limits/people-in-rules.ts";
+// Finds people who have left, by a login that may be somebody else's today.
 import { normalizeLogin } from "#domain/people/login.ts";
 import { hadLogin, listLoginSpans } from "#domain/people/login-spans.ts";
 import type { LoginSpan, User } from "#domain/people/user.ts";
 import { userOfLogin } from "#state/decide/users.ts";
-import { findNamingTime } from "#state/limits/print-approvers.ts";
-import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 
@@ -36,17 +33,3 @@ export const listSpansOf = (state: StateReader, user: User): LoginSpan[] =>
 
 export const findLoginHolder = (state: StateReader, login: string, at: number): User | undefined =>
   listHolders(state, login).find((user) => hadLogin(listSpansOf(state, user), login, at));
-
-/** Lists the rules that name somebody who has left. */
-export function listLeaverRules(state: StateReader): { title: string; leaver: User }[] {
-  const book = readRuleBook(state);
-  const findNamed = ({ login, user }: NamedPerson): User | undefined =>
-    user === undefined
-      ? findLoginHolder(state, normalizeLogin(login), findNamingTime(book, login))
-      : state.get(keys.user(user));
-  return (book?.rules ?? []).flatMap((rule) => {
-    const people = rule.off ? [] : [approverOf(rule) ?? [], listConditionPeople(rule)].flat();
-    const leaver = people.map(findNamed).find((user) => user?.closed);
-    return leaver ? [{ title: rule.title ?? rule.id, leaver }] : [];
-  });
-}

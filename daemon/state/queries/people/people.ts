@@ -25,13 +25,7 @@ import type { StateReader } from "#state/storage/reader.ts";
 import type { SortPosition } from "#state/storage/sorted-index.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 import { ifUserInScope, withinReach } from "../scope-rules.ts";
-import {
-  findLoginHolder,
-  listClosedByEmail,
-  listClosedUsers,
-  listLeaverRules,
-  listSpansOf,
-} from "./leavers.ts";
+import { findLoginHolder, listClosedByEmail, listClosedUsers, listSpansOf } from "./leavers.ts";
 import { findTypedName, matchSentName, type NameMatch } from "./name-lookup.ts";
 import { listUsersByEmail, peopleLookups, userInScope, usersInScope } from "./people-lookup.ts";
 
@@ -88,8 +82,6 @@ export interface PeopleQueries {
   "login-holder": { input: { login: string; at: number }; answer: User | undefined };
   /** When each of a user's logins meant that user. */
   "login-spans": { input: { of: User }; answer: readonly LoginSpan[] };
-  /** The print rules that still name somebody who has left. */
-  "leaver-rules": { input: object; answer: readonly { title: string; leaver: User }[] };
   /** Users who have left or expired but are not closed yet. */
   "ended-users": { input: object; answer: readonly User[] };
   /** All units of one kind that were set up or have members, sorted by name. */
@@ -216,7 +208,6 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     answer: (state, query) => listSpansOf(state, query.of),
     scope: { whole: "It names only logins of the record that the caller already has." },
   },
-  "leaver-rules": { answer: listLeaverRules, scope: { filter: () => [] } },
   "ended-users": { answer: listEndedUsers, scope: { filter: usersInScope } },
   units: {
     answer: (state, query) => listUnits(state, query.kind),

@@ -18,7 +18,7 @@ import { transactionLimits } from "#state/decide/store-limits.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
 import type { sourceFields } from "#state/fields/people.ts";
 import { answerQueries, partial } from "#test/fakes/partial.ts";
-import { createSchool, hall, operator } from "../school.ts";
+import { createSchool, hall, operator, pages } from "../school.ts";
 import type { World } from "../world.ts";
 import { type Step, steps } from "./every-field.ts";
 
@@ -118,11 +118,12 @@ test("an auditor reads opening hours, rights, prices and rules in their language
 
 test("saving a printer unchanged shows no change, and removing it shows what was lost", () => {
   const world = createSchool();
+  world.must({ name: "remove-queue", by: operator, queue: pages });
   const [, again, removed] = execute(
     world,
     setHall({ place: "Attic" }),
     setHall({ place: "Attic", pinNeeded: false, groups: [] }),
-    ["remove-printer", { printer: hall, usedBy: [] }],
+    ["remove-printer", { printer: hall }],
   );
   assert.equal(again?.changes, undefined);
   assert.deepEqual(removed?.changes?.at(-1), { field: "place", before: "Attic" });

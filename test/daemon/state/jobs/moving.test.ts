@@ -197,7 +197,6 @@ test("deleting a price profile is refused while a printer uses it, and deleting 
     name: "remove-price",
     by: operator,
     price: "default" as PriceName,
-    usedBy: [hall],
   } as const;
   const used = world.execute(remove);
   assert.ok(isRefusal(used) && used.refused === "still-in-use");
@@ -218,7 +217,7 @@ test("deleting a price profile is refused while a printer uses it, and deleting 
   const terminal = "hall" as TerminalName;
   world.must({ name: "set-terminal", by: operator, terminal: { name: terminal, printers: [hall] } });
   world.must({ name: "add-screen", by: operator, terminal, hash: "h-1" });
-  world.must({ name: "remove-terminal", by: operator, terminal, screens: ["h-1"] });
+  world.must({ name: "remove-terminal", by: operator, terminal });
   assert.deepEqual(
     [world.get(keys.terminal(terminal)), world.get(keys.screen("h-1"))],
     [undefined, undefined],

@@ -137,7 +137,7 @@ test("a group with subgroups cannot be deleted, and a deleted group leaves its p
   const world = createClasses();
   const remove = (unit: string): string =>
     codeOf(world.execute({ name: "remove-unit", by, kind: "group", unit }));
-  assert.equal(remove("SIXIEMES"), "still-in-use kind name");
+  assert.equal(remove("SIXIEMES"), "still-in-use kind name titles removedKind removed");
   assert.deepEqual([remove("Class 6A"), remove("SIXIEMES")], ["done", "done"]);
   assert.deepEqual(groupsOf(stateOf(world), { groups: ["Sixièmes"], department: "6A" }), ["Sixièmes"]);
   assert.deepEqual(world.breaches(), []);

@@ -44,7 +44,7 @@ test("a queue can have 5,000 printers, and leaves no orphaned records when it sh
   const printer = printers.at(-1) as PrinterName;
   mustStore(world, { name: "reserve", by: asAmelie, job: "j1" as JobId, printer, settler: box });
   assert.partialDeepStrictEqual(
-    executeStored(world, { name: "remove-price", by, price: "default" as PriceName, usedBy: printers }),
+    executeStored(world, { name: "remove-price", by, price: "default" as PriceName }),
     { refused: "still-in-use" },
   );
   mustStore(world, setQueue([hall]));
