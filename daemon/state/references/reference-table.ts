@@ -245,7 +245,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/source/": { fields: { name: "own-name", token: person } },
   "/q/run/": {
     keyedBy: { names: "source", key: (name) => keys.run(name as SourceName) },
-    fields: { source: "own-name", box: "history" },
+    fields: { source: "own-name", box: "history", doubts: "history" },
   },
   "/q/provider/": { fields: { name: "own-name" } },
 

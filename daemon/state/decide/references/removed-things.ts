@@ -5,7 +5,7 @@ import type { Named, NamedKind } from "#domain/references.ts";
 import type { Command } from "#state/commands.ts";
 import { isMissing } from "#state/references/existence.ts";
 import type { Removed } from "#state/references/names-in-record.ts";
-import { type Key } from "#state/storage/keys.ts";
+import type { Key } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 
 const kindsWithKeys: readonly NamedKind[] = [
