@@ -45,7 +45,9 @@ export class DuplicateDetector {
   markDuplicate(job: Job): Job {
     if (!job.document) return job;
     // A job that was found in the spool after a restart is known only by its bytes.
-    const hashes = [job.document.hash, this.#digests.get(job.id)].filter((hash) => hash !== undefined);
+    const digest = this.#digests.get(job.id);
+    // Whoever presses twice presses for one queue. A notice that is printed anew for each room is no repeat.
+    const hashes = [job.document.hash, ...(digest ? [`${digest} ${job.queue}`] : [])];
     const keys = hashes.map((hash) => sameDocumentKey(job, hash));
     const isTwice = keys.some((key) => isDuplicate(this.#last.get(key), job));
     for (const key of keys)

@@ -60,7 +60,7 @@ if (isWanted("planted"))
     const view = "daemon/features/people/user-view.ts";
     await using planted = await createPatchedCheckout([
       [view, "balance: userCredit?.balance ?? 0,", "balance: (userCredit?.balance ?? 0) + 1,"],
-      [view, "overdraft: user.overdraft ?? 0,", "mayOwe: user.overdraft ?? 0,"],
+      [view, "    overdraft,\n    version,", "    mayOwe: overdraft,\n    version,"],
       ["daemon/features/people/routes/users.ts", "overdraft: moneyOut.", "mayOwe: moneyOut."],
       ["daemon/cli/index.ts", ")).budgetCommands,", ")).quotaCommands,"],
     ]);

@@ -86,14 +86,14 @@ test("an identical job is marked as a duplicate 20 seconds after the previous on
 
 test("documents that differ only in their stamps are duplicates, as are equal bytes after a restart", async () => {
   const detector = new DuplicateDetector();
-  const send = async (id: string, text: string): Promise<boolean> => {
+  const send = async (id: string, text: string, queue = first.queue): Promise<boolean> => {
     const bytes = Buffer.from(text);
     assert.deepEqual(
       await readAll(detector.watch(id as JobId, document.format, streamOfChunks(bytes))),
       bytes,
     );
     return isSentTwice(
-      detector.markDuplicate({ ...first, id: id as JobId, document: { ...document, hash: text } }),
+      detector.markDuplicate({ ...first, id: id as JobId, queue, document: { ...document, hash: text } }),
     );
   };
   detector.markDuplicate({ ...first, document: { ...document, hash: "%PDF found in the spool" } });
@@ -101,6 +101,7 @@ test("documents that differ only in their stamps are duplicates, as are equal by
   assert.equal(await send("j3", "%PDF essay /ID [<01><01>]"), false);
   assert.equal(await send("j4", "%PDF essay /ID [<02><02>]"), true);
   assert.equal(await send("j5", "%PDF Essay /ID [<02><02>]"), false);
+  assert.equal(await send("j6", "%PDF essay /ID [<03><03>]", "room-2" as QueueName), false, "another queue");
 });
 
 test("duplicate detection has bounded memory and drops the oldest jobs first", () => {
