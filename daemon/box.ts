@@ -271,6 +271,7 @@ async function build(
     restart: next.acts.restart,
     restoring: { restored, restore: next.acts.restore, prepareRestore: createRestorePreparation(data) },
     moneyMoved: money.moved,
+    unwatched: opened.unwatched,
     isClockRight,
   });
   if (raising) {

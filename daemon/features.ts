@@ -51,6 +51,7 @@ import type { Printing } from "./printing/start.ts";
 import type { BoxLog } from "./runtime/logs/box-log.ts";
 import type { Addresses } from "./runtime/network/addresses.ts";
 import { type ListenAddresses, portsOf } from "./settings/listen-addresses.ts";
+import type { UnwatchedRecords } from "./state/consequences/unwatched-records.ts";
 
 /** One service for each feature whose handlers need more than the shared services in `Core`. */
 export interface Services {
@@ -101,6 +102,7 @@ export interface Platform {
   readonly moneyMoved: () => boolean;
   /** Tells whether the clock is reliable enough to delete data by its age. */
   readonly isClockRight: () => boolean;
+  readonly unwatched: UnwatchedRecords;
 }
 
 export interface StartedFeatures {
@@ -307,7 +309,7 @@ async function startBoxFeatures(
       headlineFindings: (language) =>
         diagnosis.listHeadlineFindings({ ...core, ...diagnosisService }, language),
     }),
-    home: home.start(diagnosisService, [leases.tasks]),
+    home: home.start(core, platform, diagnosisService, [leases.tasks]),
     firstRun: await firstRun.start(core, {
       ...diagnosisService,
       upload: earlier.jobs.upload,

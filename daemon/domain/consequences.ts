@@ -45,6 +45,8 @@ export type Harm = HarmFacts & {
 export interface ChangedRecord {
   /** Its title or name. Empty for a record of which there is only one. */
   readonly name: string;
+  /** Set for a person's own record. */
+  readonly user?: UserId;
   /** As an audit row holds them. Both are absent for a secret. */
   readonly before?: AuditValue;
   readonly after?: AuditValue;

@@ -34,6 +34,7 @@ import { newSalt, systemRandom } from "#runtime/random.ts";
 import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
 import { recordSettings } from "#settings/recorded-settings.ts";
+import { UnwatchedRecords } from "#state/consequences/unwatched-records.ts";
 import type * as decisions from "#state/decide/on-keys.ts";
 import { isOlderData } from "#state/feature-levels.ts";
 import { keys, type Meta } from "#state/storage/keys.ts";
@@ -106,6 +107,7 @@ export async function openCore(parts: CoreParts) {
   const recordSecurityEvent = securityEvents.record;
   const base = { data, isDataOlder, box, config, clock, random, log, recordSecurityEvent, shutdown };
   const { brokenAssertions, onBug } = watchAssertions(log);
+  const unwatched = new UnwatchedRecords();
   const { accounting, access, ...upkeep } = await openLedger(engine, {
     ...base,
     texts,
@@ -116,6 +118,7 @@ export async function openCore(parts: CoreParts) {
     time,
     isClockRight,
     onBug,
+    unwatched,
     decideOnKeys,
     newId,
     keys: secrets.fingerprints,
@@ -147,7 +150,7 @@ export async function openCore(parts: CoreParts) {
     time,
     newId,
   };
-  return { core, engine, access, ledger, failed, isClockRight };
+  return { core, engine, access, ledger, failed, isClockRight, unwatched };
 }
 
 async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {
@@ -210,6 +213,7 @@ interface LedgerParts
   readonly secrecy: Secrecy;
   readonly isClockRight: () => boolean;
   readonly onBug: (bug: Error) => void;
+  readonly unwatched: UnwatchedRecords;
   readonly time: ClockWatch;
   readonly isDataOlder: boolean;
   readonly failed: (error: Error) => void;
@@ -280,8 +284,11 @@ async function openAccounting(
       books.findCommand,
     );
   // Previews and rehearsals read their own writes over a state that moves on, so only real decisions report.
-  const decideAndReport: Decide = (command, read, stamp) =>
-    decide(command, read, stamp.isMixed ? stamp : { ...stamp, onBug: parts.onBug });
+  const decideAndReport: Decide = (command, read, stamp) => {
+    const decision = decide(command, read, stamp.isMixed ? stamp : { ...stamp, onBug: parts.onBug });
+    parts.unwatched.note(command, read, decision.writes);
+    return decision;
+  };
   const propose = engine.start({
     box,
     decide: decideAndReport,

@@ -183,6 +183,7 @@ export const auditActs = {
   "setting changed": { thing: "boxes", detail: "text" },
   "place set": { thing: "boxes" },
   "checklist changed": { thing: "boxes" },
+  "task dismissed": { thing: "boxes" },
   "cut plan set": { thing: "boxes" },
   "establishment set": { thing: "boxes" },
   "dangling name dropped": { thing: "boxes" },

@@ -27,6 +27,8 @@ export type MailOrder = {
       readonly since: number;
       readonly isOver: boolean;
     }
+  /** The mail is written from the noticed change with this id. */
+  | { readonly kind: "change"; readonly change: string }
   | {
       readonly kind: "toner";
       readonly device: { readonly label: string; readonly model?: string; readonly serial?: string };

@@ -16,8 +16,10 @@ import {
 import type { FindingView } from "#features/diagnosis/routes.ts";
 import { countWaitingJobs, listCurrentAlerts } from "#features/printers/index.ts";
 import { listOpenShortages } from "#features/tills/index.ts";
+import { toConsequencesView } from "#http/consequences-view.ts";
 import { restrictToScope } from "#http/operator-scope.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import { describeCauses } from "#words/change-causes.ts";
 import { isAmong } from "#words/finding-codes.ts";
 import type { Language } from "#words/say.ts";
 import type { InboxQuery } from "./routes.ts";
@@ -61,6 +63,7 @@ export async function readInbox(
     findings.filter(comesFirst),
     printers,
     findings.filter((task) => isUrgent(task) && !comesFirst(task)),
+    await read("money.correct", (scoped) => listChanges(scoped, language)),
     blocked.filter(mayResolve),
     await read("settings.change", listApprovals),
     await read("console.open", (scoped) => listPrintApprovals(scoped, me)),
@@ -104,6 +107,17 @@ async function listFindingTasks(context: HomeContext, language: Language, printe
 async function listBlocked({ accounting }: HomeContext): Promise<Tasks> {
   const found = await finishInTurns(accounting.query({ name: "blocked-people" }));
   return found.map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
+}
+
+async function listChanges(context: HomeContext, language: Language): Promise<Tasks> {
+  const found = await finishInTurns(context.accounting.query({ name: "noticed-changes" }));
+  return found.map(({ id, at, causes, consequences }) => ({
+    kind: "change",
+    id,
+    at,
+    cause: describeCauses(language, causes),
+    consequences: toConsequencesView(context, consequences, language, { isPast: true }),
+  }));
 }
 
 const isAboutIdentity = (reason: string): boolean =>

@@ -1,11 +1,12 @@
-// Route that lists the signed-in operator's tasks for the console's home page.
+// Routes for the signed-in operator's tasks on the console's home page.
 import { z } from "zod";
 import { obstacles } from "#domain/limits/print-terms.ts";
 import { finding } from "#features/diagnosis/routes.ts";
 import { currentAlert } from "#features/printers/routes.ts";
-import { defineRoutes } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { consequencesView } from "#http/schemas/consequences.ts";
 import type { ShapeWith } from "#http/schemas/shape-of.ts";
-import { moneyOut, optionalFlag, queryBoolean, time } from "#http/schemas/shapes.ts";
+import { done, moneyOut, optionalFlag, queryBoolean, time } from "#http/schemas/shapes.ts";
 import type { BlockedPeople } from "#state/people/blocked-people.ts";
 
 const ownTask = z.discriminatedUnion("kind", [
@@ -28,6 +29,15 @@ const ownTask = z.discriminatedUnion("kind", [
       "Set if a rule gives some of their documents another price or payer.",
     ),
   } satisfies ShapeWith<keyof BlockedPeople>),
+  z
+    .object({
+      kind: z.literal("change"),
+      id: z.string(),
+      at: time,
+      cause: z.string(),
+      consequences: consequencesView,
+    })
+    .describe("A directory, a script or a date has harmed somebody. `cause` says which, in words."),
   z.object({
     kind: z.literal("refund"),
     reservation: z.string(),
@@ -107,5 +117,15 @@ export const routesWith = <const Extra extends readonly z.ZodObject[]>(extraTask
       permission: "console.open",
       query: inboxQuery,
       answer: defineInbox(extraTasks),
+    },
+    "DELETE /api/v1/inbox/changes/{change}": {
+      summary: {
+        en: "Dismiss the task about a change that harmed somebody, for all administrators",
+        fr: "Classer la tâche liée à un changement qui a lésé quelqu'un, pour tous les administrateurs",
+      },
+      permission: "settings.change",
+      ...usualSafeguards,
+      params: z.object({ change: z.string().max(100) }),
+      answer: done,
     },
   });

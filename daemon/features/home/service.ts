@@ -8,7 +8,7 @@ import type { User } from "#domain/people/user.ts";
 import type { DiagnosisService } from "#features/diagnosis/index.ts";
 import type { RecentResults } from "#runtime/recent-results.ts";
 
-export type HomeRoutes = Pick<Contract, "GET /api/v1/inbox">;
+export type HomeRoutes = Pick<Contract, "GET /api/v1/inbox" | "DELETE /api/v1/inbox/changes/{change}">;
 export type InboxView = z.output<HomeRoutes["GET /api/v1/inbox"]["answer"]>;
 export type TaskView = InboxView["tasks"][number];
 

@@ -24,6 +24,7 @@ import { formatWhen } from "#words/format.ts";
 import { fill, type Language, say, toFullLanguage } from "#words/index.ts";
 import { messageSentence } from "#words/messages.ts";
 import { chooseLanguage } from "#words/offered-languages.ts";
+import { buildChangeMails } from "./change-mail.ts";
 import { findRecipientsByRole } from "./mail-recipients.ts";
 import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
@@ -97,7 +98,7 @@ export async function sendMailOrder(
   order: MailOrder,
   topic?: string,
 ): Promise<void> {
-  const site = order.kind === "incident" || order.kind === "toner" ? findSiteName(context) : undefined;
+  const site = ["incident", "toner", "change"].includes(order.kind) ? findSiteName(context) : undefined;
   for (const built of await buildMails(context, order)) {
     const mail = site ? { ...built, subject: `${site}: ${built.subject}` } : built;
     const id = hash("sha256", `${order.id}\n${mail.to}`, "base64url");
@@ -173,6 +174,8 @@ const formatMessage = (
 async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
   if (order.kind === "incident") return buildIncidentMails(context, order);
   if (order.kind === "recovery") return buildRecoveryMails(context, order);
+  if (order.kind === "change")
+    return buildChangeMails(context, order.change, findIncidentRecipients(context, order.id));
   if (order.kind === "toner")
     return findIncidentRecipients(context, order.id).map((recipient) => ({
       ...recipient,

@@ -2,6 +2,7 @@
 // of fields say what is compared, as they do for the audit log.
 import { type ChangedRecord, type ChangeLine, maxNamed } from "#domain/consequences.ts";
 import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { auditedRecords } from "../fields/audited-records.ts";
 import type { Key } from "../storage/keys.ts";
@@ -10,6 +11,7 @@ import type { ComparedStates } from "./compared-states.ts";
 
 /** What may name a record. */
 interface Nameable {
+  readonly id?: string;
   readonly title?: string;
   readonly name?: string;
   readonly login?: string;
@@ -48,10 +50,13 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
       yield;
       for (const change of audited.find(view)) {
         const [old, now] = [change.before, change.after] as (Nameable | undefined)[];
-        const { title, name, login, owner, kind } = { ...old, ...now };
+        const { id, title, name, login, owner, kind } = { ...old, ...now };
         const isUnit = audited.acts.some((each) => each === `${kind} removed`);
         const record = isUnit && kind ? kind : act.replace(/ \w+$/, "");
-        const named = { name: title || owner?.name || name || login || change.name || "" };
+        const named = {
+          name: title || owner?.name || name || login || change.name || "",
+          ...(act === "user changed" && { user: id as UserId }),
+        };
         // The record of all rules is stored with the first of them.
         if (!old !== !now && record !== "rules") add({ record, way: now ? "added" : "removed", act }, named);
         else

@@ -2,6 +2,12 @@
 import type { Key, Prefix, RecordOf, Records } from "../storage/keys.ts";
 import type { OtherRecords, StateReader } from "../storage/reader.ts";
 
+/** Records as they were, by their keys. Undefined for one that did not exist. */
+export interface EarlierRecords {
+  keys(): Iterable<string>;
+  get(key: string): unknown;
+}
+
 export interface ComparedStates {
   readonly before: StateReader;
   readonly after: StateReader;
@@ -50,14 +56,14 @@ export function compareWithRehearsed(state: StateReader): ComparedStates {
 /** Compares today's state with the one that had these records, at that time. */
 export function compareWithEarlier(
   state: StateReader,
-  earlier: ReadonlyMap<string, unknown> = new Map(),
+  earlier: EarlierRecords = new Map(),
   at?: number,
 ): ComparedStates {
   const records = toOtherRecords(earlier);
   return { before: withRecords(state, records, at), after: state, changed: records.keys };
 }
 
-const toOtherRecords = (records: ReadonlyMap<string, unknown>): OtherRecords => ({
+const toOtherRecords = (records: EarlierRecords): OtherRecords => ({
   keys: new Set(records.keys()),
   get: (key) => records.get(key),
 });

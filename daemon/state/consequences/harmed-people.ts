@@ -155,3 +155,20 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
     for (const facts of found) harms.add(facts, { user: now.user, leftGroups });
   }
 }
+
+/** Makes the test of whether a person who was harmed in some way is still so today. */
+export function createHarmTest(state: StateReader): (harm: HarmFacts, id: UserId) => boolean {
+  const today = new Side(state);
+  return (harm, id) => {
+    const now = today.judge(id, undefined);
+    const listPrices = (service: string, isColor: boolean): Money[] => {
+      const n = pageKinds.findIndex((page) => page.service === service && page.isColor === isColor);
+      return [...(now?.prices[n]?.values() ?? [])];
+    };
+    if (!now) return false;
+    if (harm.kind === "payer") return JSON.stringify(today.describePayer(now)) === JSON.stringify(harm.after);
+    if (harm.kind === "price") return listPrices(harm.service, harm.isColor).includes(harm.after);
+    if (harm.kind !== "cannot-print") return false;
+    return harm.isColor ? listPrices("print", true).length === 0 : now.obstacle === harm.obstacle;
+  };
+}

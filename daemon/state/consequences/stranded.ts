@@ -1,5 +1,5 @@
 // Finds the documents that could no longer be printed after a change, and the money that could no longer be spent.
-import { type UserId, userAccount } from "#domain/ids.ts";
+import { type QueueName, type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import type { Budget } from "#domain/limits/budget.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
@@ -69,3 +69,25 @@ export function* findStrandedMoney(
     if (amount > 0) harms.add({ kind: "money", budget: titleOfBudget(before, budget.owner) }, { amount });
   }
 }
+
+/** Counts the documents of an owner that wait in a queue today, and that no printer would take. */
+export const countStrandedDocuments = (
+  state: StateReader,
+  queue: QueueName,
+  owner: UserId | undefined,
+): number =>
+  [...(owner ? state.jobs.jobsOf(owner) : state.jobs.all())].filter(
+    (job) =>
+      job.queue === queue &&
+      job.sender.user === owner &&
+      isHeld(job) &&
+      rateProspect(state, job, state.at) < 2,
+  ).length;
+
+/** Whether the budget with this title pays again today, or has been emptied. */
+export const isBudgetFreed = (state: StateReader, title: string | undefined): boolean =>
+  [...state.scan("/q/budget/")].some(
+    (budget) =>
+      titleOfBudget(state, budget.owner) === title &&
+      (isSpendable(state, budget) || readBudget(state, budget).current.balance <= 0),
+  );

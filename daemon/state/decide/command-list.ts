@@ -90,6 +90,7 @@ import { type AlertCommands, alertCommands } from "./reports/alerts.ts";
 import { type AuditCommands, auditCommands } from "./reports/audit.ts";
 import { type IncidentCommands, incidentCommands } from "./reports/incidents.ts";
 import { type MailOrderCommands, mailOrderCommands } from "./reports/mail-queue.ts";
+import { type NoticedChangeCommands, noticedChangeCommands } from "./reports/noticed-changes.ts";
 import { type NotificationCommands, notificationCommands } from "./reports/notifications.ts";
 import { type ReportMailCommands, reportMailCommands } from "./reports/report-mails.ts";
 import { type WebhookCommands, webhookCommands } from "./reports/webhooks.ts";
@@ -163,6 +164,7 @@ export interface AllCommands
     ReportMailCommands,
     NotificationCommands,
     IncidentCommands,
+    NoticedChangeCommands,
     MailOrderCommands,
     ApiKeyCommands,
     WebhookCommands,
@@ -255,6 +257,7 @@ const commands: CommandTable<AllCommands> = {
   ...reportMailCommands,
   ...notificationCommands,
   ...incidentCommands,
+  ...noticedChangeCommands,
   ...mailOrderCommands,
   ...apiKeyCommands,
   ...webhookCommands,

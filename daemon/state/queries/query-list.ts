@@ -36,6 +36,7 @@ import { type PrinterQueries, printerQueries } from "./printers/printers.ts";
 import { type TerminalQueries, terminalQueries } from "./printers/terminals.ts";
 import type { QueryTable } from "./query-table.ts";
 import { type ConsequenceQueries, consequenceQueries } from "./reports/consequences.ts";
+import { type NoticedChangeQueries, noticedChangeQueries } from "./reports/noticed-changes.ts";
 import { type NotificationQueries, notificationQueries } from "./reports/notifications.ts";
 import { type ReferenceQueries, referenceQueries } from "./reports/references.ts";
 import { type ReportQueries, reportQueries } from "./reports/reports.ts";
@@ -68,6 +69,7 @@ export interface AllQueries
     PrintRoomQueries,
     ReportQueries,
     ConsequenceQueries,
+    NoticedChangeQueries,
     NotificationQueries,
     IntegrationQueries,
     ReferenceQueries,
@@ -108,6 +110,7 @@ export const queries: QueryTable<AllQueries> = {
   ...printRoomQueries,
   ...reportQueries,
   ...consequenceQueries,
+  ...noticedChangeQueries,
   ...notificationQueries,
   ...integrationQueries,
   ...referenceQueries,

@@ -316,6 +316,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/mail-orders": "history",
   "/q/mail-order/mail/": "history",
   "/q/mail-order/push/": "history",
+  "/q/noticed-change/": "history",
   "/q/alert/": "history",
   "/q/rollout": "history",
   "/q/update-report/": "history",

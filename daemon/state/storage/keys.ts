@@ -89,6 +89,7 @@ import type { Printer, Queue, Terminal, TerminalScreen } from "#domain/printers/
 import type { ReaderProfiles } from "#domain/printers/reader-profile.ts";
 import type { AlertDevice, OpenAlert } from "#domain/reports/alert.ts";
 import type { Incident, MailOrder, MailWay, ReceivedMail } from "#domain/reports/mail-queue.ts";
+import type { NoticedChange, NoticedChangeList } from "#domain/reports/noticed-change.ts";
 import type { PushAddress } from "#domain/reports/push-address.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
 import type { Message, NoticeDefaults } from "#domain/reports/user-notification.ts";
@@ -221,6 +222,8 @@ export const keys = {
   mailOrders: "/q/mail-orders",
   mailOrder: (way: MailWay, id: string) => `/q/mail-order/${way}/${toKeyPart(id)}` as const,
   incidents: "/q/incidents",
+  noticedChanges: "/q/noticed-changes",
+  noticedChange: (id: string) => `/q/noticed-change/${toKeyPart(id)}` as const,
   alerts: ({ kind, name }: AlertDevice) => `/q/alert/${kind}/${name}` as const,
   receivedMails: "/q/received-mails",
   receivedMail: (id: string) => `/q/received-mail/${toKeyPart(id)}` as const,
@@ -372,6 +375,8 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/mail-orders": readonly MailOrder[];
   "/q/received-mails": Readonly<Record<string, ReceivedMail>>;
   "/q/incidents": Readonly<Record<string, Incident>>;
+  "/q/noticed-changes": NoticedChangeList;
+  "/q/noticed-change/": NoticedChange;
   /** Alerts of a printer or a box that have not ended. */
   "/q/alert/": readonly OpenAlert[];
   "/q/rules": StoredRuleBook;

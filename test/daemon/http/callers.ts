@@ -340,6 +340,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/ledger/statements/{login}": "mlhuts",
   "GET /api/v1/status": "mlochnuts",
   "GET /api/v1/inbox": "mlochnuts",
+  "DELETE /api/v1/inbox/changes/{change}": "mts",
   "GET /api/v1/overview/month": "mlhuts",
   "GET /api/v1/printer-states": "mlonts",
   "GET /api/v1/printers/{printer}/history": "mlonts",

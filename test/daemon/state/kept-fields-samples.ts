@@ -148,6 +148,8 @@ export const samples: Samples<CommandName> = {
   "set-report-mail": (_, n) => ({ by, mail: { ...reportMail, to: [`${n}@school.example`] } }),
   "remove-report-mail": (_, n) => ({ by, mail: n % 4 ? "none" : reportMail.id }),
   "claim-report-mail": (_, n) => ({ by, mail: reportMail.id, first: `20${10 + (n % 80)}-01-01` }),
+  "notice-change": (_, n) => ({ by, change: { id: `c${n % 3}`, causes: [], harms: [], lines: [] } }),
+  "dismiss-change": (_, n) => ({ by, change: `c${n % 4}` }),
   "report-incident": (_, n) => ({
     by,
     box,

@@ -9,7 +9,7 @@ import { createRecordReader } from "#state/storage/records.ts";
 import { startRehearsal } from "#state/storage/rehearsal.ts";
 import { box, type World } from "./world.ts";
 
-function readText(world: World, key: string): { value: string; revision: number } | undefined {
+export function readText(world: World, key: string): { value: string; revision: number } | undefined {
   const found = world.records.get(key);
   return found && { value: JSON.stringify(found.value), revision: found.revision };
 }

@@ -21,6 +21,7 @@ import {
   formatSince,
   toneOfAlert,
 } from "../printers/printer/printer-state.tsx";
+import { ChangeTask } from "./change-task.tsx";
 import { DanglingNamesLine } from "./dangling-names-task.tsx";
 import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
@@ -67,6 +68,8 @@ function keyOf(task: TaskView): string {
       return `printer ${task.printer}`;
     case "blocked":
       return `blocked ${task.obstacle}`;
+    case "change":
+      return `change ${task.id}`;
     case "refund":
       return `refund ${task.reservation}`;
     case "shortage":
@@ -86,6 +89,8 @@ function Task({ task }: { readonly task: TaskView }) {
       return <PrinterLine task={task} />;
     case "blocked":
       return <BlockedLine task={task} />;
+    case "change":
+      return <ChangeTask task={task} />;
     case "refund":
       return <RefundLine task={task} />;
     case "shortage":

@@ -147,6 +147,7 @@ export const auditActs = {
   "audit.act.nightly backup set": "{by} set the nightly backup to {subject}.",
   "audit.act.nightly backup removed": "{by} stopped the nightly backup to {subject}.",
   "audit.act.setting changed": "{by} changed the setting “{subject}”.",
+  "audit.act.task dismissed": "{by} dismissed the task about a change.",
   "audit.act.checklist changed": "{by} changed the list of first steps.",
   "audit.act.cut plan set": "{by} set the plan for outages.",
   "audit.act.dangling name dropped": "{by} took “{subject}”, which no longer exists, out of the settings.",

@@ -148,6 +148,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.nightly backup set": "{by} a réglé la sauvegarde de nuit vers {subject}.",
   "audit.act.nightly backup removed": "{by} a arrêté la sauvegarde de nuit vers {subject}.",
   "audit.act.setting changed": "{by} a modifié le réglage « {subject} ».",
+  "audit.act.task dismissed": "{by} a classé la tâche liée à un changement.",
   "audit.act.checklist changed": "{by} a modifié la liste des premiers pas.",
   "audit.act.cut plan set": "{by} a réglé le plan en cas de coupure.",
   "audit.act.dangling name dropped": "{by} a retiré des réglages « {subject} », qui n'existe plus.",

@@ -111,6 +111,8 @@ const effectReaders: {
   "/q/received-mails": "none",
   "/q/last-backup": "none",
   "/q/incidents": "none",
+  "/q/noticed-changes": "none",
+  "/q/noticed-change/": "none",
   "/q/alert/": "none",
   "/q/rules": "none",
   "/q/rules-before/": "none",

@@ -2,7 +2,11 @@
 import type { Consequences } from "#domain/consequences.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { listChangeLines } from "#state/consequences/change-lines.ts";
-import { compareWithEarlier, compareWithRehearsed } from "#state/consequences/compared-states.ts";
+import {
+  compareWithEarlier,
+  compareWithRehearsed,
+  type EarlierRecords,
+} from "#state/consequences/compared-states.ts";
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
 import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
@@ -15,8 +19,8 @@ export interface ConsequenceQueries {
   /** Asked of a rehearsal, it says what all its commands would do. With `earlier` or `since`, what has happened. */
   consequences: {
     input: {
-      /** The records that have changed, by their keys, as they were. Undefined for one that did not exist. */
-      earlier?: ReadonlyMap<string, unknown>;
+      /** The records that have changed. */
+      earlier?: EarlierRecords;
       /** The time at which the earlier state is judged. */
       since?: number;
       scope?: Pick<OperatorScope, "reach" | "includesUser">;

@@ -167,3 +167,25 @@ test("with 500 printers down, the home page lists only 25 tasks and 9 printers, 
     [9, "p499", 501, 1],
   );
 });
+
+test("the task about a change stays within a site, and only an administrator of all sites dismisses it", async () => {
+  await using it = await startFurnishedApi();
+  const people = [addPerson(it, "lea", "maths"), addPerson(it, "tom", "letters", "paris")];
+  const harms = [
+    { kind: "cannot-print", obstacle: "credit", count: 2, total: 0, leftGroups: [], people },
+  ] as const;
+  const causes = [{ kind: "script", name: "registrar" }] as const;
+  it.box.world.must({ name: "notice-change", by: byBox, change: { id: "c1", causes, harms, lines: [] } });
+  const administrator = await signInBrowser(it, "odile", ["administrator"]);
+  const local = await signInBrowser(it, "paul", ["administrator"], { sites: ["lyon"] });
+  const listNames = async (endpoint: Endpoint) =>
+    (await listTasks(endpoint, "change")).map(({ consequences }) =>
+      consequences.harms[0]?.people.map(({ name }) => name),
+    );
+  assert.deepEqual([await listNames(administrator), await listNames(local)], [[["lea", "tom"]], [["lea"]]]);
+  assert.deepEqual(await listNames(await signInBrowser(it, "nina", ["technician"])), []);
+  const dismiss = async (endpoint: Endpoint) =>
+    (await requestApi(endpoint, "DELETE", "/api/v1/inbox/changes/c1")).status;
+  assert.deepEqual([await dismiss(local), await dismiss(administrator)], [403, 200]);
+  assert.deepEqual(await listNames(administrator), []);
+});

@@ -7,6 +7,7 @@ import { isRefusal } from "#domain/refusal.ts";
 import { IncidentReporter } from "#features/diagnosis/incidents.ts";
 import { sendQueuedMessages } from "#features/notifications/mail-queue-sender.ts";
 import { systemClock } from "#runtime/clock.ts";
+import type { Command } from "#state/commands.ts";
 import {
   acceptTestJob,
   asAmelie,
@@ -133,4 +134,47 @@ test("a user who opted in gets a low-credit mail in their language, saying how t
   assert.match(mail.text, /^Subject: Low credit$/m);
   assert.match(mail.text, /^https?:\/\/print\.school\.example\S*\/my\/account$/m);
   assert.equal(deps.accounting.query({ name: "mail-orders", ways: ["mail", "push"] }).length, 0);
+});
+
+test("a change that nobody watched is mailed once, with names only for those who may see these people", async () => {
+  await using server = await startSmtpServer();
+  const fake = fakeBox();
+  const { world, config } = fake;
+  config.mail = mailSettings(server.port, { anomalies: ["administrator", "technician"] });
+  const deps = { ...fake.deps, settings: { ...fake.deps.settings, config } };
+  const add = (login: string, change: Command<"change-user">["change"]): UserId => {
+    const user = `u-${login}` as UserId;
+    world.must({
+      name: "add-user",
+      by: operator,
+      user,
+      login,
+      displayName: login,
+      limited: true,
+      email: `${login}@school.example`,
+    });
+    world.must({ name: "change-user", by: operator, user, change: { language: "en", ...change } });
+    return user;
+  };
+  add("odile", { roles: ["administrator"] });
+  add("tech", { roles: ["technician"] });
+  add("south", { roles: ["administrator"], scope: { sites: ["south"] } });
+  const people = [add("marguerite", { site: "north" })];
+  const payers = { before: { pays: "budget", title: "Registry" }, after: { pays: "credit" } } as const;
+  const harms = [{ kind: "payer", ...payers, count: 1, total: 0, leftGroups: [], people }] as const;
+  const causes = [{ kind: "directory", name: "univ" }] as const;
+  for (let round = 0; round < 2; round++) {
+    world.must({ name: "notice-change", by: byBox, change: { id: "c1", causes, harms, lines: [] } });
+    await sendQueuedMessages(deps);
+    while (deps.mailer.pending().length > 0) await systemClock.sleep(5);
+  }
+  const read = (login: string) =>
+    server.mails.filter(({ to }) => to.includes(`${login}@school.example`)).map(({ text }) => text);
+  assert.deepEqual([read("odile").length, read("tech").length, read("south").length], [1, 1, 0]);
+  assert.match(
+    read("odile").join(),
+    /directory univ.*1 person has another payer.*marguerite.*budget Registry/s,
+  );
+  assert.match(read("tech").join(), /1 person has another payer/);
+  assert.doesNotMatch(read("tech").join(), /marguerite/);
 });

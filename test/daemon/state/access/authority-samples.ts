@@ -170,6 +170,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "judge-act": ["an administrator", { act: "a", approved: false }],
   "end-act": ["the box", { act: "a", box: otherBox }],
   "report-incident": ["the box", { box: otherBox, incident: "i" }],
+  "dismiss-change": ["an administrator", { change: "c" }],
   "report-alert": [
     "the box",
     {
@@ -193,6 +194,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   ],
   "remove-push": ["the person", { ...person, endpoint: "https://push.example/1" }],
   "claim-mail-orders": ["nobody there", { ids: [] }],
+  "notice-change": ["nobody there", {}],
   "claim-received-mail": ["nobody there", { mail: "m" }],
   "claim-report-mail": ["nobody there", { mail: "m1", first: "2026-01-01" }],
   "set-right": ["an administrator", { group: "staff", ticks: { print: true } }],
