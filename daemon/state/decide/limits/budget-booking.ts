@@ -17,6 +17,7 @@ import {
   unitOfBudget,
 } from "#state/money/budgets.ts";
 import { listRefillsDue } from "#state/money/purse-funds.ts";
+import { findPresentHead } from "#state/people/unit-head.ts";
 import { inPlaceTime } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -126,9 +127,8 @@ export function noteBudgetCharge(
   const budget = reopenBudget(view, owner);
   const level = warningLevelOf(budget, after);
   if (level === 0 || before.balance < level || after.balance >= level) return;
-  const { manager } = unitOfBudget(view, budget.owner);
-  const head = manager && view.get(keys.user(manager));
-  if (head && !head.closed)
+  const head = findPresentHead(view, unitOfBudget(view, budget.owner));
+  if (head)
     notifyBudgetHead(view, head, {
       id: `${after.id} ${after.n} low`,
       amount: after.balance,

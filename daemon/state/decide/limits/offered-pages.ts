@@ -8,7 +8,7 @@ import type { Money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { applyOffer, type OfferPlan, type PlannedSides, planOffer } from "#state/limits/offering-quotas.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
-import type { KeyReader, TimedReader } from "#state/storage/transaction-view.ts";
+import type { TimedReader } from "#state/storage/transaction-view.ts";
 import { refuseQuota } from "./quotas.ts";
 
 export interface AfterRecall {
@@ -36,7 +36,7 @@ export function listLentOffers({ counters, plan }: PlannedSides): readonly Accou
 
 /** Refuses a job that goes beyond a quota which allows no paying. */
 function checkWithinOffer(
-  view: KeyReader,
+  view: TimedReader,
   { refusing, offer, sides }: OfferPlan,
 ): ReleaseRefusal | undefined {
   if (!refusing) return undefined;

@@ -32,12 +32,13 @@ import {
   quotaOf,
   unspentOf,
 } from "#state/limits/remaining-quota.ts";
+import { findPresentHead } from "#state/people/unit-head.ts";
 import { calendarOf } from "#state/place-time.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import { setTableEntry } from "#state/storage/tables.ts";
-import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import type { KeyReader, TimedReader, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -169,7 +170,7 @@ export function holdQuotas(
 
 /** Refuses a job by naming the quota that has too little left, and the day on which it renews if that helps. */
 export function refuseQuota(
-  view: KeyReader,
+  view: TimedReader,
   { owner, unit, quota, limit }: CountedLimit,
   shortfall: {
     readonly account?: AccountId;
@@ -180,7 +181,7 @@ export function refuseQuota(
   isCutOff = false,
 ): ReleaseRefusal {
   const unitRecord = owner.kind === "user" ? undefined : view.get(keys.unit(owner.kind, owner.name));
-  const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
+  const manager = findPresentHead(view, unitRecord)?.name;
   const { left: rest, renews, ...facts } = shortfall;
   return refuse("quota-reached", {
     owner: owner.kind,

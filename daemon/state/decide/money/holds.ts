@@ -33,6 +33,7 @@ import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { findPresetPurse } from "#state/money/purse-choice.ts";
 import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { withSpendableHere } from "#state/money/usable-accounts.ts";
+import { findPresentHead } from "#state/people/unit-head.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { KeyReader, View } from "#state/storage/transaction-view.ts";
@@ -232,17 +233,18 @@ export function checkShare(
 }
 
 /** Gives the facts of a budget that cannot pay. Names the budget and its head, and says if the user may pay instead. */
-function describeShortage(view: KeyReader, user: User, { owner, account, amount }: Shortfall) {
-  const { title = owner.name, manager } = unitOfBudget(view, owner);
+function describeShortage(view: View, user: User, { owner, account, amount }: Shortfall) {
+  const unit = unitOfBudget(view, owner);
+  const head = findPresentHead(view, unit);
   const left = spendableCredit(account);
   const missing = money(amount - left + (account.lent ? 0 : (account.owed ?? 0)));
   return {
-    name: title,
+    name: unit.title ?? owner.name,
     account: account.id,
     left,
     missing,
     ...defined({
-      manager: manager && manager !== user.id ? view.get(keys.user(manager))?.name : undefined,
+      manager: head?.id === user.id ? undefined : head?.name,
       ...mentionCredit(view, user),
       lent: !account.lent && account.allowances >= missing ? account.allowances : undefined,
     }),

@@ -30,7 +30,7 @@ import {
   setPayer,
   theatre,
 } from "./budget-fixtures.ts";
-import { isRefused, print, refund, release, sendJob } from "./counted-jobs.ts";
+import { isRefused, print, refund, release, sendJob, tryRelease } from "./counted-jobs.ts";
 
 const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
 const monthly = (way: Refill["way"], amount: number): Refill => ({
@@ -210,6 +210,17 @@ test("a budget's manager is mailed once each time it drops to 10 %", () => {
   allocate(world, letters, 46_000);
   print(world, 95);
   assert.equal(mails().length, 2);
+});
+
+test("a budget that lacks money sends people to its head, unless the head has left", () => {
+  const world = createBudgetSchool(500);
+  const manager = addUser(world, "head", { name: "Rose Martin" });
+  world.must({ name: "set-unit", by: operator, unit: { ...letters, manager } });
+  const readRefusal = (): string => sentenceOf(tryRelease(world, sendJob(world, 50)));
+  assert.match(readRefusal(), /Ask Rose Martin/);
+  world.must({ name: "close-user", by: operator, user: manager, jobs: [], reason: "left" });
+  assert.match(readRefusal(), /The budget of “Lettres” has/);
+  assert.doesNotMatch(readRefusal(), /Rose Martin/);
 });
 
 const allocation = (
