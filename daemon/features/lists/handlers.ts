@@ -15,6 +15,7 @@ import { type Importing, markIfHeld, rehearse } from "#http/previews.ts";
 import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
+import { say } from "#words/index.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
 import { buildImportPreview, describeImportResult, maxShownRows } from "./import-view.ts";
 import { requireColumns } from "./importer.ts";
@@ -82,14 +83,18 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     const { accounting, clock, currency } = context;
     const sheet = await openList(document, clock);
     if (isRefusal(sheet)) return sheet;
-    const { table, ...list } = parsePriceList(sheet.rows, currency, query.columns);
+    const storedOf = (name: string) => {
+      const stored = accounting.query({ name: "price", price: name as PriceName });
+      return stored && pricesAt(stored, clock.now());
+    };
+    const known = { storedOf, transliterate: await loadTransliteration() };
+    const { table, ...list } = parsePriceList(sheet.rows, currency, query.columns, known);
     if (list.prices.length > maxShownRows) return badInput("file", "too-many", { n: maxShownRows });
     const rehearsal = rehearse(context);
     const refused = [...list.refused];
     const prices = [];
     for (const { row, ...listed } of list.prices) {
-      const stored = accounting.query({ name: "price", price: listed.name as PriceName });
-      const price = { ...listed, ...withStaleRemoved(listed, stored && pricesAt(stored, clock.now())) };
+      const price = { ...listed, ...withStaleRemoved(listed, storedOf(listed.name)) };
       // The client saves each price with this request.
       const { name, a3, ...fields } = price;
       const { body } = priceRoutes["PUT /api/v1/prices/{price}"];
@@ -100,11 +105,17 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
       else prices.push(price);
     }
     refused.sort((a, b) => a.row - b.row);
+    const { ignored, unused } = describeUnused(language, findUnused(sheet, [table]));
+    const lacksColor = !table.columns.some(({ field }) => field === "color");
+    const asBlack = prices.flatMap(({ name, mono, color }) => (lacksColor && color === mono ? name : []));
+    if (asBlack.length > 0)
+      unused.push(say(language, "import.prices.no-color", { names: asBlack.join(", ") }));
     return {
       columns: [...table.columns],
       prices,
       refused: describeRefusedRows(language, "import.price", refused, context),
-      ...describeUnused(language, findUnused(sheet, [table])),
+      ignored,
+      unused,
     };
   },
 

@@ -67,7 +67,11 @@ export async function planList(
   choices: ReadingChoices,
 ): Promise<ListPlan | Refusal> {
   const { accounting, secrets, clock, currency, zone } = deps;
-  const found = await readListSheet(file, clock, { ...choices, currency });
+  const found = await readListSheet(file, clock, {
+    ...choices,
+    currency,
+    ...(choices.source === undefined ? {} : { isSynced: true }),
+  });
   if (typeof found === "string") return badInput("file", `list-${found}`);
   const { list: whole, sheets, sheet } = found;
   const needsColumns = !namesPeople(whole);

@@ -109,11 +109,22 @@ export interface PriceList {
   readonly refused: readonly RefusedCell<PriceProblem>[];
 }
 
+/** What a list is read against. */
+export interface PriceContext {
+  /** Today's prices of the profile with this name. */
+  readonly storedOf: (name: string) => Pick<SizePrices, "mono" | "color"> | undefined;
+  /** Writes a text of any script in ASCII. */
+  readonly transliterate: (text: string) => string;
+}
+
+const noContext: PriceContext = { storedOf: () => undefined, transliterate: (text) => text };
+
 /** Parses a price list. `chosen` is the operator's choice of field for each column, in order. */
 export function parsePriceList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (PriceField | undefined)[],
+  context = noContext,
 ): PriceList {
   const fieldOf = (head: string): PriceField | undefined => {
     const name = normalizeAmountHeader(head, currency).replace(/ttc$/, "");
@@ -133,7 +144,7 @@ export function parsePriceList(
   const { items: prices, refused } = finishAtOnce(
     parseTableRows(
       table,
-      (row) => parsePriceRow(table, row, currency),
+      (row) => parsePriceRow(table, row, currency, context),
       ({ name }: ListedPrice) => name,
     ),
   );
@@ -147,18 +158,19 @@ function parsePriceRow(
   table: ImportTable<PriceField>,
   each: SheetRow,
   currency: string,
+  context: PriceContext,
 ): ListedPrice | RefusedCell<PriceProblem> {
   const { row } = each;
   const cell = (field: PriceField): string => cellsOfField(table, each, field)[0] ?? "";
   const amount = (field: PriceField): Money | undefined => parseAmountCell(cell(field), currency);
-  const name = toProfileName(cell("name"));
+  const name = chooseProfileName(cell("name"), context);
   if (name === "") return { row, why: "unnamed", what: "" };
   if (isTotalLabel(name)) return { row, why: "total", what: "" };
   const unread = amountFields.find((field) => cell(field) !== "" && (amount(field) ?? -1) < 0);
   const mono = amount("mono");
   if (unread !== undefined) return { row, why: "no-price", what: cell(unread) };
   if (mono === undefined) return { row, why: "no-mono", what: "" };
-  const color = amount("color") ?? mono;
+  const color = amount("color") ?? findKeptColor(table, context.storedOf(name)) ?? mono;
   const sides = readSidePrices(amount, mono, color);
   if (typeof sides === "string")
     return sides === "unclear-duplex"
@@ -187,6 +199,15 @@ function parsePriceRow(
     }),
   };
 }
+
+/** A list without a column for colour leaves a profile the colour price that it has apart from black. */
+const findKeptColor = (
+  { columns }: ImportTable<PriceField>,
+  stored: ReturnType<PriceContext["storedOf"]>,
+): Money | undefined =>
+  stored && stored.color !== stored.mono && !columns.some(({ field }) => field === "color")
+    ? stored.color
+    : undefined;
 
 /** The columns of one-sided prices in black and in colour. */
 const fieldsBySize = [
@@ -260,6 +281,12 @@ function parseVatPermille(cell: string, currency: string): number | undefined {
   if (parsed === undefined) return undefined;
   const permille = parsed / (!cell.includes("%") && parsed <= 3_000 ? 10 : 1_000);
   return Number.isInteger(permille) && permille >= 0 && permille < 1_000 ? permille : undefined;
+}
+
+/** A title without Latin letters is transliterated, unless a profile is known by its digits alone. */
+function chooseProfileName(typed: string, { storedOf, transliterate }: PriceContext): string {
+  const name = toProfileName(typed);
+  return /[a-z]/.test(name) || (name !== "" && storedOf(name)) ? name : toProfileName(transliterate(typed));
 }
 
 /** Turns a title into a URL-safe profile name: Copieur du hall → copieur-du-hall. */

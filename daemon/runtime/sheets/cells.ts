@@ -79,6 +79,13 @@ export function parseYesNoCell(cell: string): boolean | undefined {
   return yes.test(word) ? true : no.test(word) ? false : undefined;
 }
 
+/** Parses whether an account is open. These words answer no other question: an "open" limit is no limit. */
+export function parseOpenClosedCell(cell: string): boolean | undefined {
+  const word = normalizeHeader(cell);
+  if (/^(open|ouverte?)$/.test(word)) return true;
+  return /^(closed|fermee?|close?|cloturee?)$/.test(word) ? false : undefined;
+}
+
 /** Says whether a cell is the label of a totals row. */
 export const isTotalLabel = (cell: string): boolean =>
   /^(grand|sous|sub)?(total|totals|totaux|somme|sum)(general|generale|generaux|ttc|ht|dessoldes|balance|balances)?$/.test(

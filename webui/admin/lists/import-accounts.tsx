@@ -111,7 +111,7 @@ function ImportSummary({
   return (
     <>
       <Text fw={550} role="status">
-        {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
+        {hasNoChanges && refused.length === 0 ? say("import.accounts.nothing") : counts.join(" · ")}
       </Text>
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />

@@ -11,6 +11,7 @@ import {
   normalizeAmountHeader,
   normalizeHeader,
   parseAmountCell,
+  parseOpenClosedCell,
   parseYesNoCell,
 } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
@@ -174,7 +175,8 @@ function parseAccountRow(
     cell("enabled") + cell("credit") === ""
   )
     return { row, why: "unclear-column", what: "2" };
-  const badAnswer = [cell("enabled"), cell("limited")].find(
+  const isOpen = parseYesNoCell(cell("enabled")) ?? parseOpenClosedCell(cell("enabled"));
+  const badAnswer = [isOpen === undefined ? cell("enabled") : "", cell("limited")].find(
     (answer) => answer !== "" && parseYesNoCell(answer) === undefined,
   );
   if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
@@ -196,7 +198,7 @@ function parseAccountRow(
       title: name === fullName ? undefined : fullName,
       comment: cell("comment").slice(0, maxCommentLength) || undefined,
     }),
-    closed: parseYesNoCell(cell("enabled")) === false,
+    closed: isOpen === false,
     limited: parseYesNoCell(limited) ?? typed !== "",
     hasMoney: typed !== "" || limited !== "",
     logins: splitCell("users").map(normalizeLogin),

@@ -6,6 +6,7 @@ import {
   normalizeAmountHeader,
   normalizeHeader,
   parseAmountCell,
+  parseOpenClosedCell,
   parseYesNoCell,
 } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
@@ -29,6 +30,7 @@ import {
 import { guessFields, mailAddress } from "./headless-columns.ts";
 import { type ColumnFields, type ImportField, type SyncedField, syncedFields } from "./import-fields.ts";
 import { detectPapercutColumns, isPapercutRow } from "./papercut-users.ts";
+import { addRegisterFields, findRegisterField } from "./register-heads.ts";
 
 export type ImportColumn = TableColumn<ImportField>;
 
@@ -119,7 +121,7 @@ export function parseStatusCell(cell: string, field: "active" | "off"): boolean 
     return false;
   if (/^(?:acti[fv]|enabled|inscrit|present)/.test(word)) return true;
   const answer = parseYesNoCell(cell);
-  return answer === undefined ? undefined : answer === (field === "active");
+  return answer === undefined ? parseOpenClosedCell(cell) : answer === (field === "active");
 }
 
 export function parseUserList(rows: readonly SheetRow[], choices: ListChoices): ImportedList {
@@ -133,7 +135,7 @@ export function parseUserList(rows: readonly SheetRow[], choices: ListChoices): 
     chosen ??
     withLogins ??
     (head
-      ? mapExportHeads(head, body, currency, layout)
+      ? mapExportHeads(head, body, choices, layout)
       : (detectPapercutColumns(rows, from === "papercut") ?? guessFields(rows)));
   const isSuspect = (name: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
@@ -182,7 +184,9 @@ function findHeader(rows: readonly SheetRow[], { currency, from }: ListChoices):
     if (isEarly && common.includes("login") && common.length > 1) return at;
     // A word that the next row has in the same column is a value, such as "élève" or "actif".
     const known = row.cells.flatMap((cell, i) =>
-      findField(rows[at + 1]?.cells[i] ?? "", currency) ? [] : (findField(cell, currency) ?? []),
+      findField(rows[at + 1]?.cells[i] ?? "", currency)
+        ? []
+        : (findField(cell, currency) ?? findRegisterField(cell) ?? []),
     );
     const isSure = isEarly && (common.includes("login") || common.length > 1);
     const isAlone = known.length === 1 && isEarly && personHeads.has(known[0]) && isLoneHeader(rows, at);
@@ -232,26 +236,35 @@ function mapLoginHeads(
   };
   const found = head.map((cell, i) => findCommonField(cell, currency) ?? findKey(cell, i));
   const isGespage = !found.includes("login") && names.includes("nomaffiche");
-  const fields = found.map((field, i) => (isGespage && names[i] === "nom" ? "login" : field));
+  const common = found.map((field, i) => (isGespage && names[i] === "nom" ? "login" : field));
+  const fields = addRegisterFields(head, common, isSynced === true);
   const hasLogins = fields.some(
     (field, i) => field === "login" && (body.length === 0 || body.some(({ cells }) => cells[i])),
   );
   if (!hasLogins) return undefined;
-  return fields.includes("firstName")
-    ? fields
-    : fields.map((field) => (field === "lastName" ? "name" : field));
+  if (fields.includes("firstName")) return fields;
+  return fields.map((field, i) => (field !== "lastName" ? field : isHalfName(names, i) ? undefined : "name"));
 }
+
+/** Whether a column is that of surnames, beside one that seems to hold first names and was not recognised. */
+const isHalfName = (names: readonly string[], i: number): boolean =>
+  /surname|lastname|familyname|defamille/.test(names[i] ?? "") &&
+  names.some((name) => /forename|firstname|givenname|prenom/.test(name));
 
 function mapExportHeads(
   head: readonly string[],
   body: readonly SheetRow[],
-  currency: string,
+  { currency, isSynced }: ListChoices,
   layout: ExportLayout | undefined,
 ): ColumnFields {
   const sample = body.slice(0, sampleRows);
   const relativesAt = findRelatives(head, currency);
-  const fields = head.map((cell, i) => {
+  const found = head.map((cell, i) => {
     const field = isIgnoredIn(layout, cell) ? undefined : findField(cell, currency);
+    // In a British register, "UPN" is the unique pupil number.
+    const isNumber = (text: string): boolean => !text.includes("@");
+    if (normalizeHeader(cell) === "upn" && !layout && cellsInColumn(sample, i).every(isNumber))
+      return undefined;
     if (i >= relativesAt && (personHeads.has(field) || field === "birthDate")) return undefined;
     // "Statut" and "Status" may also name a category, such as "boarder".
     const isStatus = /^(?:statu[st]|etat)$/.test(normalizeHeader(toBareHead(cell)));
@@ -261,6 +274,7 @@ function mapExportHeads(
     if (2 * answers.length > cells.length || layout === "google") return "active";
     return field === "active" ? undefined : field;
   });
+  const fields = addRegisterFields(head, found, isSynced === true);
   if (fields.includes("firstName") || fields.includes("name")) return fields;
   // Without a column of first names, "Nom" is the whole name, unless they seem to stand under an unknown header.
   const hasSingleNames = (i: number): boolean => {
@@ -268,9 +282,10 @@ function mapExportHeads(
     return 2 * cells.filter((cell) => singleName.test(cell)).length > cells.length;
   };
   const isHalf =
-    !fields.some((field) => field === "email" || field === "address") &&
-    hasSingleNames(fields.indexOf("lastName")) &&
-    fields.some((field, i) => field === undefined && hasSingleNames(i));
+    isHalfName(head.map(normalizeHeader), fields.indexOf("lastName")) ||
+    (!fields.some((field) => field === "email" || field === "address") &&
+      hasSingleNames(fields.indexOf("lastName")) &&
+      fields.some((field, i) => field === undefined && hasSingleNames(i)));
   return fields.map((field) => (field !== "lastName" ? field : isHalf ? undefined : "name"));
 }
 

@@ -43,6 +43,7 @@ export const imports = {
   "cli.option.credit-from": "Product that the credit comes from; each person receives it once",
   "import.prices": "Import prices",
   "import.prices.none": "No price found in this list.",
+  "import.prices.no-color": "The list has no column for colour. Colour costs the same as black in: {names}.",
   "import.prices.go": { one: "Import {n} price", other: "Import {n} prices" },
   "import.prices.done": { one: "{n} price imported.", other: "{n} prices imported." },
   "import.price.name": "Price list",

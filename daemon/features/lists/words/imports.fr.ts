@@ -46,6 +46,8 @@ export const imports: Translation<typeof english> = {
   "cli.option.credit-from": "Produit d'où vient le crédit ; chaque personne le reçoit une fois",
   "import.prices": "Importer des prix",
   "import.prices.none": "Aucun prix dans cette liste.",
+  "import.prices.no-color":
+    "La liste n'a pas de colonne couleur. La couleur coûte le prix du noir dans : {names}.",
   "import.prices.go": { one: "Importer {n} tarif", other: "Importer {n} tarifs" },
   "import.prices.done": { one: "{n} tarif importé.", other: "{n} tarifs importés." },
   "import.price.name": "Nom du tarif",

@@ -89,3 +89,15 @@ test("two concurrent imports of one list add each user once and report the confl
   for (const { why } of [...one.refused, ...two.refused]) assert.match(why, /^(bob|eve) · .*(taken|already)/);
   assert.equal((await requestApi(it.web, "GET", "/api/v1/users")).json.total, 2);
 });
+
+test("a price list without colour keeps a colour price or says that it is black's, and may be named in Cyrillic", async () => {
+  await using it = await startTestApi();
+  await requestApi(it.web, "PUT", "/api/v1/prices/hall", { body: { mono: 500, color: 2500 } });
+  const file = list(["Name;Black", "Hall;0.06", "Зал 2;0.07"]);
+  const { prices, unused } = (await requestApi(it.web, "POST", "/api/v1/prices/preview", file)).json;
+  assert.deepEqual(prices, [
+    { name: "hall", mono: 600, color: 2500 },
+    { name: "zal-2", mono: 700, color: 700 },
+  ]);
+  assert.deepEqual(unused, ["The list has no column for colour. Colour costs the same as black in: zal-2."]);
+});

@@ -1,0 +1,42 @@
+// The headers of British and American school registers: SIMS, Arbor and PowerSchool. The sources are named in
+// `test/daemon/features/lists/register-heads.test.ts`. Pure.
+import { findFieldOf, normalizeHeader } from "#runtime/sheets/cells.ts";
+import type { ColumnFields, ImportField } from "./import-fields.ts";
+
+const headsByField = {
+  firstName: "forename legalforename preferredforename legalfirstname",
+  lastName: "legalsurname preferredsurname legallastname",
+  name: "lastfirst",
+  department: "reg reggroup registrationgroup tutorgroup registrationformsthisacademicyear homeroom",
+  card: "cardno",
+  id: "adno admno admissionno admissionnumber admissionsnumber arborstudentid managementsystemid upn",
+};
+
+export const findRegisterField = (head: string): ImportField | undefined =>
+  findFieldOf(headsByField, normalizeHeader(head));
+
+const nameFields: ReadonlySet<ImportField> = new Set(["firstName", "lastName", "name"] as const);
+
+/**
+ * Gives a register's columns the fields that no other column has, so "Reg" does not compete with "Class". A source
+ * is read unattended and knows its people by their number, so it gets only their names this way.
+ */
+export function addRegisterFields(
+  head: readonly string[],
+  found: ColumnFields,
+  isSynced: boolean,
+): ColumnFields {
+  const names = head.map(normalizeHeader);
+  const isSurname = (i: number): boolean =>
+    names[i] !== "name" && (found[i] ?? findRegisterField(head[i] ?? "")) === "lastName";
+  const hasSurname = names.some((_, i) => isSurname(i));
+  // Beside a surname, "Name" is the whole name.
+  const fields = found.map((field, i) => (field && hasSurname && names[i] === "name" ? "name" : field));
+  for (const [i, cell] of head.entries()) {
+    const field = findRegisterField(cell);
+    if (!field || fields[i] || fields.includes(field) || (isSynced && !nameFields.has(field))) continue;
+    const isNeedless = field === "firstName" ? !hasSurname : field === "name" && hasSurname;
+    if (!isNeedless) fields[i] = field;
+  }
+  return fields;
+}
