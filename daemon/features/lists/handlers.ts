@@ -19,6 +19,7 @@ import { say } from "#words/index.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
 import { buildImportPreview, describeImportResult, maxShownRows } from "./import-view.ts";
 import { requireColumns } from "./importer.ts";
+import { commonShare } from "./kept-groups.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import type { routes } from "./routes.ts";
 import type { ListsContext } from "./service.ts";
@@ -222,8 +223,6 @@ const maxCompared = 100;
 
 /** With fewer people than this, the department's usual groups cannot be inferred. */
 const minCompared = 3;
-
-const commonShare = 0.9;
 
 /**
  * Lists the groups that nearly everybody else in the user's department is in. Returns none if the user is in

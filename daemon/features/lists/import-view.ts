@@ -114,6 +114,9 @@ function describeReading(
     toCheck,
     keptEnds = [],
     renamed = [],
+    recalled,
+    keptGroups,
+    newUnits,
   }: ListReading,
   newcomers: readonly PersonRow[],
 ): ReadingView {
@@ -140,6 +143,9 @@ function describeReading(
     ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
     ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
     ...(renamed.length > 0 ? { renamed: renamed.slice(0, maxShownRows) } : {}),
+    ...(recalled && { recalled: { at: recalled.at, unknown: [...recalled.unknown] } }),
+    ...(keptGroups.length > 0 ? { keptGroups: [...keptGroups] } : {}),
+    ...(newUnits.length > 0 ? { newUnits: newUnits.slice(0, maxShownRows) } : {}),
     ...(shown.length > 0 ? { toCheck: shown } : {}),
     ...(needsColumns ? { needsColumns } : loginsFrom ? { loginsFrom, made, toCheck: shown } : {}),
   };

@@ -61,6 +61,7 @@ interface ImporterDeps
   readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes" | "mac">;
   readonly pins: Pick<ImportedPins, "add" | "takeBack">;
   readonly records: ImportRecords;
+  readonly isRehearsal?: true;
 }
 
 export interface PlannedImport extends ListPlan {
@@ -140,6 +141,7 @@ export class PeopleImporter {
     const add: ImportedPins["add"] = (user, _, { by }) => findPinRefusal(accounting, user, by);
     return new PeopleImporter({
       ...deps,
+      isRehearsal,
       records: new ImportRecords(),
       pins: { add, takeBack: async () => new Map() },
     });
@@ -189,6 +191,7 @@ export class PeopleImporter {
     return this.#deps.records.during(id, record, async () => {
       const { done, refused, pins } = await this.#applySteps(steps, by, id);
       await forEachConcurrently(keySteps, async (step) => void (await this.#change(step, by)));
+      if (done.length + plan.unchanged > 0) await this.#remember(planned, by);
       const newcomers = done.flatMap(({ row, isNew }) => (isNew ? [row] : []));
       const present = new Set(done.map(({ user }) => user));
       const payable = credits.filter(({ row, credit }) => row.user ?? present.has(credit.user));
@@ -207,6 +210,13 @@ export class PeopleImporter {
         refused: [...plan.refused, ...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
       };
     });
+  }
+
+  /** If this is refused, the import stands, and the operator chooses again next time. */
+  async #remember({ toRemember: list }: PlannedImport, by: Actor): Promise<void> {
+    const { accounting, isRehearsal } = this.#deps;
+    if (list && !isRehearsal && accounting.query({ name: "every-box-updated" }))
+      await accounting.execute({ name: "remember-list", by, list });
   }
 
   /**

@@ -2,18 +2,25 @@
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf, isWithinReach } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { isRenaming } from "#domain/people/person-names.ts";
+import type { RememberedList } from "#domain/people/remembered-list.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
+import { dateOrders } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
 import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
 import { addGroupToPlan } from "./join-group.ts";
+import { type GroupChoices, type KeptGroup, KeptGroups } from "./kept-groups.ts";
+import { ListedUnits, type NewUnit } from "./listed-units.ts";
 import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./reading/columns.ts";
+import { loginOrigins } from "./reading/import-fields.ts";
 import { type ListSheet, readListSheet } from "./reading/list-sheet.ts";
+import { recallList, toRememberedColumns } from "./reading/recalled-list.ts";
 import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
 import {
   type ImportPlan,
@@ -29,7 +36,7 @@ export interface ListPlanDeps extends Pick<Core, "clock" | "currency" | "zone" |
 }
 
 /** How the operator wants a list to be read. */
-export interface ReadingChoices extends Omit<ListChoices, "currency">, IdentityChoices {
+export interface ReadingChoices extends Omit<ListChoices, "currency">, IdentityChoices, GroupChoices {
   readonly sheet?: number | undefined;
   readonly isNewYear?: boolean;
 }
@@ -48,6 +55,10 @@ export interface ListReading
   readonly keptEnds?: readonly string[];
   /** The accounts that get another name. A newcomer who was given a leaver's login shows here. */
   readonly renamed?: readonly { readonly login: string; readonly before: string; readonly after: string }[];
+  /** Set if the choices for an earlier list were applied: when they were made, and the headings that are new. */
+  readonly recalled?: { readonly at: number; readonly unknown: readonly string[] };
+  readonly keptGroups: readonly KeptGroup[];
+  readonly newUnits: readonly NewUnit[];
 }
 
 export interface ListPlan {
@@ -57,6 +68,8 @@ export interface ListPlan {
   readonly plan: ImportPlan;
   readonly reading: ListReading;
   readonly amounts: readonly ListedAmount[];
+  /** Absent if the list has no headings, or nothing was chosen. */
+  readonly toRemember?: Omit<RememberedList, "at">;
 }
 
 const sampleRows = 6;
@@ -64,31 +77,40 @@ const sampleRows = 6;
 export async function planList(
   deps: ListPlanDeps,
   file: AsyncIterable<Uint8Array>,
-  choices: ReadingChoices,
+  asked: ReadingChoices,
 ): Promise<ListPlan | Refusal> {
   const { accounting, secrets, clock, currency, zone } = deps;
-  const found = await readListSheet(file, clock, {
-    ...choices,
-    currency,
-    ...(choices.source === undefined ? {} : { isSynced: true }),
-  });
+  const isSource = asked.source !== undefined;
+  const reading = { ...asked, currency, ...(isSource ? ({ isSynced: true } as const) : {}) };
+  const found = await readListSheet(file, clock, reading);
   if (typeof found === "string") return badInput("file", `list-${found}`);
-  const { list: whole, sheets, sheet } = found;
+  // A source keeps its own choices.
+  const remembered = isSource ? [] : accounting.query({ name: "remembered-lists" });
+  const recalled = recallList(found, remembered, secrets.mac, reading);
+  const { list: whole, earlier, unknown } = recalled;
+  const { sheets, sheet } = found;
+  const units = new ListedUnits(accounting);
+  const settled = {
+    dates: asked.dates ?? dateOrders.find((order) => order === earlier?.dates),
+    logins: asked.logins ?? loginOrigins.find((origin) => origin === earlier?.logins),
+  };
+  const group = units.toName("group", asked.group ?? "");
+  const choices = { ...asked, ...(asked.recall ? defined(settled) : {}), group };
+  const kept = await KeptGroups.of(recalled, units, choices);
   const needsColumns = !namesPeople(whole);
   const list = needsColumns ? { ...whole, rows: [] } : whole;
   const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
   const people: KnownPeople = {
-    placeInReach: (row) => placeInReach(deps, row),
+    complete: (row) => placeInReach(deps, kept.complete(units.withNames(row), people.byLogin(row.login))),
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
     byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
     byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
   };
   const plan = await planImport(list, people, currency, byRow);
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
-  const { group = "", isNewYear } = choices;
   const joining = { group, people };
-  const endsBy = isNewYear ? Number.POSITIVE_INFINITY : clock.now();
+  const endsBy = choices.isNewYear ? Number.POSITIVE_INFINITY : clock.now();
   const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
   const keptEnds = await flatMapInTurns(knownRows, ({ login, endsAt, isOff }) => {
     const end = people.byLogin(login)?.endsAt;
@@ -100,13 +122,21 @@ export async function planList(
       : [],
   );
   const { columns, layout, headerRow, unreadEnds } = whole;
+  const joined =
+    group === ""
+      ? await kept.addNewcomers(plan, people)
+      : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member }));
+  const hasChoices = asked.recall || asked.fields || asked.keep || group !== "";
+  const toRemember = {
+    ...toRememberedColumns(recalled, secrets.mac, asked),
+    ...defined(settled),
+    ...kept.remembered,
+  };
   return {
     columns,
     firstRows: whole.rows.slice(0, sampleRows),
-    plan:
-      group === ""
-        ? plan
-        : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
+    plan: joined,
+    ...(hasChoices && headerRow > 0 ? { toRemember } : {}),
     amounts: await listAmounts(list, plan, currency),
     reading: {
       unused: findUnused(found, [whole]),
@@ -120,6 +150,9 @@ export async function planList(
       needsColumns,
       keptEnds,
       renamed,
+      ...(earlier && asked.recall ? { recalled: { at: earlier.at, unknown } } : {}),
+      keptGroups: kept.list(),
+      newUnits: await units.findNew([...joined.added, ...joined.changed.map(({ to }) => to)]),
     },
   };
 }

@@ -124,8 +124,8 @@ export interface ImportPlan {
 
 /** Lookups of the existing users. */
 export interface KnownPeople {
-  /** Completes or refuses a row whose sender is limited to sites or departments. */
-  placeInReach?(row: PersonRow): PersonRow | RefusedRow;
+  /** Completes a row with what the site knows, or refuses one that is beyond its sender's reach. */
+  complete?(row: PersonRow): PersonRow | RefusedRow;
   byLogin(login: string): User | undefined;
   /** Owner of a card. */
   byCard(number: string): User["id"] | undefined;
@@ -154,7 +154,7 @@ export async function planImport(
         : (validateRowShape(list, each) ??
           listDamagedCells(list, each)[0] ??
           parsePersonRow(list, each, currency, identity));
-    const parsed = "why" in read ? read : (people.placeInReach?.(read) ?? read);
+    const parsed = "why" in read ? read : (people.complete?.(read) ?? read);
     const problem =
       "why" in parsed
         ? parsed

@@ -76,6 +76,7 @@ import { type DirectoryCommands, directoryCommands } from "./people/directories.
 import { type LeaverCommands, leaverCommands } from "./people/leavers.ts";
 import { type PeopleCommands, peopleCommands } from "./people/people.ts";
 import { type PrivacyCommands, privacyCommands } from "./people/privacy.ts";
+import { type RememberedListCommands, rememberedListCommands } from "./people/remembered-lists.ts";
 import { type SlipCommands, slipCommands } from "./people/slips.ts";
 import { type UnitCommands, unitCommands } from "./people/units.ts";
 import { type VisitCommands, visitCommands } from "./people/visits.ts";
@@ -124,6 +125,7 @@ export interface AllCommands
     PasskeyCommands,
     RecoveryCommands,
     DirectoryCommands,
+    RememberedListCommands,
     ScimCommands,
     QuotaCommands,
     BudgetCommands,
@@ -217,6 +219,7 @@ const commands: CommandTable<AllCommands> = {
   ...recoveryCommands,
   ...passkeyCommands,
   ...directoryCommands,
+  ...rememberedListCommands,
   ...scimCommands,
   ...quotaCommands,
   ...budgetCommands,

@@ -82,6 +82,7 @@ import type { Voucher, VoucherBatch } from "#domain/money/voucher.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
 import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
 import type { Retention } from "#domain/people/personal-data-retention.ts";
+import type { RememberedList } from "#domain/people/remembered-list.ts";
 import type { SetterRights, User } from "#domain/people/user.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import type { Copier } from "#domain/printers/copier.ts";
@@ -232,6 +233,7 @@ export const keys = {
   formerRules: (version: number) => `/q/rules-before/${version}` as const,
   rulePart: (version: number, part: number) => `/q/rule-part/${version}/${part}` as const,
   source: (name: SourceName) => `/q/source/${name}` as const,
+  rememberedLists: "/q/remembered-lists",
   run: (name: SourceName) => `/q/run/${name}` as const,
 
   provider: (name: ProviderName) => `/q/provider/${name}` as const,
@@ -384,6 +386,8 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/rule-part/": RuleBook;
   "/q/source/": Source;
   "/q/run/": SourceRun;
+  /** Newest first. */
+  "/q/remembered-lists": readonly RememberedList[];
 
   "/q/provider/": IdentityProvider;
   "/q/saml-key": SamlKey;

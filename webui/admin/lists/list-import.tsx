@@ -28,7 +28,13 @@ export function useListImport(list: Blob, group: string) {
     credit: {},
   });
   const { reading, from, credit } = form.values;
-  const choices = { ...reading, from, ...toCreditQuery(credit), group: group.trim() || undefined };
+  const choices = {
+    ...reading,
+    from,
+    ...toCreditQuery(credit),
+    group: group.trim() || undefined,
+    recall: "true",
+  };
   const { previewed, isCurrent, error } = useListPreview(list, choices);
   const preview = previewed?.preview;
   return {

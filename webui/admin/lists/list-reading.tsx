@@ -1,11 +1,13 @@
 // Shows how a list of people is read, and lets the operator choose its sheet, its columns and the form of its logins.
 import { Alert, Anchor, Button, Group, Paper, SimpleGrid, Table, Text } from "@mantine/core";
+import { IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ImportFieldName, ImportPreview } from "#features/lists/routes/imports.ts";
 import { downloadCsv } from "#shared/download.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { formatDay } from "#words/format.ts";
 import { freeTextFields } from "#words/person-fields.ts";
 import { UnusedInput } from "../parts/lists/list-preview.tsx";
 
@@ -40,7 +42,16 @@ const fields = [
 export type ReadingQuery = Readonly<
   Partial<
     Record<
-      "columns" | "headerRow" | "sheet" | "dates" | "logins" | "same" | "creditAs" | "creditUntil" | "name",
+      | "columns"
+      | "headerRow"
+      | "sheet"
+      | "dates"
+      | "logins"
+      | "same"
+      | "keep"
+      | "creditAs"
+      | "creditUntil"
+      | "name",
       string
     >
   >
@@ -75,15 +86,43 @@ export function ModelListLink() {
 }
 
 export function ListReading(props: ReadingProps) {
-  const { say } = useWords();
-  const { layout, needsColumns, unreadEnds, columns, unused } = props.preview;
+  const { say, language } = useWords();
+  const zone = useZone();
+  const { layout, needsColumns, columns, unused, recalled } = props.preview;
+  const isAsBefore = recalled?.unknown.length === 0;
+  const hasUnknown = columns.some(({ field }) => !field);
   // The columns of a known product need no look, and would push the people out of sight.
-  const [isOpen, setOpen] = useState(!layout && columns.length <= maxOpenColumns);
+  const [isOpen, setOpen] = useState(
+    recalled ? !isAsBefore : !layout && (hasUnknown || columns.length <= maxOpenColumns),
+  );
+  // The operator has left such a column unread before.
+  const unreadEnds = isAsBefore ? undefined : props.preview.unreadEnds;
   const showsAll = isOpen || needsColumns || unreadEnds !== undefined || props.query.columns !== undefined;
+  if (recalled && !showsAll)
+    return (
+      <>
+        <Group justify="space-between">
+          <Group gap="xs">
+            <IconCircleCheck size={18} color="var(--mantine-color-teal-filled)" aria-hidden />
+            <Text>{say("import.recalled", { day: formatDay(language, recalled.at, zone) })}</Text>
+          </Group>
+          <Anchor component="button" type="button" fw={500} onClick={() => setOpen(true)}>
+            {say("import.columns.change")}
+          </Anchor>
+        </Group>
+        <UnusedInput unused={unused} />
+        <ListOptions {...props} showsAll={false} />
+      </>
+    );
   return (
     <>
       {layout && <Text>{say("import.layout", { product: say(`import.layout.${layout}`) })}</Text>}
       {needsColumns && <Alert color="yellow">{say("import.needs-columns")}</Alert>}
+      {recalled && !isAsBefore && (
+        <Alert color="yellow">
+          {say("import.recalled.unknown", { columns: recalled.unknown.join(", ") })}
+        </Alert>
+      )}
       {unreadEnds && (
         <Alert color="yellow">{say("import.unread-ends", { columns: unreadEnds.join(", ") })}</Alert>
       )}

@@ -6,6 +6,7 @@ import {
   command,
   dryRunOption,
   type Fields,
+  flag,
   type Output,
   text,
   usageError,
@@ -27,6 +28,8 @@ export const importCommand = command("import [file]", {
     ...readingOptions,
     ...slipOptions,
     group: text("cli.option.list-group"),
+    keep: text("cli.option.list-keep"),
+    recall: flag("cli.option.list-recall"),
     model: text("cli.option.list-model"),
     from: choice(creditProducts, "cli.option.credit-from"),
     accounts: choice(accountUnits, "cli.option.accounts").as("kind"),
@@ -35,7 +38,7 @@ export const importCommand = command("import [file]", {
     undo: text("cli.option.undo"),
     login: text("cli.option.undo-login"),
   },
-  run(context, { file, model, kind, span, dryRun = false, undo, login, slips, mailLinks, ...query }) {
+  run(context, { file, model, kind, span, dryRun = false, undo, login, slips, mailLinks, recall, ...query }) {
     if (file !== undefined && undo !== undefined) throw usageError("cli.usage.import");
     const importsPeople = file !== undefined && kind === undefined;
     if (!importsPeople && (slips !== undefined || mailLinks)) throw usageError("cli.usage.import-slips");
@@ -44,7 +47,7 @@ export const importCommand = command("import [file]", {
     if (file === undefined) return listPastImports(context);
     if (kind) return importAccounts(context, file, dryRun, { kind, span, columns: query.columns });
     return importWithSlips(context, { slips, mailLinks, dryRun }, () =>
-      importList(context, file, dryRun, query),
+      importList(context, file, dryRun, { ...query, ...(recall ? { recall: "true" } : {}) }),
     );
   },
 });

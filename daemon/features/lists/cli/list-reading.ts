@@ -13,6 +13,7 @@ import {
   UsageError,
   usageError,
 } from "#cli/declare.ts";
+import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
 import { sayAt } from "#words/index.ts";
 import { importFields, loginOrigins } from "../reading/import-fields.ts";
@@ -75,6 +76,7 @@ export function formatReading({ say, table }: Context, shown: Shown): Lines {
         ["", describePerson],
       ]),
     formatRowsToCheck(say, shown),
+    formatUnits(say, shown),
     renamed && say("import.renamed", { n: renamed.length }),
     renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),
     ending && `${say("import.ending", { n: endingInAll })}: ${ending.map(({ login }) => login).join(", ")}`,
@@ -83,6 +85,18 @@ export function formatReading({ say, table }: Context, shown: Shown): Lines {
     unreadEnds && say("import.unread-ends", { columns: unreadEnds.join(", ") }),
   ];
 }
+
+const formatUnits = (say: Say, { recalled, keptGroups = [], newUnits = [] }: ReadingView): Lines => [
+  recalled?.unknown[0] && say("import.recalled.unknown", { columns: recalled.unknown.join(", ") }),
+  keptGroups.flatMap(({ title: group, staying, joining }) => [
+    ...(staying > 0 ? [say("import.keep.staying", { n: staying, group })] : []),
+    ...(joining > 0 ? [say("import.keep.joining", { n: joining, group })] : []),
+  ]),
+  unitKinds.flatMap((kind) => {
+    const names = newUnits.flatMap((unit) => (unit.kind === kind ? unit.name : []));
+    return names.length === 0 ? [] : `${say(`import.new.${kind}`, { n: names.length })}: ${names.join(", ")}`;
+  }),
+];
 
 const formatRowsToCheck = (say: Say, { toCheck = [] }: ReadingView): string[] =>
   (["by-name", "namesake", "doubt"] as const).flatMap((kind) => {

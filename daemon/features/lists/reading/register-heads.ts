@@ -1,10 +1,10 @@
-// The headers of British and American school registers: SIMS, Arbor and PowerSchool. The sources are named in
+// The headers of school registers such as SIMS, Arbor and PowerSchool, also beside logins. The sources are named in
 // `test/daemon/features/lists/register-heads.test.ts`. Pure.
 import { findFieldOf, normalizeHeader } from "#runtime/sheets/cells.ts";
 import type { ColumnFields, ImportField } from "./import-fields.ts";
 
 const headsByField = {
-  firstName: "forename legalforename preferredforename legalfirstname",
+  firstName: "forename legalforename preferredforename legalfirstname prenom1",
   lastName: "legalsurname preferredsurname legallastname",
   name: "lastfirst",
   department: "reg reggroup registrationgroup tutorgroup registrationformsthisacademicyear homeroom",

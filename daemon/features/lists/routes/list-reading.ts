@@ -1,7 +1,8 @@
 // The parts of requests and answers that say how a list of people is read, for an import and a new school year.
 import { z } from "zod";
 import { normalizeLogin } from "#domain/people/login.ts";
-import { groupName } from "#http/schemas/shapes.ts";
+import { unitKinds } from "#domain/people/organisational-unit.ts";
+import { groupName, time } from "#http/schemas/shapes.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
 import { exportLayouts } from "../reading/export-layouts.ts";
 import { loginOrigins } from "../reading/import-fields.ts";
@@ -16,6 +17,20 @@ const parseAnswers = (text: string): ReadonlyMap<number, string> =>
 
 export const readingQuery = {
   group: groupName.exactOptional().describe("A group that everybody in the list joins."),
+  keep: z
+    .string()
+    .max(2000)
+    .transform((text) => text.split("|").filter((name) => name !== ""))
+    .exactOptional()
+    .describe(
+      "Groups that nobody leaves, separated by `|`. Absent: those that an import gave to a list with these headings.",
+    ),
+  recall: z
+    .stringbool()
+    .exactOptional()
+    .describe(
+      "Reads the list as the last one with these headings was read, and keeps the groups of pupils and staff.",
+    ),
   logins: z.enum(loginOrigins).exactOptional().describe("How missing logins are generated."),
   same: z
     .string()
@@ -61,6 +76,18 @@ export const readingAnswer = {
     .array(z.object({ login: z.string(), before: z.string(), after: z.string() }))
     .exactOptional()
     .describe("The first thousand accounts to which the list gives another name."),
+  recalled: z
+    .object({ at: time, unknown: z.array(z.string()) })
+    .exactOptional()
+    .describe("When the choices that `recall` applied were made, and the headings that are new since."),
+  keptGroups: z
+    .array(z.object({ name: z.string(), title: z.string(), staying: z.int(), joining: z.int() }))
+    .exactOptional()
+    .describe("Groups that people stay in, and newcomers join, although the list does not name them."),
+  newUnits: z
+    .array(z.object({ kind: z.enum(unitKinds), name: z.string() }))
+    .exactOptional()
+    .describe("The first thousand sites, groups, departments and activities that the list creates."),
   loginsFrom: z.enum(loginOrigins).exactOptional(),
   made: z
     .array(z.object({ row: z.int(), login: z.string(), ...person }))

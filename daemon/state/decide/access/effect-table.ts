@@ -79,6 +79,7 @@ const effectReaders: {
   "/q/settings-head": "none",
   "/q/settings-report/": "none",
   "/q/declined-steps": "none",
+  "/q/remembered-lists": "none",
   "/q/rollout": "none",
   "/q/update-report/": "none",
   "/q/login/": "none",

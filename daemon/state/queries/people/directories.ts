@@ -1,6 +1,7 @@
 // Queries about the sources that users are synced from: directories and imported lists.
 
 import type { SourceName, UserId } from "#domain/ids.ts";
+import type { RememberedList } from "#domain/people/remembered-list.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -17,6 +18,8 @@ export interface DirectoryQueries {
    * id because they existed before the directory listed them.
    */
   "person-of-source": { input: { user: UserId }; answer: User | undefined };
+  /** How earlier lists of people were imported, newest first. */
+  "remembered-lists": { input: object; answer: readonly RememberedList[] };
   /** The users of no source who share their login with a person of a source. */
   "local-namesakes": { input: object; answer: readonly { readonly local: User; readonly synced: User }[] };
 }
@@ -34,6 +37,7 @@ export const directoryQueries: QueryTable<DirectoryQueries> = {
     answer: (state, query) => state.get(keys.user(state.get(keys.linked(query.user)) ?? query.user)),
     scope: { filter: userInScope },
   },
+  "remembered-lists": { answer: (state) => state.get(keys.rememberedLists) ?? [], scope: "unscoped" },
   "local-namesakes": {
     answer: (state) =>
       [...state.scan("/q/namesake/")].flatMap((ids) => {

@@ -80,6 +80,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "change-scim-members",
     "forget-scim-records",
   ],
+  "it ends an import, whose changes have the rows": ["remember-list"],
   "it continues a batch, whose first part has the row": ["add-vouchers"],
   "it counts a copy of a receipt, which the copy shows": ["hand-out-receipt"],
 };

@@ -1,0 +1,130 @@
+// Decides which groups a list leaves to its people although its column of groups lacks them.
+import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
+import type { RememberedList } from "#domain/people/remembered-list.ts";
+import type { User } from "#domain/people/user.ts";
+import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { cellsOfField } from "#runtime/sheets/table.ts";
+import type { ListedUnits } from "./listed-units.ts";
+import type { RecalledList } from "./reading/recalled-list.ts";
+import type { ImportPlan, KnownPeople, PersonRow } from "./user-import-plan.ts";
+
+export interface GroupChoices {
+  readonly group?: string | undefined;
+  /** The groups that nobody leaves. Given, it replaces whatever would be kept by itself. */
+  readonly keep?: readonly string[] | undefined;
+  /** Whether the choices for an earlier list with these headings apply. */
+  readonly recall?: boolean | undefined;
+}
+
+export interface KeptGroup {
+  readonly name: string;
+  readonly title: string;
+  /** The people who stay in it, and the newcomers who join it. */
+  readonly staying: number;
+  readonly joining: number;
+}
+
+/** Newcomers join a kept group if this share of the list's other people is in it. */
+export const commonShare = 0.9;
+
+export class KeptGroups {
+  /** What to remember for the next list. */
+  readonly remembered: Pick<RememberedList, "given" | "kept">;
+  readonly #units: ListedUnits;
+  readonly #choices: GroupChoices;
+  /** The groups that Quoin gave. A row that names one of them moves the person out of the others on purpose. */
+  readonly #given: readonly string[];
+  readonly #kept: readonly string[];
+  /** The groups that some row names. The list itself says who is in them. */
+  readonly #listed = new Set<string>();
+  readonly #staying = new Map<string, Set<string>>();
+  readonly #joining = new Map<string, Set<string>>();
+
+  private constructor(units: ListedUnits, earlier: RememberedList | undefined, choices: GroupChoices) {
+    const { group, recall } = choices;
+    const keep = choices.keep?.map((name) => units.toName("group", name));
+    const given = (earlier?.given ?? []).filter((name) => !keep || includesGroup(keep, name));
+    this.#units = units;
+    this.#choices = choices;
+    // A script that names a group says all that its people are in.
+    this.#given =
+      keep || (group && !recall)
+        ? []
+        : [...new Set([...given, ...(recall ? units.listAudienceGroups() : [])])];
+    this.#kept = keep ?? ((recall && earlier?.kept) || []);
+    this.remembered = {
+      given: [...given, ...subtractGroups(group ? [group] : [], given)],
+      kept: keep ?? earlier?.kept ?? [],
+    };
+  }
+
+  static async of(
+    { list, earlier }: RecalledList,
+    units: ListedUnits,
+    choices: GroupChoices,
+  ): Promise<KeptGroups> {
+    const groups = new KeptGroups(units, earlier, choices);
+    if (groups.#given.length + groups.#kept.length === 0) return groups;
+    for await (const row of inTurns(list.rows))
+      for (const name of cellsOfField(list, row, "groups").flatMap((cell) => cell.split(/[,;|]/)))
+        for (const own of [...groups.#given, ...groups.#kept])
+          if (includesGroup([own], units.toName("group", name.trim()))) groups.#listed.add(own);
+    return groups;
+  }
+
+  /** Returns the row with the groups that its account keeps. */
+  complete(row: PersonRow, user: User | undefined): PersonRow {
+    const { groups: own = [] } = user ?? {};
+    if (!row.groups) return row;
+    const staying = this.#listMissing(row).filter((name) => includesGroup(own, name));
+    if (staying.length === 0) return row;
+    for (const name of staying) note(this.#staying, name, row);
+    const groups = [...row.groups, ...staying];
+    const isSame = groups.length === own.length && subtractGroups(own, groups).length === 0;
+    return { ...row, groups: isSame ? own : groups };
+  }
+
+  /**
+   * Puts the newcomers into the kept groups that their fellows are in. Lists of pupils and of staff may have the same
+   * headings, so most of the list must be known.
+   */
+  async addNewcomers(plan: ImportPlan, people: KnownPeople): Promise<ImportPlan> {
+    const { recall, keep, group } = this.#choices;
+    const known = [...plan.changed.map(({ to }) => to), ...plan.same];
+    if (!(recall || keep) || group || plan.added.length === 0 || known.length < plan.added.length)
+      return plan;
+    const memberships = await mapInTurns(known, ({ login }) => people.byLogin(login)?.groups);
+    const common = [...this.#given, ...this.#kept].filter(
+      (name) =>
+        !this.#listed.has(name) &&
+        memberships.filter((groups) => includesGroup(groups, name)).length >= commonShare * known.length,
+    );
+    const added = await mapInTurns(plan.added, (row) => {
+      const joining = this.#listMissing(row).filter((name) => common.includes(name));
+      for (const name of joining) note(this.#joining, name, row);
+      return joining.length === 0 ? row : { ...row, groups: [...(row.groups ?? []), ...joining] };
+    });
+    return { ...plan, added };
+  }
+
+  list(): KeptGroup[] {
+    return [...new Set([...this.#staying.keys(), ...this.#joining.keys()])].map((name) => ({
+      name,
+      title: this.#units.titleOfGroup(name),
+      staying: this.#staying.get(name)?.size ?? 0,
+      joining: this.#joining.get(name)?.size ?? 0,
+    }));
+  }
+
+  /** Lists the groups that are kept for this row, and that it does not name. */
+  #listMissing({ groups = [] }: PersonRow): string[] {
+    const named = this.#choices.group ? [...groups, this.#choices.group] : groups;
+    const isMoved = this.#given.some((name) => includesGroup(named, name));
+    const given = isMoved ? [] : this.#given.filter((name) => !this.#listed.has(name));
+    return subtractGroups([...this.#kept, ...subtractGroups(given, this.#kept)], named);
+  }
+}
+
+function note(logins: Map<string, Set<string>>, group: string, { login }: PersonRow): void {
+  logins.set(group, (logins.get(group) ?? new Set<string>()).add(login));
+}

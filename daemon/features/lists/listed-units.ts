@@ -1,0 +1,75 @@
+// Understands the names that a list gives to sites, groups, departments and activities, and finds the new ones.
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import { everyActivity, type Unit, type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import type { PersonRow } from "./user-import-plan.ts";
+
+export type NewUnit = Pick<Unit, "kind" | "name">;
+
+/** A group is one group whatever its capitals and accents. */
+const toKey = (kind: UnitKind, name: string): string =>
+  `${kind} ${kind === "group" ? foldForSearch(name) : name}`;
+
+export class ListedUnits {
+  readonly #byName = new Map<string, Unit>();
+  readonly #byTitle: ReadonlyMap<string, readonly Unit[]>;
+
+  constructor(accounting: Pick<Accounting, "query">) {
+    const units = unitKinds.flatMap((kind) =>
+      accounting.query({ name: "units", kind }).map(({ unit }) => unit),
+    );
+    for (const unit of units) this.#byName.set(toKey(unit.kind, unit.name), unit);
+    this.#byTitle = Map.groupBy(
+      units.filter(({ title }) => title),
+      ({ kind, title = "" }) => `${kind} ${foldForSearch(title)}`,
+    );
+  }
+
+  /** A unit's stored name comes first, as scripts send it. Then the title that the console shows, if only one has it. */
+  toName(kind: UnitKind, listed: string): string {
+    if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, listed))) return listed;
+    const [unit, another] = this.#byTitle.get(`${kind} ${foldForSearch(listed)}`) ?? [];
+    return unit && !another ? unit.name : listed;
+  }
+
+  titleOfGroup(name: string): string {
+    return this.#byName.get(toKey("group", name))?.title ?? name;
+  }
+
+  /** Lists the groups of pupils and of staff, as the first run sets them up. */
+  listAudienceGroups(): string[] {
+    return [...this.#byName.values()].flatMap(({ name, audience }) =>
+      audience === "pupils" || audience === "staff" ? name : [],
+    );
+  }
+
+  /** Returns the row with the stored name of each unit. */
+  withNames(row: PersonRow): PersonRow {
+    const toNames = (kind: UnitKind, listed: readonly string[] | undefined) =>
+      listed && [...new Set(listed.map((each) => this.toName(kind, each)))];
+    const names = {
+      site: row.site && this.toName("site", row.site),
+      department: row.department && this.toName("department", row.department),
+      groups: toNames("group", row.groups),
+      activities: toNames("activity", row.activities),
+    };
+    return { ...row, ...defined(names) };
+  }
+
+  async findNew(rows: readonly PersonRow[]): Promise<NewUnit[]> {
+    const found = new Map<string, NewUnit>();
+    const note = (kind: UnitKind, name: string | undefined): void => {
+      const key = toKey(kind, name ?? "");
+      if (name && !this.#byName.has(key) && !found.has(key)) found.set(key, { kind, name });
+    };
+    for await (const { site, department, groups = [], activities = [] } of inTurns(rows)) {
+      note("site", site);
+      note("department", department);
+      for (const name of groups) note("group", name);
+      for (const name of activities) if (name !== everyActivity) note("activity", name);
+    }
+    return [...found.values()];
+  }
+}

@@ -1,0 +1,86 @@
+// Tests over the API that a list which comes again is read as before, and takes away nothing that Quoin gave.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+
+async function openSchool() {
+  const it = await startTestApi();
+  const { accounting } = it.box.deps;
+  const send = async (path: string, ...lines: string[]) => {
+    const file = { raw: lines.join("\n"), headers: { "content-type": "application/octet-stream" } };
+    const { status, json, text } = await requestApi(it.web, "POST", `/api/v1/${path}`, file);
+    assert.equal(status, 200, text);
+    return json;
+  };
+  const user = (login: string) => accounting.query({ name: "user-by-login", login });
+  return {
+    it,
+    send,
+    user,
+    groupsOf: (...logins: string[]) => logins.map((login) => user(login)?.groups?.join() ?? ""),
+    setUnit: (unit: Unit) =>
+      accounting.execute({ name: "set-unit", by: { kind: "operator", name: "cli" }, unit }),
+    [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
+  };
+}
+
+const head = "Login;Groups";
+
+test("pupils stay in the group that their list was given, and a newcomer joins it in the console", async () => {
+  await using school = await openSchool();
+  const { send, groupsOf } = school;
+  await send("imports?group=Pupils", head, "ann;Y7", "ben;Y8");
+  const again = await send("imports", head, "ann;Y7", "ben;Y9");
+  assert.deepEqual([again.unchanged, groupsOf("ann", "ben")], [1, ["Y7,Pupils", "Y9,Pupils"]]);
+  const longer = await send("imports?recall=true", head, "ann;Y7", "ben;Y9", "eve;Y7");
+  assert.deepEqual(longer.keptGroups, [{ name: "Pupils", title: "Pupils", staying: 2, joining: 1 }]);
+  await send("imports?recall=true", head, "tom;Maths");
+  assert.deepEqual(groupsOf("eve", "tom"), ["Y7,Pupils", "Maths"], "a list of other people joins nothing");
+});
+
+test("a script that sets groups on purpose replaces them", async () => {
+  await using school = await openSchool();
+  const { send, groupsOf } = school;
+  await send("imports?group=Pupils", head, "ann;Y7", "ben;Y7", "cat;Y7", "dan;Y7", "eve;Y7");
+  await send("imports", head, "ann;Pupils", "ben;Alumni");
+  await send("imports", "User;Group", "cat;Alumni");
+  await send("imports?group=Staff", head, "dan;Maths");
+  await send("imports?keep=", head, "eve;Alumni");
+  assert.deepEqual(groupsOf("ben", "cat", "dan", "eve"), ["Alumni", "Alumni", "Maths,Staff", "Alumni"]);
+});
+
+test("a list may use the titles that the console shows, and its preview names the units that are new", async () => {
+  await using school = await openSchool();
+  const { send, user, setUnit } = school;
+  await setUnit({ kind: "department", name: "sci", title: "Sciences" });
+  await setUnit({ kind: "group", name: "eleves", title: "Élèves du lycée" });
+  await setUnit({ kind: "activity", name: "2421", title: "Bridge" });
+  const file = [
+    "Login;Department;Groups;Activities",
+    "ann;Sciences;eleves du lycee;Bridge",
+    "ben;Arts;Choir;*",
+  ];
+  assert.deepEqual((await send("imports/preview", ...file)).newUnits, [
+    { kind: "department", name: "Arts" },
+    { kind: "group", name: "Choir" },
+  ]);
+  await send("imports", ...file);
+  assert.partialDeepStrictEqual(user("ann"), { department: "sci", groups: ["eleves"], activities: ["2421"] });
+});
+
+test("chosen columns are recalled by their headings in any order, and a new heading is named", async () => {
+  await using school = await openSchool();
+  const { send, user } = school;
+  await send(
+    "imports?headerRow=1&columns=login,name,department,",
+    "Who;Called;Set;House",
+    "ann;Ann Ash;7A;Red",
+  );
+  const moved = await send("imports?recall=true", "Set;Who;House;Called", "8A;ann;Red;Ann Ash");
+  assert.deepEqual([moved.recalled.unknown, user("ann")?.department], [[], "8A"]);
+  const wider = await send("imports/preview?recall=true", "Who;Called;Set;House;Bus", "ann;Ann Ash;8A;Red;4");
+  assert.deepEqual([wider.recalled.unknown, wider.unchanged], [["Bus"], 1]);
+  const unasked = await send("imports/preview", "Who;Called;Set;House", "ann;Ann Ash;7A;Red");
+  assert.deepEqual([unasked.recalled, unasked.headerRow], [undefined, 0]);
+});
