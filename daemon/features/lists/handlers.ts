@@ -17,7 +17,12 @@ import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
 import { say } from "#words/index.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
-import { buildImportPreview, describeImportResult, maxShownRows } from "./import-view.ts";
+import {
+  buildImportPreview,
+  describeImportResult,
+  describeRehearsedImport,
+  maxShownRows,
+} from "./import-view.ts";
 import { requireColumns } from "./importer.ts";
 import { commonShare } from "./kept-groups.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
@@ -31,7 +36,8 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
   // Imports users from a list, for the console and the command line.
 
   "POST /api/v1/imports/preview": async (context, { document, query, by, language }) => {
-    const importer = context.importer.within(rehearse(context));
+    const tried = rehearse(context);
+    const importer = context.importer.within(tried);
     const choices = toImportChoices(query, language);
     const planned = await importer.plan(document, choices);
     if (isRefusal(planned)) return planned;
@@ -46,6 +52,7 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
       );
     return {
       ...buildImportPreview(context, planned, await importer.carryOut(planned, by, choices), language),
+      ...(await describeRehearsedImport(tried, language)),
       ...markIfHeld(context, await measureImport(context, planned)),
     };
   },
@@ -163,11 +170,13 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
   // Preview and start a new school year.
 
   "POST /api/v1/school-year/preview": async (context, call) => {
-    const year = await startYear(rehearse(context), call);
+    const tried = rehearse(context);
+    const year = await startYear(tried, call);
     if (isRefusal(year)) return year;
     const { leavers, granted, before, after } = year.result;
     return {
       ...buildImportPreview(context, year.planned, year.result, call.language),
+      ...(await describeRehearsedImport(tried, call.language)),
       ...markIfHeld(context, await measureSchoolYear(context, year.planned, year.grants)),
       leavers: leavers.length,
       leaving: leavers.slice(0, maxNamedLeavers).map(({ login, name }) => ({ login, name })),

@@ -2,6 +2,7 @@
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
+import { describeConsequences } from "#http/previews.ts";
 import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
 import type { Language } from "#words/index.ts";
 import type { CreditOutcome } from "./credit/credit-import.ts";
@@ -36,6 +37,18 @@ export const buildImportPreview = (
   ...describeEnds(plan),
   ...describeListed({ columns, firstRows, plan: { ...plan, added: newcomers } }),
 });
+
+/** Says what the import that was rehearsed on `tried` would do. */
+export async function describeRehearsedImport(
+  tried: Pick<Core, "accounting" | "currency" | "zone">,
+  language: Language,
+): Promise<Pick<ImportPreview, "consequences" | "groupTitles">> {
+  const consequences = await describeConsequences(tried, language);
+  const titles = consequences.harms
+    .flatMap(({ leftGroups }) => leftGroups)
+    .map((unit) => [unit, tried.accounting.query({ name: "unit-title", kind: "group", unit })]);
+  return { consequences, groupTitles: Object.fromEntries(titles) };
+}
 
 const shownPerDepartment = 4;
 const maxShownCellLength = 80;

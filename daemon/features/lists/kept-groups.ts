@@ -1,5 +1,5 @@
 // Decides which groups a list leaves to its people although its column of groups lacks them.
-import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
+import { includesGroup, type Membership, subtractGroups } from "#domain/people/group-nesting.ts";
 import type { RememberedList } from "#domain/people/remembered-list.ts";
 import type { User } from "#domain/people/user.ts";
 import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
@@ -73,13 +73,25 @@ export class KeptGroups {
   }
 
   /** Returns the row with the groups that its account keeps. */
-  complete(row: PersonRow, user: User | undefined): PersonRow {
-    const { groups: own = [] } = user ?? {};
-    if (!row.groups) return row;
-    const staying = this.#listMissing(row).filter((name) => includesGroup(own, name));
+  complete(
+    row: PersonRow,
+    user: User | undefined,
+    groupsOf: (member: Membership) => readonly string[],
+  ): PersonRow {
+    if (!user || !(row.groups || row.department)) return row;
+    const { groups: own = [] } = user;
+    const after = { groups: row.groups ?? own, department: row.department ?? user.department };
+    // A person may have been in the group only through their former class or another group.
+    const staying = this.#listMissing(row).filter((name) =>
+      includesGroup(own, name)
+        ? row.groups !== undefined
+        : includesGroup(groupsOf(user), name) &&
+          !includesGroup(groupsOf(after), name) &&
+          this.#kept.includes(name),
+    );
     if (staying.length === 0) return row;
     for (const name of staying) note(this.#staying, name, row);
-    const groups = [...row.groups, ...staying];
+    const groups = [...after.groups, ...staying];
     const isSame = groups.length === own.length && subtractGroups(own, groups).length === 0;
     return { ...row, groups: isSame ? own : groups };
   }

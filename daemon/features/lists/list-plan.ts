@@ -3,6 +3,7 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf, isWithinReach } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
+import type { Membership } from "#domain/people/group-nesting.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { isRenaming } from "#domain/people/person-names.ts";
 import type { RememberedList } from "#domain/people/remembered-list.ts";
@@ -101,8 +102,10 @@ export async function planList(
   const list = needsColumns ? { ...whole, rows: [] } : whole;
   const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
+  const groupsOf = (member: Membership) => accounting.query({ name: "groups-of", member });
   const people: KnownPeople = {
-    complete: (row) => placeInReach(deps, kept.complete(units.withNames(row), people.byLogin(row.login))),
+    complete: (row) =>
+      placeInReach(deps, kept.complete(units.withNames(row), people.byLogin(row.login), groupsOf)),
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
     byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
     byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
@@ -123,9 +126,7 @@ export async function planList(
   );
   const { columns, layout, headerRow, unreadEnds } = whole;
   const joined =
-    group === ""
-      ? await kept.addNewcomers(plan, people)
-      : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member }));
+    group === "" ? await kept.addNewcomers(plan, people) : await addGroupToPlan(plan, joining, groupsOf);
   const hasChoices = asked.recall || asked.fields || asked.keep || group !== "";
   const toRemember = {
     ...toRememberedColumns(recalled, secrets.mac, asked),

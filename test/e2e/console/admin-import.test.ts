@@ -33,7 +33,7 @@ test("a pasted or dropped user list is previewed before import, and one click un
   await page.getByLabel("Ou collez une liste").fill(list.join("\n"));
   await picture("admin-import-paste");
   await page.getByRole("button", { name: "Lire la liste" }).click();
-  await page.getByText("2 personnes à ajouter").waitFor();
+  await page.getByText("2 personnes arrivent").waitFor();
   await page.getByText("Excel a raccourci ce numéro").waitFor();
   assert.equal(await page.getByRole("combobox", { name: "Badge" }).inputValue(), "Carte");
   await picture("admin-import-preview");
@@ -70,6 +70,35 @@ test("the preview shows whose name a list changes, and the import applies it", {
   await accessible();
   await page.getByRole("button", { name: "Importer 1 personne" }).click();
   await page.getByRole("link", { name: "Marie Martin" }).waitFor();
+});
+
+test("a list that comes again has its columns, and one click keeps its people in their group", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const file = join(box.data, "choir.csv");
+  const head = "Compte;Appelé;Groupes";
+  await writeFile(file, `${head}\nalma;Alma Roy;Chorale\nbasile;Basile Roy;Chorale`);
+  await box.quoin("import", file, "--columns", "login,name,groups");
+  await box.quoin("quota", "set", "group:Chorale", "--pages", "100", "--offered", "--beyond", "credit");
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page
+    .getByLabel("Ou collez une liste")
+    .fill(`${head}\nalma;Alma Roy;4e\nbasile;Basile Roy;3e\ncleo;Cléo Roy;3e`);
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("Mêmes colonnes que le").waitFor();
+  await page.getByText("2 personnes ne pourraient plus imprimer").waitFor();
+  await picture("admin-import-harm");
+  await page.getByRole("button", { name: "Les garder dans Chorale" }).first().click();
+  await page.getByText("2 personnes restent dans le groupe Chorale").waitFor();
+  await page.getByText("2 nouveaux groupes").waitFor();
+  await picture("admin-import-kept");
+  await assertAccessible();
+  await page.getByRole("button", { name: "Importer 3 personnes", exact: true }).click();
+  await page.getByText("1 ajoutées, 2 modifiées.").waitFor();
+  assert.deepEqual((await box.quoin("user", "show", "cleo"))["groups"], ["3e", "Chorale"]);
 });
 
 test("if a new user's card number is taken, the form still adds the user, and saves card, code and credit once it is corrected", {

@@ -1,6 +1,6 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { IconTableImport, IconUsersPlus } from "@tabler/icons-react";
+import { IconPlus, IconTableImport, IconUsersPlus } from "@tabler/icons-react";
 import { Fragment, useState } from "react";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { useAction, useToast } from "#shared/actions.ts";
@@ -12,6 +12,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { keptPeopleSentences } from "#words/kept-people.ts";
+import { ConsequenceLine } from "../parts/consequences.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
@@ -20,6 +21,7 @@ import { SlipsForm } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { useImportUndo } from "./import-undo.tsx";
+import { ListConsequences } from "./list-consequences.tsx";
 import { type ImportResult, type ListImporting, ListReview, useListImport } from "./list-import.tsx";
 import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 
@@ -149,30 +151,31 @@ function ImportSummary({
     }),
   });
   const isReady = importing.isReady && !isPending;
-  const counts = [
-    added > 0 ? say("import.added", { n: added }) : undefined,
-    changed > 0 ? say("import.changed", { n: changed }) : undefined,
-    unchanged > 0 && !credit ? say("import.unchanged", { n: unchanged }) : undefined,
-    credited > 0 ? say("import.credit.count", { n: credited }) : undefined,
-  ].filter((each) => each !== undefined);
+  const { form } = importing;
+  const isHarmful = (preview.consequences?.harms.length ?? 0) > 0;
+  const act =
+    credit && importing.isReady && added + changed === 0
+      ? say("import.credit.go", { amount: money(credit.booked) })
+      : say("import.go", { n: added + changed });
   return (
     <>
-      <Text fw={550} role="status">
-        {added + changed + refusedInAll === 0 && !credit ? say("import.nothing") : counts.join(" · ")}
-      </Text>
+      <ListConsequences preview={preview} query={form.values.reading} change={form.set("reading")}>
+        {credited > 0 && (
+          <ConsequenceLine Icon={IconPlus} sentence={say("import.credit.count", { n: credited })} />
+        )}
+      </ListConsequences>
       <RefusedRows rows={refused} count={refusedInAll} />
       <ApprovalNotice {...preview} />
       <ProblemNotice error={error} />
       <Group>
         <Button
+          variant={isHarmful ? "default" : "filled"}
           leftSection={<IconUsersPlus aria-hidden />}
           disabled={!isReady || added + changed + credited === 0}
           loading={isPending && !variables}
           onClick={ifFieldsAreReadable(() => mutate(false))}
         >
-          {credit && importing.isReady && added + changed === 0
-            ? say("import.credit.go", { amount: money(credit.booked) })
-            : say("import.go", { n: added + changed })}
+          {isHarmful ? say("consequences.anyway", { act }) : act}
         </Button>
         <Button
           variant="default"

@@ -23,6 +23,7 @@ import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { PastImports } from "./import-people.tsx";
 import { useImportUndo } from "./import-undo.tsx";
+import { ListConsequences } from "./list-consequences.tsx";
 import { ListReading, ModelListLink, peopleFileTypes, type ReadingQuery } from "./list-reading.tsx";
 import { type CreditChoice, isComplete, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { ListedPeople } from "./listed-people.tsx";
@@ -221,6 +222,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
     <Section title={say("year.changes")}>
       {!begin.data && <ListReading preview={preview} query={query} change={reread} />}
       {!begin.data && <ListedPeople preview={preview} query={query} change={reread} />}
+      {!begin.data && <ListConsequences preview={preview} query={query} change={reread} />}
       <Text fw={550}>{counts.map(([name, n]) => `${name} : ${count(n)}`).join(" · ")}</Text>
       <TotalsTable before={before} after={after} />
       {preview.leaving.length > 0 && !undo.isDone && (

@@ -15,6 +15,7 @@ import {
 } from "#cli/declare.ts";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
+import { listConsequences } from "#words/consequences.ts";
 import { sayAt } from "#words/index.ts";
 import { importFields, loginOrigins } from "../reading/import-fields.ts";
 import type { ImportPreview } from "../routes/imports.ts";
@@ -56,14 +57,15 @@ const columnOverview: Column<ImportPreview["columns"][number]>[] = [
   [{ text: "--columns" }, "field"],
 ];
 
-type Shown = ReadingView & Partial<Pick<ImportPreview, "columns" | "ending" | "endingInAll">>;
+type Shown = ReadingView &
+  Partial<Pick<ImportPreview, "columns" | "consequences" | "ending" | "endingInAll">>;
 type Person = { readonly name: string; readonly department?: string };
 
 const describePerson = ({ name, department }: Person): string =>
   department ? `${name}, ${department}` : name;
 
 /** Formats what was recognised, the logins that are made, and the rows to check. */
-export function formatReading({ say, table }: Context, shown: Shown): Lines {
+export function formatReading({ say, table, language }: Context, shown: Shown): Lines {
   const { layout, sheets, unreadEnds, made = [], renamed, columns, ending, endingInAll = 0 } = shown;
   const numbered = sheets?.map((name, i) => `${i + 1} ${name}`).join(", ");
   return [
@@ -76,6 +78,7 @@ export function formatReading({ say, table }: Context, shown: Shown): Lines {
         ["", describePerson],
       ]),
     formatRowsToCheck(say, shown),
+    shown.consequences?.lines[0] && listConsequences(language, shown.consequences),
     formatUnits(say, shown),
     renamed && say("import.renamed", { n: renamed.length }),
     renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),

@@ -5,6 +5,7 @@ import { creditOrigins } from "#domain/money/credit-origin.ts";
 import { lastDay } from "#features/credit/routes.ts";
 import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "#features/printers/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { consequencesView } from "#http/schemas/consequences.ts";
 import {
   columnChoice,
   listColumns,
@@ -38,6 +39,11 @@ export const importPreview = z
     refused: z.array(refusedRow).describe("The first thousand refused rows."),
     refusedInAll: z.int(),
     needsApproval,
+    consequences: consequencesView.exactOptional(),
+    groupTitles: z
+      .record(z.string(), z.string())
+      .exactOptional()
+      .describe("The titles of the groups that harmed people leave, by the name that `keep` takes."),
     ending: z
       .array(z.object({ login: z.string(), name: z.string() }))
       .exactOptional()

@@ -113,14 +113,12 @@ export const imports = {
   "cli.option.accounts-period":
     "With --accounts: fill each budget up to its imported balance every such period",
   "cli.option.accounts": "Shared accounts, such as PaperCut's: each becomes an activity or a department",
-  "import.added": { one: "{n} person to add", other: "{n} people to add" },
   "import.changed": { one: "{n} person to update", other: "{n} people to update" },
   "import.unchanged": { one: "{n} already up to date", other: "{n} already up to date" },
   "import.refused": { one: "{n} row skipped", other: "{n} rows skipped" },
   "import.needs-approval": "A second administrator will have to approve this import.",
   "import.row": "Row {row}",
   "import.go": { one: "Import {n} person", other: "Import {n} people" },
-  "import.nothing": "Everyone in this list is up to date.",
   "import.done": "{added} added, {changed} updated.",
   "import.undo.ask":
     "Undo this import? The accounts that it added close for good, except those already in use.",

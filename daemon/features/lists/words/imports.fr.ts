@@ -118,14 +118,12 @@ export const imports: Translation<typeof english> = {
     "Avec --accounts : ramener chaque budget à son solde importé à chaque période",
   "cli.option.accounts":
     "Comptes partagés, comme ceux de PaperCut : chacun devient une activité ou un département",
-  "import.added": { one: "{n} personne à ajouter", other: "{n} personnes à ajouter" },
   "import.changed": { one: "{n} personne à modifier", other: "{n} personnes à modifier" },
   "import.unchanged": { one: "{n} déjà à jour", other: "{n} déjà à jour" },
   "import.refused": { one: "{n} ligne ignorée", other: "{n} lignes ignorées" },
   "import.needs-approval": "Un second administrateur devra approuver cet import.",
   "import.row": "Ligne {row}",
   "import.go": { one: "Importer {n} personne", other: "Importer {n} personnes" },
-  "import.nothing": "Toutes les personnes de cette liste sont à jour.",
   "import.done": "{added} ajoutées, {changed} modifiées.",
   "import.undo.ask":
     "Annuler cet import ? Les comptes qu'il a créés seront fermés définitivement, sauf ceux déjà utilisés.",

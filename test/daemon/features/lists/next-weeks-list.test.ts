@@ -84,3 +84,15 @@ test("chosen columns are recalled by their headings in any order, and a new head
   const unasked = await send("imports/preview", "Who;Called;Set;House", "ann;Ann Ash;7A;Red");
   assert.deepEqual([unasked.recalled, unasked.headerRow], [undefined, 0]);
 });
+
+test("a remedy keeps people in a group that they had through another, and the next list repeats it", async () => {
+  await using school = await openSchool();
+  const { send, groupsOf, setUnit } = school;
+  await setUnit({ kind: "group", name: "Y7", parents: ["Juniors"] });
+  await send("imports", head, "ann;Y7", "ben;Staff");
+  const { consequences } = await send("imports/preview", head, "ann;Y8");
+  assert.partialDeepStrictEqual(consequences.lines, [{ record: "user", field: "groups", count: 1 }]);
+  await send("imports?recall=true&keep=Juniors", head, "ann;Y8", "ben;Staff");
+  await send("imports?recall=true", head, "ann;Y9", "ben;Staff");
+  assert.deepEqual(groupsOf("ann", "ben"), ["Y9,Juniors", "Staff"]);
+});
