@@ -91,6 +91,20 @@ export const importQuery = z.strictObject({
   ),
   again: listName.describe("Books a list that equals an earlier one, once for this name, such as `2027-03`."),
   ...readingQuery,
+  keep: z
+    .string()
+    .max(2000)
+    .transform((text) => text.split("|").filter((name) => name !== ""))
+    .exactOptional()
+    .describe(
+      "Groups that nobody leaves, separated by `|`. Absent: those that an import gave to a list with these headings.",
+    ),
+  recall: z
+    .stringbool()
+    .exactOptional()
+    .describe(
+      "Reads the list as the last one with these headings was read, and keeps the groups of pupils and staff.",
+    ),
 });
 
 export type ImportQuery = z.output<typeof importQuery>;

@@ -17,20 +17,6 @@ const parseAnswers = (text: string): ReadonlyMap<number, string> =>
 
 export const readingQuery = {
   group: groupName.exactOptional().describe("A group that everybody in the list joins."),
-  keep: z
-    .string()
-    .max(2000)
-    .transform((text) => text.split("|").filter((name) => name !== ""))
-    .exactOptional()
-    .describe(
-      "Groups that nobody leaves, separated by `|`. Absent: those that an import gave to a list with these headings.",
-    ),
-  recall: z
-    .stringbool()
-    .exactOptional()
-    .describe(
-      "Reads the list as the last one with these headings was read, and keeps the groups of pupils and staff.",
-    ),
   logins: z.enum(loginOrigins).exactOptional().describe("How missing logins are generated."),
   same: z
     .string()
