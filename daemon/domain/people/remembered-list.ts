@@ -12,9 +12,9 @@ export interface RememberedList {
   readonly dates?: string;
   readonly logins?: string;
   /** The groups into which an import put everybody. */
-  readonly given: readonly string[];
+  readonly givenGroups?: readonly string[];
   /** The groups that an operator chose to keep people in. */
-  readonly kept: readonly string[];
+  readonly keptGroups?: readonly string[];
   /** When these choices were made, in ms since 1970. */
   readonly at: number;
 }

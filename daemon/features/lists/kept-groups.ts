@@ -29,7 +29,7 @@ export const commonShare = 0.9;
 
 export class KeptGroups {
   /** What to remember for the next list. */
-  readonly remembered: Pick<RememberedList, "given" | "kept">;
+  readonly remembered: Pick<RememberedList, "givenGroups" | "keptGroups">;
   readonly #units: ListedUnits;
   readonly #choices: GroupChoices;
   /** The groups that Quoin gave. A row that names one of them moves the person out of the others on purpose. */
@@ -43,7 +43,7 @@ export class KeptGroups {
   private constructor(units: ListedUnits, earlier: RememberedList | undefined, choices: GroupChoices) {
     const { group, recall } = choices;
     const keep = choices.keep?.map((name) => units.toName("group", name));
-    const given = (earlier?.given ?? []).filter((name) => !keep || includesGroup(keep, name));
+    const given = (earlier?.givenGroups ?? []).filter((name) => !keep || includesGroup(keep, name));
     this.#units = units;
     this.#choices = choices;
     // A script that names a group says all that its people are in.
@@ -51,10 +51,10 @@ export class KeptGroups {
       keep || (group && !recall)
         ? []
         : [...new Set([...given, ...(recall ? units.listAudienceGroups() : [])])];
-    this.#kept = keep ?? ((recall && earlier?.kept) || []);
+    this.#kept = keep ?? ((recall && earlier?.keptGroups) || []);
     this.remembered = {
-      given: [...given, ...subtractGroups(group ? [group] : [], given)],
-      kept: keep ?? earlier?.kept ?? [],
+      givenGroups: [...given, ...subtractGroups(group ? [group] : [], given)],
+      keptGroups: keep ?? earlier?.keptGroups ?? [],
     };
   }
 

@@ -247,6 +247,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     keyedBy: { names: "source", key: (name) => keys.run(name as SourceName) },
     fields: { source: "own-name", box: "history", doubts: "history" },
   },
+  "/q/remembered-lists": { fields: { lists: { givenGroups: drops("group"), keptGroups: drops("group") } } },
   "/q/provider/": { fields: { name: "own-name" } },
 
   "/q/contract/": {

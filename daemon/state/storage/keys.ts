@@ -387,7 +387,7 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/source/": Source;
   "/q/run/": SourceRun;
   /** Newest first. */
-  "/q/remembered-lists": readonly RememberedList[];
+  "/q/remembered-lists": { readonly lists: readonly RememberedList[] };
 
   "/q/provider/": IdentityProvider;
   "/q/saml-key": SamlKey;

@@ -370,7 +370,7 @@ export const samples: Samples<CommandName> = {
   "spend-second-factor": (_, n) => ({ by, user: amelie, period: 2 + n }),
   "set-cut-plan": (_, n) => ({ by, each: money(n) }),
   "set-establishment": (_, n) => ({ by, title: `Lycée ${n}` }),
-  "remember-list": (_, n) => ({ by, list: { columns: { a: "login" }, headerRow: n, given: [], kept: [] } }),
+  "remember-list": (_, n) => ({ by, list: { columns: { a: "login" }, headerRow: n } }),
   "decline-first-step": (_, n) => ({ by, step: "mail", declined: n % 2 === 0 }),
   "record-zone": (_, n) => ({ by, zone: n % 2 === 0 ? "UTC" : "Europe/Paris", hasPast: true }),
   "set-retention": (_, n) => ({ by, retention: { titles: (n % 90) + 1 } }),

@@ -14,12 +14,12 @@ export const rememberedListCommands: CommandTable<RememberedListCommands> = {
 };
 
 function rememberList({ list }: CommandOf<RememberedListCommands>, view: View): Done {
-  const all = view.get(keys.rememberedLists) ?? [];
+  const all = view.get(keys.rememberedLists)?.lists ?? [];
   const before = all.find((each) => hasSameHeadings(each, Object.keys(list.columns)));
   const isSame = before && JSON.stringify(before) === JSON.stringify({ ...list, at: before.at });
   if (isSame || JSON.stringify(list).length > maxRememberedLength / 2) return done;
   const lists = [{ ...list, at: view.at }, ...all.filter((each) => each !== before)];
   while (JSON.stringify(lists).length > maxRememberedLength) lists.pop();
-  view.put(keys.rememberedLists, lists);
+  view.put(keys.rememberedLists, { lists });
   return done;
 }

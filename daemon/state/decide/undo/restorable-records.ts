@@ -61,6 +61,7 @@ const ofSite: readonly Prefix[] = [
   "/q/alert/",
   "/q/reader-profiles",
   "/q/run/",
+  "/q/remembered-lists",
   "/q/rights",
   "/q/page/right-cells/",
   "/q/quotas/group",

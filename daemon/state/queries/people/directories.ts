@@ -37,7 +37,7 @@ export const directoryQueries: QueryTable<DirectoryQueries> = {
     answer: (state, query) => state.get(keys.user(state.get(keys.linked(query.user)) ?? query.user)),
     scope: { filter: userInScope },
   },
-  "remembered-lists": { answer: (state) => state.get(keys.rememberedLists) ?? [], scope: "unscoped" },
+  "remembered-lists": { answer: (state) => state.get(keys.rememberedLists)?.lists ?? [], scope: "unscoped" },
   "local-namesakes": {
     answer: (state) =>
       [...state.scan("/q/namesake/")].flatMap((ids) => {

@@ -96,3 +96,19 @@ test("a remedy keeps people in a group that they had through another, and the ne
   await send("imports?recall=true", head, "ann;Y9", "ben;Staff");
   assert.deepEqual(groupsOf("ann", "ben"), ["Y9,Juniors", "Staff"]);
 });
+
+test("a group that is removed is no longer remembered", async () => {
+  await using school = await openSchool();
+  const { accounting } = school.it.box.deps;
+  await school.send("imports?group=Pupils", head, "ann;Y7");
+  const listGiven = () =>
+    accounting.query({ name: "remembered-lists" }).flatMap((list) => list.givenGroups ?? []);
+  assert.deepEqual(listGiven(), ["Pupils"]);
+  await accounting.execute({
+    name: "remove-unit",
+    by: { kind: "operator", name: "cli" },
+    kind: "group",
+    unit: "Pupils",
+  });
+  assert.deepEqual(listGiven(), []);
+});

@@ -273,7 +273,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "spend-second-factor": ["nobody there", { ...person, period: 2 }],
   "set-cut-plan": ["an administrator", { each: money(20_000) }],
   "set-establishment": ["an administrator", { title: "Lycée Ampère" }],
-  "remember-list": ["an administrator", { list: { columns: {}, headerRow: 1, given: [], kept: [] } }],
+  "remember-list": ["an administrator", { list: { columns: {}, headerRow: 1 } }],
   "decline-first-step": ["an administrator", { step: "mail", declined: true }],
   "record-zone": ["nobody there", { zone: "UTC", hasPast: true }],
   "set-retention": ["an administrator", { retention: { titles: 7 } }],
