@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { auditedRecords } from "../fields/audited-records.ts";
-import type { Key } from "../storage/keys.ts";
+import { type Key, keys } from "../storage/keys.ts";
 import { toTrialStamp, View } from "../storage/transaction-view.ts";
 import type { ComparedStates } from "./compared-states.ts";
 
@@ -65,7 +65,17 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
       }
     }
   }
-  return [...lines.values()];
+  return [...lines.values(), ...listEndedAddresses({ before, after, changed })];
+}
+
+/** Personal addresses have no table of fields. Those that end with their queue are counted. */
+function listEndedAddresses({ before, after, changed }: ComparedStates): ChangeLine[] {
+  const { length: count } = [...changed].filter((key) => {
+    const token = key.startsWith("/q/token/") && before.get(key as `/q/token/${string}`);
+    return token && !after.get(keys.queue(token.queue));
+  });
+  const heading = { record: "personal-queue", way: "removed", act: "personal queue revoked" } as const;
+  return count > 0 ? [{ ...heading, count, named: [] }] : [];
 }
 
 /** The audit log hides a person's name and login, because it lasts. Whoever changes them has to see them. */

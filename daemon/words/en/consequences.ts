@@ -82,6 +82,10 @@ export const consequences = {
 
   "change-line.thing.user": { one: "{n} person", other: "{n} people" },
   "change-line.thing.printer": { one: "{n} printer", other: "{n} printers" },
+  "change-line.personal-queue.removed": {
+    one: "{n} personal address stops working",
+    other: "{n} personal addresses stop working",
+  },
   "change-line.thing.queue": { one: "{n} queue", other: "{n} queues" },
   "change-line.thing.copier": { one: "{n} copier", other: "{n} copiers" },
   "change-line.thing.terminal": { one: "{n} terminal", other: "{n} terminals" },

@@ -99,6 +99,10 @@ export const consequences: Translation<typeof english> = {
 
   "change-line.thing.user": { one: "{n} personne", other: "{n} personnes" },
   "change-line.thing.printer": { one: "{n} imprimante", other: "{n} imprimantes" },
+  "change-line.personal-queue.removed": {
+    one: "{n} adresse personnelle cesse de fonctionner",
+    other: "{n} adresses personnelles cessent de fonctionner",
+  },
   "change-line.thing.queue": { one: "{n} file", other: "{n} files" },
   "change-line.thing.copier": { one: "{n} copieur", other: "{n} copieurs" },
   "change-line.thing.terminal": { one: "{n} terminal", other: "{n} terminaux" },

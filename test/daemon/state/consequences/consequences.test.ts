@@ -42,6 +42,13 @@ test("a change that harms nobody has only its line, and one that changes nothing
   assert.deepEqual(foretell(world, [change(dan, { department: "6A" })]), { harms: [], lines: [] });
 });
 
+test("the personal addresses that end with a queue are counted", () => {
+  const world = createFurnishedSite();
+  for (const user of [ben, cleo]) world.must({ name: "add-queue-token", by, user, hash: user, queue: pages });
+  const { lines } = foretell(world, [{ name: "remove-queue", by, queue: pages }]);
+  assert.partialDeepStrictEqual(lines, [{ record: "personal-queue", way: "removed", count: 2 }]);
+});
+
 test("a copier's own prices are compared too", () => {
   const world = createFurnishedSite();
   world.must(addCopier());
