@@ -72,3 +72,7 @@ export const contract = {
 
 export type Contract = typeof contract;
 export type RouteName = keyof Contract;
+/** The routes that have a preview. */
+export type RehearsableRoute = {
+  [Name in RouteName]: Contract[Name] extends { readonly rehearsable: true } ? Name : never;
+}[RouteName];

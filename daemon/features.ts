@@ -45,6 +45,7 @@ import * as whoMayWhat from "./features/who-may-what/index.ts";
 import { startApi } from "./http/api-listeners.ts";
 import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
+import { withPreviewHandlers, withPreviewRoutes } from "./http/preview-routes.ts";
 import { UploadAdmission } from "./http/upload-admission.ts";
 import type { WebApp } from "./http/web-app.ts";
 import type { Printing } from "./printing/start.ts";
@@ -415,8 +416,8 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
 /** Everything that the features give to the HTTP server. */
 export function createWebApp(core: Core, services: Services): WebApp {
   return {
-    routes: contract,
-    handlers: joinHandlers(services),
+    routes: withPreviewRoutes(contract),
+    handlers: withPreviewHandlers(contract, joinHandlers(services)),
     sessions: services.signIn,
     probes: diagnosis.createProbes({ ...core, ...services.diagnosis }),
     uploads: new UploadAdmission(core.clock),

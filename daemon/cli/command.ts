@@ -1,11 +1,12 @@
 // Declares a command: its arguments, its route, and how the answer is shown.
-import type { Contract, RouteName } from "#contract.ts";
+import type { Contract, RehearsableRoute, RouteName } from "#contract.ts";
 import { defined } from "#domain/defined.ts";
 import type { ClientAnswer } from "#http/route.ts";
 import { fill, type Key, type Values } from "#words/index.ts";
 import type { Arguments, Fields, Subject, UnfilledParameters, UnknownFields } from "./argument-types.ts";
 import type { Context, Lines, Output } from "./context.ts";
-import type { Help, OptionTable } from "./options.ts";
+import { dryRunOption, type Help, type OptionTable } from "./options.ts";
+import { previewRequest } from "./previews.ts";
 import type { NamesOf } from "./text-columns.ts";
 
 interface Syntax<Options = OptionTable> {
@@ -39,6 +40,8 @@ interface RouteCall<N, Args, Sent, Answered, Done> {
   readonly input?: (args: Args, context: Context) => Sent | Promise<Sent>;
   /** Sends an idempotency key. A command that has `keyOption` does so anyway. */
   readonly repeat?: "by-key";
+  /** Repeats what the route says, and gives the command the option `--dry-run`. */
+  readonly rehearsable?: true;
   /** Saves the response under the argument `file`. */
   readonly download?: true;
   /**
@@ -77,6 +80,9 @@ type RouteDemands<N extends RouteName, Usage, Args, Sent, Done extends Key> = ([
   (Contract[N] extends { readonly file: true }
     ? { readonly download: true }
     : { readonly download?: never }) &
+  (Contract[N] extends { readonly rehearsable: true }
+    ? { readonly rehearsable: true }
+    : { readonly rehearsable?: never }) &
   Forbid<"unknownFields", UnknownFields<N, Usage, Args, Sent>> &
   Forbid<"unfilledParameters", UnfilledParameters<N, Usage, Args>> &
   Forbid<
@@ -115,7 +121,18 @@ export function command<
 ): Command;
 export function command(usage: string, declaration: Syntax): Command {
   if (!isRouteCall(declaration)) return { usage, ...declaration };
-  return { usage, ...declaration, run: (context, args) => callRoute(context, usage, declaration, args) };
+  if (!declaration.rehearsable)
+    return { usage, ...declaration, run: (context, args) => callRoute(context, usage, declaration, args) };
+  const route = declaration.route as RehearsableRoute;
+  return {
+    usage,
+    ...declaration,
+    options: { ...declaration.options, "dry-run": dryRunOption },
+    run: async (context, { dryRun, ...args }) =>
+      dryRun
+        ? previewRequest(context, route, await buildRequest(context, usage, declaration, args))
+        : callRoute(context, usage, declaration, args),
+  };
 }
 
 /** Declares a word that only gathers verbs, such as `user`. */

@@ -20,5 +20,6 @@ export {
   texts,
   upload,
 } from "./options.ts";
+export { previewRequest } from "./previews.ts";
 export type { Column, Pair } from "./text-columns.ts";
 export { UsageError, usageError } from "./usage-error.ts";

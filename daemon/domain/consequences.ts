@@ -52,6 +52,9 @@ export interface ChangedRecord {
   readonly after?: AuditValue;
 }
 
+/** The `field` of the line for people's credit, whose values are amounts. */
+export const creditField = "credit";
+
 export interface ChangeLine {
   /** The kind of record, as its audit acts begin: "printer", "user", "department". */
   readonly record: string;

@@ -1,6 +1,7 @@
 // Turns what the query `consequences` found into the view that the panel, a mail and the command line show.
-import type { ChangedRecord, ChangeLine, Consequences } from "#domain/consequences.ts";
+import { type ChangedRecord, type ChangeLine, type Consequences, creditField } from "#domain/consequences.ts";
 import { defined } from "#domain/defined.ts";
+import type { QueueName } from "#domain/ids.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import type { AuditValue } from "#domain/reports/audit-changes.ts";
 import { findAuditedField } from "#state/fields/audited-records.ts";
@@ -9,7 +10,7 @@ import { type Language, say } from "#words/index.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import { formatValue, readChange, type ValueReader } from "./audited-values.ts";
 import { printerTitles } from "./printer-titles.ts";
-import type { ChangeLineView, ConsequencesView } from "./schemas/consequences.ts";
+import type { ChangeLineView, ConsequencesView, HarmView } from "./schemas/consequences.ts";
 
 export interface Wording extends Pick<HarmReader, "isPast"> {
   /** For a reader who may not see people. They are counted, and not named. */
@@ -27,9 +28,10 @@ export function toConsequencesView(
     const people = hidesPeople ? [] : [...harm.people];
     const groups = harm.leftGroups.map((group) => reader.titleOf("group", group));
     const words = describeHarm({ ...reader, isPast }, { ...harm, people }, groups);
-    return { kind: harm.kind, count: harm.count, ...words, people, leftGroups: [...harm.leftGroups] };
+    const remedy = (harm.kind === "documents" && findQueueRemedy(reader, harm.queue)) || words.remedy;
+    return { kind: harm.kind, count: harm.count, ...words, remedy, people, leftGroups: [...harm.leftGroups] };
   });
-  const lines = withRulesAsRecords(found.lines).map((line) =>
+  const lines = withoutClosedSecrets(withRulesAsRecords(found.lines)).map((line) =>
     toLineView(reader, hidesPeople && line.record === "user" ? { ...line, named: [] } : line),
   );
   const records = found.lines.flatMap(({ record, named }) => named.map(({ name }) => `${record} ${name}`));
@@ -37,6 +39,18 @@ export function toConsequencesView(
     harms.length === 0 && new Set(records).size <= 1 && lines.every(({ count }) => count === 1);
   return { harms, lines, isSimple };
 }
+
+/** Documents print again once their queue has a printer, unless the queue itself goes. */
+const findQueueRemedy = (
+  { accounting, language }: ValueReader,
+  queue: QueueName,
+): HarmView["remedy"] | undefined =>
+  accounting.query({ name: "queue", queue })?.printers.length === 0
+    ? {
+        label: say(language, "harm.documents.add-printer"),
+        path: `/admin/queues?open=${encodeURIComponent(queue)}`,
+      }
+    : undefined;
 
 type TitleLookup = (kind: UnitKind | "printer", name: string) => string;
 
@@ -82,6 +96,18 @@ function withRulesAsRecords(lines: readonly ChangeLine[]): ChangeLine[] {
   return lines.flatMap(rewrite).filter(({ count }) => count > 0);
 }
 
+/** Closing an account ends its cards and secrets, which needs no line for each. */
+function withoutClosedSecrets(lines: readonly ChangeLine[]): ChangeLine[] {
+  const closed = lines.find(({ record, field }) => record === "user" && field === "closed");
+  const names = new Set(closed?.named.map(({ name }) => name));
+  return lines.filter(
+    ({ record, field = "", named }) =>
+      record !== "user" || !endedByClosing.includes(field) || named.some(({ name }) => !names.has(name)),
+  );
+}
+
+const endedByClosing = ["cards", "code", "pin", "password"];
+
 function toLineView(reader: LineReader, line: ChangeLine): ChangeLineView {
   const { record, way, field, act, count } = line;
   const { language } = reader;
@@ -116,6 +142,11 @@ function showRecord(
 ): ChangeLineView["named"][number] {
   const name = record === "price" ? priceTitle(reader.language, stored) : stored;
   if (field === undefined || (record === "user" && field === "closed")) return { name };
+  if (record === "user" && field === creditField) {
+    const format = (amount: AuditValue | undefined): string =>
+      formatValue(reader, { audit: "money" }, amount);
+    return { name, before: format(change.before), after: format(change.after) };
+  }
   const known = findAuditedField(act, { field });
   const kind = known?.audit === "printer" ? "printer" : unitsOfFields[field];
   if (kind && known?.keys.length === 0) return { name, ...showNames(reader, kind, change) };

@@ -32,6 +32,8 @@ export interface Caller {
   readonly browser: Browser;
   /** Aborts when the client disconnects. */
   readonly signal: AbortSignal;
+  /** Whether the caller has the permission `people.see`, whichever the route needs. */
+  readonly maySeePeople?: boolean;
 }
 
 /** A response that is a file to download. */

@@ -78,6 +78,11 @@ interface RouteDescription {
    * or `before` it runs, so that a backup holds its own row.
    */
   readonly audit?: { readonly act: AuditAct; readonly when: "before" | "after" };
+  /**
+   * The handler changes nothing but through the `accounting` that it is given: not through a service, which has its
+   * own, nor on a disk or the network. The route then has a preview (`daemon/http/preview-routes.ts`).
+   */
+  readonly rehearsable?: true;
   /** Also open to a browser that has signed in with a slip, and has yet to choose a password. */
   readonly admitsSlip?: true;
   /** Serves the head of a budget or an approver, and so is closed while they lack a required second factor. */

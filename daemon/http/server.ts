@@ -210,6 +210,7 @@ function mountRoute(
         language,
         signal: disconnect.signal,
         browser: createBrowser(request, reply),
+        maySeePeople: mayUseRoute(principal, "operator", "people.see"),
       };
       const call = parseCall(route, request, { ...caller, ...callerFieldsOf(principal) });
       if (call instanceof ZodError) return sendProblem(reply, invalidProblem(language, call, context));

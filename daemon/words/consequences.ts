@@ -2,7 +2,7 @@
 import type { ChangeLine, Harm } from "#domain/consequences.ts";
 import type { PagePayer } from "#domain/limits/print-terms.ts";
 import { money } from "#domain/money/money.ts";
-import { formatMoney, toUpperStart } from "./format.ts";
+import { formatMoney, toLowerStart, toUpperStart } from "./format.ts";
 import { localeOf } from "./languages.ts";
 import { pagesOfObstacles } from "./printing/obstacle-pages.ts";
 import { fill, isKey, type Language, say } from "./say.ts";
@@ -113,7 +113,8 @@ export function describeLine(
   if (isKey(own)) return fill(language, own, { n });
   const noun = `change-line.thing.${record.replaceAll(" ", "-")}`;
   const things = fill(language, isKey(noun) ? noun : "change-line.thing.setting", { n });
-  return say(language, `change-line.${way}`, { n, things, field: label });
+  const isAcronym = /^\p{Lu}{2}/u.test(label);
+  return say(language, `change-line.${way}`, { n, things, field: isAcronym ? label : toLowerStart(label) });
 }
 
 interface ShownRecord {
@@ -135,13 +136,13 @@ export function summarizeLine(language: Language, named: readonly ShownRecord[],
   return summarizeNames(language, names, count);
 }
 
-interface Worded {
+export interface WordedConsequences {
   readonly harms: readonly Pick<HarmWords, "sentence" | "details">[];
   readonly lines: readonly { readonly sentence: string; readonly summary: string }[];
 }
 
 /** What the panel shows, as lines of plain text for a mail or the command line. */
-export function listConsequences(language: Language, { harms, lines }: Worded): string[] {
+export function listConsequences(language: Language, { harms, lines }: WordedConsequences): string[] {
   if (harms.length + lines.length === 0) return [say(language, "consequences.none")];
   return [
     ...harms.flatMap(({ sentence, details }) => [`! ${sentence}`, ...details.map((each) => `  ${each}`)]),

@@ -7,6 +7,7 @@ import { configSchema } from "#config/schema.ts";
 import { contract } from "#contract.ts";
 import { buildOpenApiDocument } from "#http/openapi.ts";
 import type { ApiDocument, Schema } from "#http/openapi-document.ts";
+import { withPreviewRoutes } from "#http/preview-routes.ts";
 import { helpPage, wordsOf } from "#test/daemon/cli/help-page.ts";
 
 export interface Interface {
@@ -17,7 +18,7 @@ export interface Interface {
 }
 
 export async function currentInterface(): Promise<Interface> {
-  const { paths, components } = buildOpenApiDocument(contract, "");
+  const { paths, components } = buildOpenApiDocument(withPreviewRoutes(contract), "");
   // Drop the schema's top-level `required`. It lists every section of the settings, although an omitted
   // section just gets its defaults.
   const { required: _sections, ...settings } = z.toJSONSchema(configSchema, {

@@ -5,6 +5,7 @@ import { contract } from "#contract.ts";
 import { problemType } from "#http/error-responses.ts";
 import { buildOpenApiDocument } from "#http/openapi.ts";
 import type { ApiDocument, Method, Schema } from "#http/openapi-document.ts";
+import { withPreviewRoutes } from "#http/preview-routes.ts";
 import type { SentAnswer } from "./answer-tap.ts";
 
 export interface Mismatch {
@@ -18,7 +19,10 @@ const maxValueLength = 300;
 
 /** The references name the document, so that all routes share the compiled components. */
 const { paths, components } = JSON.parse(
-  JSON.stringify(buildOpenApiDocument(contract, "")).replaceAll('"#/components/', '"api#/components/'),
+  JSON.stringify(buildOpenApiDocument(withPreviewRoutes(contract), "")).replaceAll(
+    '"#/components/',
+    '"api#/components/',
+  ),
 ) as ApiDocument;
 
 /** It compiles a schema at its first use, and keeps the result. The other options make compiling quick. */

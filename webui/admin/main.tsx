@@ -13,6 +13,7 @@ import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
 import { slotFillers } from "./pages.tsx";
 import { SlotFillersContext } from "./parts/frame/slots.tsx";
+import { ReviewProvider } from "./parts/review.tsx";
 import "./frame/look.css";
 import "#shared/layout/thumbs.css";
 
@@ -42,16 +43,18 @@ void renderApp(
       <SetupGate>
         <ConsoleSignIn>
           <ToastProvider>
-            <SlotFillersContext value={slotFillers}>
-              <Switch>
-                <Route path="/admin/first-run/*?">
-                  <SetupWizard />
-                </Route>
-                <Route>
-                  <Console />
-                </Route>
-              </Switch>
-            </SlotFillersContext>
+            <ReviewProvider>
+              <SlotFillersContext value={slotFillers}>
+                <Switch>
+                  <Route path="/admin/first-run/*?">
+                    <SetupWizard />
+                  </Route>
+                  <Route>
+                    <Console />
+                  </Route>
+                </Switch>
+              </SlotFillersContext>
+            </ReviewProvider>
           </ToastProvider>
         </ConsoleSignIn>
       </SetupGate>

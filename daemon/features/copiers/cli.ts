@@ -100,7 +100,11 @@ export const copierCommands = noun("copier", [
       return { value, lines };
     },
   }),
-  command("remove <name>", { route: "DELETE /api/v1/copiers/{copier}", done: "cli.removed" }),
+  command("remove <name>", {
+    route: "DELETE /api/v1/copiers/{copier}",
+    rehearsable: true,
+    done: "cli.removed",
+  }),
 ]);
 
 async function findBoxId(name: string, { client }: Context): Promise<BoxId> {

@@ -184,6 +184,7 @@ export const routes = defineRoutes("printers", {
     summary: { en: "Remove a copier", fr: "Retirer un copieur" },
     permission: "equipment.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     answer: done,
   },

@@ -72,6 +72,7 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
   command("remove <name>", {
     help: "cli.help.source.remove",
     route: "DELETE /api/v1/sources/{source}",
+    rehearsable: true,
     done: "cli.removed",
   }),
 ]);

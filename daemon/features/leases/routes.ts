@@ -425,6 +425,7 @@ export const routes = defineRoutes("printers", {
   "DELETE /api/v1/leases/{printer}": {
     summary: { en: "Remove a lease with its invoices", fr: "Supprimer un contrat et ses factures" },
     ...changing,
+    rehearsable: true,
     params,
     answer: done,
   },
@@ -470,6 +471,7 @@ export const routes = defineRoutes("printers", {
   "DELETE /api/v1/leases/{printer}/invoices/{invoice}": {
     summary: { en: "Remove an invoice's figures", fr: "Supprimer les chiffres d'une facture" },
     ...changing,
+    rehearsable: true,
     params: invoiceParams,
     answer: done,
   },

@@ -6,7 +6,8 @@ import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
 import { isActivityUnasked, type UnitKind } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { type ActRequest, previewId } from "#http/bulk-actions.ts";
-import { rehearse } from "#http/previews.ts";
+import { createTitleLookup } from "#http/consequences-view.ts";
+import { describeConsequences, rehearse } from "#http/previews.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
@@ -30,8 +31,11 @@ export async function previewUserAct(
 ): Promise<ActPreview> {
   const tried = rehearse(core);
   const { done, failed } = await actOnUsers(tried, users, action, { by, id: previewId, language });
-  const preview = { core, tried, language, titlesOf: createTitleLookup(core) };
-  const result: ActPreview = { changed: [], unchanged: [], failed };
+  const titleOf = createTitleLookup(core);
+  const titlesOf: Preview["titlesOf"] = (kind, names) => names.map((name) => titleOf(kind, name)).join(", ");
+  const preview = { core, tried, language, titlesOf };
+  const consequences = await describeConsequences(tried, language);
+  const result: ActPreview = { changed: [], unchanged: [], failed, consequences };
   for await (const id of inTurns(done as UserId[])) {
     const user = core.accounting.query({ name: "user", id }) as User;
     const sentence = describeChange(preview, user);
@@ -39,18 +43,6 @@ export async function previewUserAct(
     else result.changed.push({ id, name: user.name, sentence });
   }
   return result;
-}
-
-function createTitleLookup({ accounting }: Core): Preview["titlesOf"] {
-  const byKind = new Map<UnitKind, ReadonlyMap<string, string | undefined>>();
-  return (kind, names) => {
-    if (names.length === 0) return "";
-    const titles =
-      byKind.get(kind) ??
-      new Map(accounting.query({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title]));
-    byKind.set(kind, titles);
-    return names.map((name) => titles.get(name) ?? name).join(", ");
-  };
 }
 
 /** Returns the empty string if nothing has changed. */

@@ -65,6 +65,7 @@ const signInServiceCommands = noun("sign-in", [
   }),
   command("remove <service>", {
     route: "DELETE /api/v1/sign-in-services/{service}",
+    rehearsable: true,
     done: "cli.sign-in-removed",
   }),
 ]);

@@ -7,6 +7,7 @@ import { defined } from "#domain/defined.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
+import type { Importing } from "#http/previews.ts";
 import type { HandlerInput } from "#http/route.ts";
 import type { Outcome } from "#state/commands.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
@@ -104,14 +105,14 @@ export async function refreshProvider(
 
 /** Removes a service, and ends the sessions that were opened through it. */
 export async function removeProvider(
-  { accounting, providers }: SignInContext,
+  { accounting, providers, isRehearsal }: SignInContext & Importing,
   provider: ProviderName,
   by: Actor,
 ): Promise<Outcome<"remove-provider">> {
   if (!accounting.query({ name: "provider", provider })) return notFound("provider", provider);
   const removed = await accounting.execute({ name: "remove-provider", by, provider });
   if (isRefusal(removed)) return removed;
-  providers.health.clear(provider);
+  if (!isRehearsal) providers.health.clear(provider);
   for (const { id } of accounting.query({ name: "provider-sessions", provider }))
     await accounting.execute({ name: "end-session", by, hash: id });
   return removed;

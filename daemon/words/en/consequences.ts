@@ -5,6 +5,9 @@ export const consequences = {
   "consequences.none": "Nothing changes.",
   "consequences.more": { one: "Show the other one", other: "Show the {n} others" },
   "consequences.unnamed": { one: "And {n} other", other: "And {n} others" },
+  "consequences.question": "{act} “{subject}”?",
+  "consequences.rename": "Rename",
+  "consequences.history": "Its history stays in the reports and the ledger.",
   "consequences.anyway": "{act} anyway",
 
   "harm.others": { one: "{n} other", other: "{n} others" },
@@ -31,6 +34,7 @@ export const consequences = {
   },
   "harm.documents.queue": "Queue: {queue}.",
   "harm.documents.fix": "See the documents",
+  "harm.documents.add-printer": "Add a printer to the queue",
   "harm.credit": {
     one: "{amount} would be left in a closed account",
     other: "{amount} would be left in {n} closed accounts",
@@ -63,6 +67,7 @@ export const consequences = {
   "change-line.changed": { one: "{things} changes: {field}", other: "{things} change: {field}" },
   "change-line.gains": "with {names}",
   "change-line.loses": "without {names}",
+  "change-line.queue.default": "The default queue changes",
   "change-line.user.added": { one: "{n} person arrives", other: "{n} people arrive" },
   "change-line.user.closed": { one: "{n} account is closed", other: "{n} accounts are closed" },
   "change-line.user.credit": { one: "{n} person's credit changes", other: "{n} people's credit changes" },

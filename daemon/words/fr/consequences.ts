@@ -7,6 +7,9 @@ export const consequences: Translation<typeof english> = {
   "consequences.none": "Rien ne change.",
   "consequences.more": { one: "Voir l'autre", other: "Voir les {n} autres" },
   "consequences.unnamed": { one: "Et {n} autre", other: "Et {n} autres" },
+  "consequences.question": "{act} « {subject} » ?",
+  "consequences.rename": "Renommer",
+  "consequences.history": "Son historique reste dans les rapports et les comptes.",
   "consequences.anyway": "{act} quand même",
 
   "harm.others": { one: "{n} autre", other: "{n} autres" },
@@ -36,6 +39,7 @@ export const consequences: Translation<typeof english> = {
   },
   "harm.documents.queue": "File : {queue}.",
   "harm.documents.fix": "Voir les documents",
+  "harm.documents.add-printer": "Ajouter une imprimante à la file",
   "harm.credit": {
     one: "Il resterait {amount} sur un compte fermé",
     other: "Il resterait {amount} sur {n} comptes fermés",
@@ -71,6 +75,7 @@ export const consequences: Translation<typeof english> = {
   "change-line.changed": { one: "{things} change : {field}", other: "{things} changent : {field}" },
   "change-line.gains": "avec {names}",
   "change-line.loses": "sans {names}",
+  "change-line.queue.default": "La file par défaut change",
   "change-line.user.added": { one: "{n} personne arrive", other: "{n} personnes arrivent" },
   "change-line.user.closed": { one: "{n} compte est fermé", other: "{n} comptes sont fermés" },
   "change-line.user.credit": {

@@ -59,7 +59,10 @@ test("putting a user in a new group creates a console page for that group, which
   assert.deepEqual((await fetchUser(box)).groups, ["staff"]);
   await page.getByLabel("Choisir Karim Benali").check();
   await page.getByRole("button", { name: "Retirer 1 personne de Personnel" }).click();
-  await page.getByRole("dialog").getByText("Quitte Personnel.").waitFor();
+  await page
+    .getByRole("dialog")
+    .getByText(/Karim Benali.*Personnel → aucun/)
+    .waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer 1 personne de Personnel" }).click();
   await page.getByText("1 personne retirée de Personnel.").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
@@ -208,7 +211,7 @@ test("a class is put into a group that may never print in colour, and people joi
   await page.getByRole("button", { name: "Ajouter à un groupe" }).click();
   await page.getByRole("combobox", { name: "Groupe", exact: true }).fill("Sixièmes");
   await page.getByRole("option", { name: "Sixièmes" }).click();
-  await page.getByText("Entre dans Sixièmes, Élèves.").waitFor();
+  await page.getByText(/Noé Blanc\s: avec Sixièmes/).waitFor();
   await pictures("acts-preview");
   await page.getByRole("button", { name: "Ajouter au groupe" }).click();
   await page.getByText("2 personnes ajoutées à Sixièmes.").waitFor();

@@ -253,7 +253,9 @@ function RemoveCopierButton({ copier, done }: { readonly copier: CopierView; rea
   const params = { copier: copier.name };
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/copiers/{copier}", { params })}
+      route="DELETE /api/v1/copiers/{copier}"
+      input={{ params }}
+      subject={copier.name}
       sentence={say("admin.copier.removed", { name: copier.name })}
       done={done}
     />

@@ -5,7 +5,6 @@ import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
@@ -272,7 +271,9 @@ function RemoveSourceButton({ source, done }: { readonly source: SourceView; rea
   const params = { source: name };
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/sources/{source}", { params })}
+      route="DELETE /api/v1/sources/{source}"
+      input={{ params }}
+      subject={title}
       sentence={say("source.removed", { name: title })}
       done={done}
     />

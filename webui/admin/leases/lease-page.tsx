@@ -6,7 +6,6 @@ import { useLocation, useParams } from "wouter";
 import type { InvoiceCheckView, LeaseView } from "#features/leases/routes.ts";
 import { describeDays, listTerms } from "#features/leases/words/lease-sentences.ts";
 import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { downloadBlob, fetchFile } from "#shared/download.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -119,7 +118,9 @@ function RemoveLease({ lease: { printer, title } }: Pick<Props, "lease">) {
   const params = { printer };
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/leases/{printer}", { params })}
+      route="DELETE /api/v1/leases/{printer}"
+      input={{ params }}
+      subject={title}
       sentence={say("lease.removed", { name: title })}
       done={() => navigate("/admin/leases")}
     />
@@ -172,11 +173,9 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
           {!isCredit && <ActionButton action={download}>{say("lease.invoice.pdf")}</ActionButton>}
           <Allowed to="local.change">
             <RemoveButton
-              act={() =>
-                callApi("DELETE /api/v1/leases/{printer}/invoices/{invoice}", {
-                  params: { printer, invoice: id },
-                })
-              }
+              route="DELETE /api/v1/leases/{printer}/invoices/{invoice}"
+              input={{ params: { printer, invoice: id } }}
+              subject={printer}
               sentence={say("lease.invoice.removed")}
               done={download.reset}
             />

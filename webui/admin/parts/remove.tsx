@@ -1,22 +1,35 @@
-// Button that deletes the item being shown, such as a queue, and offers an undo.
+// Button that deletes an item, such as a queue, after a review of what that changes, and offers an undo.
+import type { RehearsableRoute } from "#contract.ts";
 import { useAction } from "#shared/actions.ts";
+import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useReviewed } from "./review.tsx";
 import { undoOf } from "./undo.ts";
 
-interface Props {
-  readonly act: () => Promise<object>;
+interface Props<N extends RehearsableRoute> {
+  readonly route: N;
+  readonly input: ApiInput<N>;
+  /** The name of what is removed. */
+  readonly subject: string;
   readonly sentence: string;
   readonly done: () => void;
 }
 
-export function RemoveButton({ act, sentence, done }: Props) {
+export function RemoveButton<N extends RehearsableRoute>({
+  route,
+  input,
+  subject,
+  sentence,
+  done,
+}: Props<N>) {
   const { say } = useWords();
-  const remove = useAction(act, {
+  const removal = useAction(() => sendRequest<RehearsableRoute>(route, input as RequestParts), {
     onSuccess: () => done(),
     toast: (answer) => ({ sentence, undo: undoOf(answer) }),
   });
+  const remove = useReviewed(removal, route, input, { act: say("admin.remove"), subject });
   return (
     <>
       <ActionButton action={remove} c="var(--quoin-danger)">

@@ -46,18 +46,18 @@ export const unitsQuery = (kind: UnitKind) =>
 export const unitQuery = (kind: UnitKind, name: string) =>
   apiQuery(`GET /api/v1/${pathSegments[kind]}/{name}` as "GET /api/v1/groups/{name}", { params: { name } });
 
+export const saveUnitRoute = (kind: UnitKind) =>
+  `PUT /api/v1/${pathSegments[kind]}/{name}` as "PUT /api/v1/sites/{name}";
+export const deleteUnitRoute = (kind: UnitKind) =>
+  `DELETE /api/v1/${pathSegments[kind]}/{name}` as "DELETE /api/v1/groups/{name}";
+
 /** Creates or changes a site, group, department or activity on the box. */
 export const saveUnit = (kind: UnitKind, name: string, body: Partial<UnitChange>) =>
-  callApi(`PUT /api/v1/${pathSegments[kind]}/{name}` as "PUT /api/v1/sites/{name}", {
-    params: { name },
-    body,
-  });
+  callApi(saveUnitRoute(kind), { params: { name }, body });
 
 /** Deletes a site, group, department or activity on the box. */
 export const deleteUnit = (kind: UnitKind, name: string) =>
-  callApi(`DELETE /api/v1/${pathSegments[kind]}/{name}` as "DELETE /api/v1/groups/{name}", {
-    params: { name },
-  });
+  callApi(deleteUnitRoute(kind), { params: { name } });
 
 /** Returns the display title of a site, group, department or activity, or its name if it has no title. */
 export const unitTitle = ({ title, name }: Pick<UnitView, "title" | "name">): string => title ?? name;

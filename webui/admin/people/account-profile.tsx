@@ -16,6 +16,7 @@ import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { useReview } from "../parts/review.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
@@ -37,11 +38,15 @@ function useField(user: UserView, field: keyof UserView) {
   const { say } = useWords();
   const source = user.sources?.find(({ fields }) => field === "login" || fields.includes(field))?.title;
   const mayChange = usePermissions()("people.change") && source === undefined;
-  const save = (value: unknown, version: number) =>
-    callApi("PATCH /api/v1/users/{login}", {
-      params: { login: user.login },
-      body: { [field]: typeof value === "string" ? value.trim() : value, version },
-    });
+  const review = useReview();
+  const save = async (value: unknown, version: number): Promise<void> => {
+    const route = "PATCH /api/v1/users/{login}";
+    const body = { [field]: typeof value === "string" ? value.trim() : value, version };
+    const input = { params: { login: user.login }, body };
+    const isRename = field === "login" || field === "name";
+    if (!isRename || (await review(route, input, { act: say("consequences.rename"), subject: user.name })))
+      await callApi(route, input);
+  };
   return <Value,>(value: Value, format: (value: Value) => string, note?: string) => {
     const synced = source && say("admin.account.synced", { source });
     const shown = (note || synced) && (

@@ -132,6 +132,7 @@ function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
   if (chosen.length === 0) return null;
   const label = (n: number): string => say("unit.leave", { n, unit: unitTitle(unit) });
   const users = preview.preview?.changed.map(({ id }) => id) ?? [];
+  const act = label(preview.isReady ? users.length : chosen.length);
   return (
     <>
       <Button variant="default" leftSection={<IconUserMinus aria-hidden />} onClick={() => setOpen(true)}>
@@ -144,9 +145,10 @@ function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
           <Button
             loading={isPending}
             disabled={!preview.isReady}
+            variant={preview.isHarmful ? "default" : "filled"}
             onClick={() => mutate({ act: "leave", users })}
           >
-            {label(preview.isReady ? users.length : chosen.length)}
+            {preview.isHarmful ? say("consequences.anyway", { act }) : act}
           </Button>
         </Stack>
       </Aside>

@@ -17,8 +17,16 @@ import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
+import { useReview, useReviewed } from "../parts/review.tsx";
 import { undoOf } from "../parts/undo.ts";
-import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
+import {
+  deleteUnit,
+  deleteUnitRoute,
+  saveUnit,
+  saveUnitRoute,
+  unitListUrl,
+  unitTitle,
+} from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
 
@@ -27,13 +35,19 @@ interface Props {
 }
 
 /** Returns a function that builds the props for editing and saving one field of the unit. */
-function useSaving({ kind, name, version }: UnitView) {
+function useSaving(unit: UnitView) {
+  const { kind, name, version } = unit;
+  const { say } = useWords();
+  const review = useReview();
   const mayChange = usePermissions()("local.change");
+  const save = async (body: Partial<UnitChange>): Promise<void> => {
+    const words = { act: say("consequences.rename"), subject: unitTitle(unit) };
+    if (body.title === undefined || (await review(saveUnitRoute(kind), { params: { name }, body }, words)))
+      await saveUnit(kind, name, body);
+  };
   return (field: keyof UnitChange) => ({
     version,
-    save: mayChange
-      ? (value: unknown, seen: number) => saveUnit(kind, name, { [field]: value, version: seen })
-      : undefined,
+    save: mayChange ? (value: unknown, seen: number) => save({ [field]: value, version: seen }) : undefined,
   });
 }
 
@@ -151,14 +165,29 @@ export function UnitMenu({ unit }: Props) {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const { kind, name, version, members, closed } = unit;
-  const toggle = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
-  const remove = useAction(() => deleteUnit(kind, name), {
+  const toggling = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
+  const removal = useAction(() => deleteUnit(kind, name), {
     onSuccess: () => navigate(unitListUrl(kind)),
     toast: (answer) => ({
       sentence: say("unit.removed", { name: unitTitle(unit) }),
       undo: undoOf(answer),
     }),
   });
+  const subject = unitTitle(unit);
+  const params = { name };
+  const closing = useReviewed(
+    toggling,
+    saveUnitRoute(kind),
+    { params, body: { closed: true } },
+    { act: say("unit.close"), subject, stays: say("consequences.history") },
+  );
+  const toggle = closed ? toggling : closing;
+  const remove = useReviewed(
+    removal,
+    deleteUnitRoute(kind),
+    { params },
+    { act: say("admin.remove"), subject },
+  );
   if (!usePermissions()(kind === "group" || kind === "activity" ? "local.change" : "settings.change"))
     return null;
   return (

@@ -192,6 +192,12 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
   });
   const preview = useActPreview(chosen, action);
   const isMoney = form === "top-up" || form === "adjust";
+  const act = say(`acts.users.${form === "groups" ? move : form}`, { n });
+  // The labels of these two are no verbs.
+  const anyway =
+    form === "department" || form === "limit"
+      ? say("acts.preview.anyway")
+      : say("consequences.anyway", { act });
   return (
     <Form action={run} isReady={preview.isReady} onSubmit={() => action && run.mutate(action)}>
       {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
@@ -213,8 +219,11 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       )}
       <ActPreviewList {...preview} />
       <ProblemNotice error={run.error} />
-      <SubmitButton {...(form === "close" ? { color: "red" } : {})}>
-        {say(`acts.users.${form === "groups" ? move : form}`, { n })}
+      <SubmitButton
+        variant={preview.isHarmful ? "default" : "filled"}
+        {...(form === "close" ? { color: "red" } : {})}
+      >
+        {preview.isHarmful ? anyway : act}
         {isMoney && amount !== undefined && ` · ${money(amount * n)}`}
       </SubmitButton>
     </Form>

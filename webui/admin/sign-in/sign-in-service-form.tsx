@@ -4,7 +4,6 @@ import { Alert, Button, SegmentedControl, Stack } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
 import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { bindParts, useFields } from "#shared/forms/fields.ts";
@@ -217,7 +216,9 @@ function ServiceActions({
         </Button>
       )}
       <RemoveButton
-        act={() => callApi("DELETE /api/v1/sign-in-services/{service}", { params })}
+        route="DELETE /api/v1/sign-in-services/{service}"
+        input={{ params }}
+        subject={title}
         sentence={say("services.removed", { name: title })}
         done={done}
       />

@@ -2,7 +2,6 @@
 
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -72,7 +71,9 @@ function RemoveTerminalButton({
   const params = { terminal: name };
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/terminals/{terminal}", { params })}
+      route="DELETE /api/v1/terminals/{terminal}"
+      input={{ params }}
+      subject={name}
       sentence={
         screens > 0
           ? say("admin.terminal.removed.screens", { n: screens, name })

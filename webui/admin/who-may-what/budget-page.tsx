@@ -18,6 +18,7 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
+import { useReviewed } from "../parts/review.tsx";
 import { RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { BudgetTerms } from "./budget-terms.tsx";
@@ -150,8 +151,14 @@ function BudgetActs({ budget }: Props) {
   const [, navigate] = useLocation();
   const [act, setAct] = useState<Allocation>();
   const { kind, name, balance, reserved } = budget;
-  const remove = useApiAction("DELETE /api/v1/budgets/{kind}/{name}", { params: { kind, name } }, () =>
+  const removal = useApiAction("DELETE /api/v1/budgets/{kind}/{name}", { params: { kind, name } }, () =>
     navigate("/admin/budgets"),
+  );
+  const remove = useReviewed(
+    removal,
+    "DELETE /api/v1/budgets/{kind}/{name}",
+    { params: { kind, name } },
+    { act: say("budget.remove"), subject: budget.title, stays: say("consequences.history") },
   );
   const mayTakeBack = may("money.correct") && balance > 0;
   const mayRemove = may("local.change") && balance === 0 && reserved === 0;

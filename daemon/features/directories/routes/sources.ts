@@ -262,6 +262,7 @@ export const sourceRoutes = defineRoutes("people", {
     },
     permission: "settings.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     answer: done,
   },

@@ -63,6 +63,7 @@ export const invoiceVerbs = [
   }),
   command("remove-invoice <printer> <invoice>", {
     route: "DELETE /api/v1/leases/{printer}/invoices/{invoice}",
+    rehearsable: true,
     done: "lease.invoice.removed",
   }),
 ];

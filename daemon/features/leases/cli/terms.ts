@@ -70,6 +70,7 @@ export const termsVerbs = [
   command("show <printer>", { route: "GET /api/v1/leases/{printer}", show: describeLease }),
   command("remove <printer>", {
     route: "DELETE /api/v1/leases/{printer}",
+    rehearsable: true,
     done: "lease.removed",
   }),
 ];

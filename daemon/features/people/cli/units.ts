@@ -5,17 +5,19 @@ import {
   type Command,
   type Context,
   command,
+  dryRunOption,
   flag,
   type Lines,
   noun,
   type Output,
   type Pair,
+  previewRequest,
   text,
-  usageError,
 } from "#cli/declare.ts";
 import { splitNames } from "#cli/input.ts";
 import { subtractGroups } from "#domain/people/group-nesting.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import { listConsequences } from "#words/consequences.ts";
 import type { UnitChange, UnitDetails, UnitView } from "../routes/units.ts";
 import { readUsers } from "./users.ts";
 
@@ -33,7 +35,7 @@ export const unitCommands = (["group", "department", "activity", "site"] as cons
 function declareVerbs(kind: UnitKind): Command[] {
   const path = `/api/v1/${plurals[kind]}/{name}` as const;
   const forGroups = { hidden: kind !== "group" };
-  const memberOptions = { "dry-run": flag("cli.option.unit.dry-run") };
+  const memberOptions = { "dry-run": dryRunOption };
   return [
     command("list", {
       help: "cli.help.unit.list",
@@ -70,6 +72,7 @@ function declareVerbs(kind: UnitKind): Command[] {
         department: text("cli.option.group.department").with(forGroups).bare(),
       },
       route: `PUT ${path}`,
+      rehearsable: true,
       // Adds to and removes from a group's parents, and leaves the others.
       async input({ name, joins, leaves, ...fields }, context): Promise<OrUndefined<UnitChange>> {
         if (!joins && !leaves) return fields;
@@ -98,7 +101,7 @@ function declareVerbs(kind: UnitKind): Command[] {
       async run(context, { name, logins, dryRun }) {
         if (logins.length > 0)
           return changeMembers(context, { act: "leave", kind, unit: name }, logins, dryRun);
-        if (dryRun) throw usageError("cli.usage.unit.dry-run");
+        if (dryRun) return previewRequest(context, `DELETE ${path}`, { params: { name } });
         const value = await context.client.call(`DELETE ${path}`, { params: { name } });
         return { value, lines: context.say("cli.removed", { name }) };
       },
@@ -136,7 +139,13 @@ async function changeMembers(
       name,
       sentence: say("acts.preview.same"),
     }));
-    return { value: preview, lines: [...preview.changed, ...unchanged, ...preview.failed].map(formatPerson) };
+    const people = [...preview.changed, ...unchanged, ...preview.failed].map(formatPerson);
+    // A box of the previous release sends no consequences.
+    const { harms = [] } = preview.consequences ?? {};
+    return {
+      value: preview,
+      lines: [harms.length > 0 && listConsequences(context.language, { harms, lines: [] }), people],
+    };
   }
   const value = await client.call("POST /api/v1/users/acts", { body, once: context.newKey() });
   const changed = preview.changed.filter(({ id }) => value.done.includes(id));

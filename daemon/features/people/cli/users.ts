@@ -67,6 +67,7 @@ export const userCommands = noun({ name: "user", alias: "users" }, [
       departments: text("cli.option.departments").parse(splitList),
     },
     route: "PATCH /api/v1/users/{login}",
+    rehearsable: true,
     input: ({ unlimited, administrator, sites, departments, newLogin, ...changes }) => ({
       ...changes,
       login: newLogin,
@@ -130,6 +131,7 @@ export const userCommands = noun({ name: "user", alias: "users" }, [
   command("remove <login>", {
     options: { reason: reasonOption },
     route: "DELETE /api/v1/users/{login}",
+    rehearsable: true,
     show: ({ say, money }, { login, own, debt }) =>
       debt === undefined
         ? say("cli.user-removed", { login, balance: money(own) })

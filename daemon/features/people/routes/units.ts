@@ -112,8 +112,8 @@ const list = {
   answer: z.object({ units: z.array(unitView), ...pageView }),
 };
 const read = { params, answer: unitDetails };
-const set = { params, body: change, answer: unitDetails };
-const remove = { params, answer: done };
+const set = { params, body: change, answer: unitDetails, rehearsable: true } as const;
+const remove = { params, answer: done, rehearsable: true } as const;
 
 export const unitRoutes = defineRoutes("people", {
   "GET /api/v1/groups": {

@@ -4,6 +4,7 @@ import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { consequencesView } from "#http/schemas/consequences.ts";
 import { amount, groupNames, text } from "#http/schemas/shapes.ts";
 
 const userAct = z.discriminatedUnion("act", [
@@ -48,6 +49,7 @@ const actPreview = z.object({
   failed: z
     .array(person.extend({ sentence: z.string() }))
     .describe("The people for whom the action would be refused."),
+  consequences: consequencesView,
 });
 export type ActPreview = z.output<typeof actPreview>;
 

@@ -194,6 +194,7 @@ export const userRoutes = defineRoutes("people", {
     summary: { en: "Change a person", fr: "Modifier une personne" },
     permission: "people.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     body: z.strictObject({
       login: login
@@ -239,6 +240,7 @@ export const userRoutes = defineRoutes("people", {
     },
     permission: "people.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     query: z.strictObject({ reason: text.exactOptional() }),
     answer: userView,

@@ -89,8 +89,6 @@ export const accounts = {
 
   "admin.close": "Close this account",
   "admin.close.cards": "Cards, code, PIN and password will stop working.",
-  "admin.close.jobs": "Waiting jobs will be deleted.",
-  "admin.close.money": "Credit to pay back: {amount}.",
   "admin.close.reason": "Reason (optional)",
   "admin.close.typed": "This cannot be undone. Type {login} to confirm",
   "admin.close.act": "Close {login}",

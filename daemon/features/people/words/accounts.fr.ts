@@ -92,8 +92,6 @@ export const accounts: Translation<typeof english> = {
 
   "admin.close": "Fermer ce compte",
   "admin.close.cards": "Cartes, code, PIN et mot de passe ne marcheront plus.",
-  "admin.close.jobs": "Les impressions en attente seront supprimées.",
-  "admin.close.money": "Crédit à rembourser : {amount}.",
   "admin.close.reason": "Motif (facultatif)",
   "admin.close.typed": "C'est définitif. Tapez {login} pour confirmer",
   "admin.close.act": "Fermer {login}",

@@ -63,8 +63,6 @@ export const units = {
   "cli.option.group.in": 'Put it in these groups, such as "Reception, Staff"',
   "cli.option.group.not-in": "Take it out of these groups",
   "cli.option.group.department": 'All people of this department are members; "" ends that',
-  "cli.option.unit.dry-run": "Only say what would change for whom",
-  "cli.usage.unit.dry-run": "--dry-run needs the people to remove",
   "unit.prices": "Prices",
   "unit.price.times": "{price}: × {times}",
   "unit.prices.none": "The same prices as everybody.",

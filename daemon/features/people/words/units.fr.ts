@@ -68,8 +68,6 @@ export const units: Translation<typeof english> = {
   "cli.option.group.in": "Le mettre dans ces groupes, comme « Accueil, Personnel »",
   "cli.option.group.not-in": "Le retirer de ces groupes",
   "cli.option.group.department": 'Toutes les personnes de ce département en sont membres ; "" y met fin',
-  "cli.option.unit.dry-run": "Dire seulement ce qui changerait, et pour qui",
-  "cli.usage.unit.dry-run": "--dry-run demande les personnes à retirer",
   "unit.prices": "Prix",
   "unit.price.times": "{price} : × {times}",
   "unit.prices.none": "Les mêmes prix que tout le monde.",

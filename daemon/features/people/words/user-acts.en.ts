@@ -38,7 +38,12 @@ export const userActs = {
   "acts.users.join": "Add to the group",
   "acts.users.leave": "Remove from the group",
   "acts.users.groups.hint": "Their other groups stay.",
-  "acts.preview": "What will change",
+  "acts.preview.anyway": "Change anyway",
+  "acts.preview.unchanged": {
+    one: "Nothing changes for {n} person.",
+    other: "Nothing changes for {n} people.",
+  },
+  "acts.preview.failed": { one: "{n} person is skipped", other: "{n} people are skipped" },
   "acts.preview.same": "Nothing changes.",
   "acts.preview.leaves": "Leaves {units}.",
   "acts.preview.joins": "Joins {units}.",

@@ -48,7 +48,12 @@ export const userActs: Translation<typeof english> = {
   "acts.users.join": "Ajouter au groupe",
   "acts.users.leave": "Retirer du groupe",
   "acts.users.groups.hint": "Leurs autres groupes sont conservés.",
-  "acts.preview": "Ce qui va changer",
+  "acts.preview.anyway": "Changer quand même",
+  "acts.preview.unchanged": {
+    one: "Rien ne change pour {n} personne.",
+    other: "Rien ne change pour {n} personnes.",
+  },
+  "acts.preview.failed": { one: "{n} personne est ignorée", other: "{n} personnes sont ignorées" },
   "acts.preview.same": "Rien ne change.",
   "acts.preview.leaves": "Quitte {units}.",
   "acts.preview.joins": "Entre dans {units}.",

@@ -130,6 +130,7 @@ export const printerCommands = noun("printer", [
   }),
   command("remove <name>", {
     route: "DELETE /api/v1/printers/{printer}",
+    rehearsable: true,
     json: ({ kept: _, ...removed }) => removed,
     done: "cli.removed",
   }),

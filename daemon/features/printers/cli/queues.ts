@@ -85,7 +85,11 @@ export const queueCommands = noun("queue", [
       formatQueueDefaults(context, queues),
     ],
   }),
-  command("remove <name>", { route: "DELETE /api/v1/queues/{queue}", done: "cli.removed" }),
+  command("remove <name>", {
+    route: "DELETE /api/v1/queues/{queue}",
+    rehearsable: true,
+    done: "cli.removed",
+  }),
   command("zone", {
     options: { check: text("cli.help.queue.zone.check").bare() },
     async run({ client }, { check: domain }) {

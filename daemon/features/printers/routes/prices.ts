@@ -171,6 +171,7 @@ export const priceRoutes = defineRoutes("prices", {
     },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: z.object({ price: priceName }),
     answer: done,
   },

@@ -369,6 +369,7 @@ export const printerRoutes = defineRoutes("printers", {
     },
     permission: "printers.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: printer,
     answer: removalResponse,
   },

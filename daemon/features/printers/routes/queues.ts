@@ -177,6 +177,7 @@ export const queueRoutes = defineRoutes("queues", {
     summary: { en: "Remove a queue", fr: "Retirer une file" },
     permission: "equipment.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: queue,
     query: z.object({
       ifEmpty: queryBoolean.exactOptional().describe("Refuse while documents wait or print there."),

@@ -166,6 +166,7 @@ export const signInServiceRoutes = defineRoutes("people", {
     summary: { en: "Remove a sign-in service", fr: "Supprimer un service de connexion" },
     permission: "settings.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     answer: done,
   },

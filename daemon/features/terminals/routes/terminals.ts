@@ -97,6 +97,7 @@ export const terminalRoutes = defineRoutes("terminals", {
     },
     permission: "equipment.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: terminal,
     answer: done,
   },

@@ -6,11 +6,13 @@ import {
   type Context,
   choice,
   command,
+  dryRunOption,
   flag,
   keyOption,
   type Lines,
   noun,
   onlyIfSet,
+  previewRequest,
   reasonOption,
   text,
   texts,
@@ -73,6 +75,7 @@ export const budgetCommands = noun("budget", [
       "warn-below": amount("cli.option.budget-warn-below"),
     },
     route: "PATCH /api/v1/budgets/{kind}/{name}",
+    rehearsable: true,
     input: ({ pays, group, everybody, unlimited, code, lastDay, warnBelow, ...others }) => ({
       pays,
       groups: parseGroups(group, everybody),
@@ -117,9 +120,11 @@ export const budgetCommands = noun("budget", [
     ],
   }),
   command("remove <who>", {
-    options: { who },
-    async run({ client, say }, { who: params }) {
+    options: { who, "dry-run": dryRunOption },
+    async run(context, { who: params, dryRun }) {
+      const { client, say } = context;
       await client.call("GET /api/v1/budgets/{kind}/{name}", { params });
+      if (dryRun) return previewRequest(context, "DELETE /api/v1/budgets/{kind}/{name}", { params });
       const value = await client.call("DELETE /api/v1/budgets/{kind}/{name}", { params });
       return { value, lines: say("cli.budget.removed", params) };
     },

@@ -157,6 +157,7 @@ export const budgetRoutes = defineRoutes("books", {
     },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: budgetParams,
     body: z.strictObject({
       pays: z
@@ -193,6 +194,7 @@ export const budgetRoutes = defineRoutes("books", {
     summary: { en: "Remove a budget whose balance is 0", fr: "Supprimer un budget dont le solde est nul" },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: budgetParams,
     answer: done,
   },

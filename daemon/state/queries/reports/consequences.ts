@@ -7,6 +7,7 @@ import {
   compareWithRehearsed,
   type EarlierRecords,
 } from "#state/consequences/compared-states.ts";
+import { listCreditLines } from "#state/consequences/credit-line.ts";
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
 import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
@@ -67,5 +68,8 @@ function* findConsequences(
   yield* findHarmedPeople(states, scope?.reach ?? "everywhere", harms);
   yield* findStrandedDocuments(states, inScope, harms);
   yield* findStrandedMoney(states, inScope, harms);
-  return { harms: harms.list(), lines: yield* listChangeLines(states) };
+  return {
+    harms: harms.list(),
+    lines: [...(yield* listChangeLines(states)), ...(yield* listCreditLines(states))],
+  };
 }

@@ -11,7 +11,6 @@ import { usePrinters } from "#admin/parts/queries.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
 import type { PriceView } from "#features/printers/routes/prices.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot, TextField } from "#shared/forms/form.tsx";
@@ -20,6 +19,7 @@ import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { nextMonday } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
+import { priceTitle } from "#words/money/price-names.ts";
 import {
   forEachAmount,
   type PlainPrices,
@@ -287,11 +287,13 @@ function ScheduledChange({
 }
 
 function RemovePriceButton({ price: { name }, done }: SavedProps) {
-  const { say } = useWords();
+  const { say, language } = useWords();
   const params = { price: name };
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/prices/{price}", { params })}
+      route="DELETE /api/v1/prices/{price}"
+      input={{ params }}
+      subject={priceTitle(language, name)}
       sentence={say("admin.price.removed", { name })}
       done={done}
     />

@@ -7,6 +7,7 @@ import { Aside } from "#admin/parts/frame/drawer.tsx";
 import { Slot } from "#admin/parts/frame/slots.tsx";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import { MoreMenu } from "#admin/parts/record.tsx";
+import { useReviewed } from "#admin/parts/review.tsx";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -30,7 +31,7 @@ export function usePrinterActions(printer: PrinterView) {
   const calibrating = useCalibrating(name);
   const calibrate = calibrating.print;
   const testPage = useApiAction("POST /api/v1/printers/{printer}/test-page", { params });
-  const remove = useApiAction(
+  const removal = useApiAction(
     "DELETE /api/v1/printers/{printer}",
     { params },
     {
@@ -40,6 +41,12 @@ export function usePrinterActions(printer: PrinterView) {
         undo: undoOf(answer),
       }),
     },
+  );
+  const remove = useReviewed(
+    removal,
+    "DELETE /api/v1/printers/{printer}",
+    { params },
+    { act: say("admin.remove"), subject: title || name, stays: say("consequences.history") },
   );
   /** Clear the previous action's result, so that it is not mistaken for this one's. */
   const press = (act: { readonly mutate: () => void }): void => {

@@ -240,7 +240,9 @@ function RemoveQueueButton({ queue, done }: { readonly queue: QueueView; readonl
   const { say } = useWords();
   return (
     <RemoveButton
-      act={() => callApi("DELETE /api/v1/queues/{queue}", { params: { queue: queue.name } })}
+      route="DELETE /api/v1/queues/{queue}"
+      input={{ params: { queue: queue.name } }}
+      subject={queue.name}
       sentence={say("admin.queue.removed", { name: queue.name })}
       done={done}
     />

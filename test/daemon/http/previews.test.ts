@@ -1,0 +1,87 @@
+// Tests the previews of rehearsable routes, over HTTP and in the command line.
+import assert from "node:assert/strict";
+import { mock, test } from "node:test";
+import { Client } from "#cli/client.ts";
+import { command } from "#cli/declare.ts";
+import { contract } from "#contract.ts";
+import type { Route } from "#http/route.ts";
+import type { ConsequencesView } from "#http/schemas/consequences.ts";
+import { runQuoinInProcess } from "../cli/quoin.ts";
+import { type Endpoint, requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
+
+const english = { "accept-language": "en" };
+const preview = (endpoint: Endpoint, method: string, path: string, body?: object) =>
+  requestApi(endpoint, method, `/api/v1/previews/${path}`, { headers: english, ...(body && { body }) });
+const listSentences = ({ harms, lines }: ConsequencesView): string[] =>
+  [...harms, ...lines].map(({ sentence }) => sentence);
+
+test("the preview of a closing names the money that stays behind, and closes nothing", async () => {
+  await using it = await startFurnishedApi();
+  const { revision } = it.box.deps.accounting;
+  const { json } = await preview(it.web, "DELETE", "users/ann");
+  assert.deepEqual(listSentences(json), ["€5.00 would be left in a closed account", "1 account is closed"]);
+  assert.deepEqual([json.harms[0].details, json.isSimple], [["Ann Martin."], false]);
+  assert.equal(it.box.deps.accounting.revision, revision);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/users/ann")).json.closed, false);
+});
+
+test("the preview of a rename is simple, and that of a refused request is the same refusal", async () => {
+  await using it = await startFurnishedApi();
+  const { json } = await preview(it.web, "PATCH", "users/ann", { name: "Ann Moreau" });
+  assert.partialDeepStrictEqual(json, { isSimple: true, lines: [{ summary: "Ann Martin → Ann Moreau" }] });
+  const body = { name: "Ann Moreau", version: 99 };
+  const real = await requestApi(it.web, "PATCH", "/api/v1/users/ann", { headers: english, body });
+  assert.equal(real.status, 412);
+  assert.deepEqual((await preview(it.web, "PATCH", "users/ann", body)).json, real.json);
+});
+
+test("a preview needs the permission of its route, and names nobody to a caller who may not see people", async () => {
+  await using it = await startFurnishedApi();
+  const technician = await signInBrowser(it, "tom", ["technician"]);
+  assert.equal((await preview(technician, "DELETE", "users/ann")).status, 403);
+  for (const path of ["queues/main", "terminals/hall"]) await requestApi(it.web, "DELETE", `/api/v1/${path}`);
+  assert.match((await preview(it.web, "DELETE", "printers/hall")).text, /Ann Martin/);
+  const { json, text } = await preview(technician, "DELETE", "printers/hall");
+  assert.equal(json.harms[0].kind, "cannot-print");
+  assert.doesNotMatch(text, /Ann Martin/);
+});
+
+test("a route that is not rehearsable has no preview", async () => {
+  await using it = await startFurnishedApi();
+  assert.equal((await preview(it.web, "DELETE", "users/ann/data")).json.code, "no-such-route");
+});
+
+test("no rehearsable route uploads, streams, needs a key, or acts outside the state", () => {
+  const unfit = Object.entries<Route>(contract).filter(
+    ([, { rehearsable, who, repeat, document, file, lines, audit }]) =>
+      rehearsable && (who !== "operator" || repeat === "by-key" || document || file || lines || audit),
+  );
+  assert.deepEqual(unfit, []);
+});
+
+test("the preview of a payment to many people has a line for their credit", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = (await requestApi(it.web, "GET", "/api/v1/users/ann")).json;
+  const body = { users: [id], what: { act: "top-up", amount: 10_000, reason: "cash" } };
+  const { json } = await requestApi(it.web, "POST", "/api/v1/users/acts/preview", { headers: english, body });
+  assert.partialDeepStrictEqual(json.consequences.lines, [
+    { sentence: "1 person's credit changes", summary: "Ann Martin: €5.00 → €6.00" },
+  ]);
+});
+
+test("--dry-run asks for the preview instead of sending the request, and prints it", async () => {
+  const view = { harms: [], lines: [{ sentence: "1 queue is removed", summary: "main" }] };
+  const call = mock.method(Client.prototype, "call", async () => view);
+  const { stdout } = await runQuoinInProcess(["queue", "remove", "main", "--dry-run"]);
+  const requests = call.mock.calls.map(({ arguments: sent }) => JSON.parse(JSON.stringify(sent)));
+  call.mock.restore();
+  assert.deepEqual(requests, [["DELETE /api/v1/previews/queues/{queue}", { params: { queue: "main" } }]]);
+  assert.equal(stdout, "- 1 queue is removed\n  main\n");
+});
+
+test("the command of a rehearsable route does not compile without --dry-run", () => {
+  const route = "DELETE /api/v1/queues/{queue}";
+  // @ts-expect-error It lacks `rehearsable`.
+  assert.equal(command("remove <name>", { route }).options, undefined);
+  assert.ok(command("remove <name>", { route, rehearsable: true }).options?.["dry-run"]);
+});

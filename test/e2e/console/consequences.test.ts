@@ -1,0 +1,69 @@
+// Tests the panel that says what a change does, before a closing and before an action on many people.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { needs } from "#test/setup/tools.ts";
+import { addPerson } from "../support/box-process.ts";
+import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
+import { shareHall } from "../support/hall.ts";
+
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
+const names = ["Hugo Lemarié", "Inès Marchal", "Maëlle Kerbrat", "Samir Ouali", "Zoé Dorval"];
+
+test("the console says what a change does, and a harmful one is made only anyway", {
+  skip: needs("window"),
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  for (const [n, name] of names.entries()) await addPerson(box, { login: `p${n}`, name, card: `04A1B${n}` });
+  const arts = { kind: "department", name: "Arts" } as const;
+  await box.client.call("PUT /api/v1/departments/{name}", { params: { name: arts.name }, body: {} });
+  await box.client.call("PATCH /api/v1/budgets/{kind}/{name}", { params: arts, body: { pays: true } });
+  await box.client.call("POST /api/v1/budgets/{kind}/{name}/allocations", {
+    params: arts,
+    body: { amount: 200_000, reason: "year" },
+    once: "first-allocation",
+  });
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  const pictures = async (name: string): Promise<void> => {
+    await picture(name);
+    await page.setViewportSize(sizes.phone);
+    await picture(`${name}-phone`);
+    await page.setViewportSize(sizes.desk);
+  };
+  const panel = page.getByRole("region", { name: "Ce que cela change" });
+
+  for (const name of names) await page.getByLabel(`Choisir ${name}`).check();
+  await page.getByRole("button", { name: "Ajouter à un groupe" }).click();
+  await page.getByRole("combobox", { name: "Groupe", exact: true }).fill("Chorale");
+  await page.getByRole("heading", { name: "Ce que cela change" }).waitFor();
+  await page.keyboard.press("Tab");
+  await panel.getByText("5 personnes changent de groupe").click();
+  await panel.getByRole("button", { name: "Voir les 2 autres" }).click();
+  assert.equal(await panel.getByText("Chorale", { exact: true }).count(), names.length);
+  await pictures("consequences-lines");
+
+  await moveTo(page, "/admin/departments/Arts");
+  const isClosed = async () =>
+    (await box.client.call("GET /api/v1/departments/{name}", { params: { name: arts.name } })).closed;
+  const close = async (): Promise<void> => {
+    await page.getByRole("button", { name: "Autres actions" }).click();
+    await page.getByRole("menuitem", { name: "Clôturer" }).click();
+  };
+  await close();
+  await panel.getByText(/Le budget Arts ne pourrait plus dépenser ses 20,00/).waitFor();
+  await panel.getByRole("link", { name: "Voir les budgets" }).waitFor();
+  await pictures("consequences-closing");
+  await assertAccessible();
+  await page.getByRole("dialog").filter({ has: panel }).getByRole("button", { name: "Annuler" }).click();
+  await panel.waitFor({ state: "detached" });
+  assert.equal(await isClosed(), false);
+  await close();
+  const saved = page.waitForResponse(
+    (each) => each.request().method() === "PUT" && !each.url().includes("/previews/"),
+  );
+  await page.getByRole("button", { name: "Clôturer quand même" }).click();
+  await saved;
+  assert.equal(await isClosed(), true);
+});
