@@ -97,6 +97,7 @@ function toSamplePrices({
   a3 = 1000,
   a5 = 1000,
   moreSizes,
+  groups: _,
   ...typed
 }: Draft): PlainPrices {
   return { ...defined(typed), mono, color, sizes: { ...defined(moreSizes.factors), a3, a5 } };
