@@ -11,7 +11,6 @@ const readers = [
   "network/box-origin.ts",
   "network/network-view.ts", // recognises a request that came through it
   "network/public-address-trial.ts", // tests it
-  "payments/handlers.ts", // a contract's trial has no origin unless the place or the browser gives one
   "settings/establishment.ts", // shows the setting
   "sign-in/passkeys/trusted-origin.ts", // lists every origin that a browser may use, and hands out none
 ];
