@@ -51,8 +51,10 @@ import {
   createTillHeldReader,
   listRecentDifferenceRows,
   listTillDifferences,
+  listTillReversals,
   listTillRows,
   type TillDifference,
+  type TillReversal,
   type TillRowsQuery,
 } from "./searches/till-rows.ts";
 import type { TimelineQuery, TimelineRow } from "./searches/timeline.ts";
@@ -113,6 +115,7 @@ export interface Books {
   /** Returns a till's rows, newest first. */
   tillRows(till: TillName, query: TillRowsQuery): readonly (MoneyRow | TillRow)[];
   tillDifferences(till: TillName): readonly TillDifference[];
+  tillReversals(till: TillName): readonly TillReversal[];
   /** Returns the latest rows in which any till booked a difference, newest first. */
   recentDifferenceRows(since: number): readonly TillRow[];
   /** Returns how much money a till held just before one of its rows. */
@@ -190,6 +193,7 @@ export function openBooks(path: string, options: OpenOptions = {}): Books {
     recentDifferenceRows: (since) => listRecentDifferenceRows(file, since),
     tillHeldBefore: createTillHeldReader(file),
     tillDifferences: (till) => listTillDifferences(file, till),
+    tillReversals: (till) => listTillReversals(file, till),
     archiveRows: (first, last) => iterateArchiveRows(file, first, last),
     balances: () => sumBalances(file),
     lastActivityAt: () => findLastActivityTime(file),

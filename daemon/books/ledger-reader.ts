@@ -30,6 +30,7 @@ export interface LedgerReader
       | "hasMoney"
       | "tillRows"
       | "tillDifferences"
+      | "tillReversals"
       | "recentDifferenceRows"
       | "tillHeldBefore"
       | "archiveRows"
@@ -135,6 +136,7 @@ export function createLedgerReader({
     hasMoney: () => books.hasMoney(),
     recentDifferenceRows: (since) => books.recentDifferenceRows(since),
     tillDifferences: (till) => books.tillDifferences(till),
+    tillReversals: (till) => books.tillReversals(till),
     archive: (...args) => reporting.query("archive", ...args),
     archiveRows: (first, last) => books.archiveRows(first, last),
     use: (...args) => reading.query("use", ...args),

@@ -152,6 +152,9 @@ export const paymentId = (uuid: string): PaymentId =>
 /** Command id for taking back a payment. It is fixed, so that happens only once. */
 export const takeBackCommandId = (payment: RowId): CommandId => `back.${payment}` as CommandId;
 
+/** The id under which a till payment that went to the wrong person is booked for the right one. */
+export const movedPaymentId = (payment: RowId): CommandId => `moved.${payment}` as CommandId;
+
 /** Command id for correcting a row's VAT. It is fixed, so that happens only once. */
 export const vatCorrectionCommandId = (row: RowId): CommandId => `correction.${row}` as CommandId;
 

@@ -255,6 +255,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     isLookedAt: books.isLookedAt,
     rowCount: books.rowCount,
     tillDifferences: books.tillDifferences,
+    tillReversals: books.tillReversals,
     archive: refuseWholeLedger,
     archiveRows: refuseWholeLedger,
     dump: refuseWholeLedger,

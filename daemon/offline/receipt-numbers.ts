@@ -58,6 +58,10 @@ export const receiptTillOf = (command: Command): TillName | undefined =>
     ? findTill(command.name as ReceiptCommand, command as Command<ReceiptCommand>)
     : undefined;
 
+/** A payment that moves to another person has two receipts. The answer names the second. */
+const countReceipts = (command: Command): number =>
+  command.name === "take-back" && command.to !== undefined ? 2 : 1;
+
 export class ReceiptNumbers {
   readonly #files: JournalFiles;
   readonly #reserved: Map<TillName, ReservedNumber>;
@@ -89,12 +93,15 @@ export class ReceiptNumbers {
 
   async #send({ command, till, lastKnown, send, isInDoubt }: ReceiptRequest): Promise<ProposalAnswer> {
     const before = this.#reserved.get(till);
-    const isRepeat = before !== undefined && command.id !== undefined && before.id === command.id;
-    const after = Math.max(lastKnown(), (before?.number ?? 0) - (isRepeat ? 1 : 0));
+    // A reversal and a move of the same payment share their id, but not their numbers.
+    const id = command.id && countReceipts(command) > 1 ? `${command.id}.moved` : command.id;
+    const isRepeat = before !== undefined && id !== undefined && before.id === id;
+    const count = countReceipts(command);
+    const after = Math.max(lastKnown(), (before?.number ?? 0) - (isRepeat ? count : 0));
     // If the disk does not take the correction, a restart finds the number reserved, and records it as skipped.
     const correct = (reserved: ReservedNumber | undefined) =>
       this.#reserve(till, reserved).catch(() => undefined);
-    const answer = await this.#reserve(till, { number: after + 1, id: command.id })
+    const answer = await this.#reserve(till, { number: after + count, id })
       .then(() => send({ ...command, after } as Command))
       .catch(async (error: unknown) => {
         if (isDiskFull(error) && !isInDoubt()) await correct(before);
@@ -103,7 +110,7 @@ export class ReceiptNumbers {
     const issuedNumber = isRefusal(answer.outcome)
       ? 0
       : parseReceiptSequence((answer.outcome as { receipt?: string }).receipt ?? "");
-    if (issuedNumber > after + 1) await correct({ number: issuedNumber });
+    if (issuedNumber > after + count) await correct({ number: issuedNumber });
     else if (issuedNumber <= after && !isInDoubt()) await correct(before);
     return answer;
   }

@@ -1,5 +1,11 @@
 // Reads the rows of a till from the ledger: its lines, its differences and its receipts.
-import { type RowId, type TillName, tillDifferencesAccount, type UserId } from "#domain/ids.ts";
+import {
+  type RowId,
+  type TillName,
+  takeBackCommandId,
+  tillDifferencesAccount,
+  type UserId,
+} from "#domain/ids.ts";
 import type { MoneyRow, TillRow } from "#domain/money/ledger.ts";
 import { tillAccount } from "#domain/money/till.ts";
 import type { BooksFile } from "../ledger-database.ts";
@@ -50,6 +56,28 @@ export function listTillDifferences(books: BooksFile, till: TillName): TillDiffe
   return books
     .guard(() => books.database.prepare(select).all(tillDifferencesAccount, till))
     .map(({ line, amount }) => ({ line: Number(line), amount: Number(amount) }));
+}
+
+/** A payment that was taken back: its own line, the line of its reversal, and its amount. */
+export interface TillReversal {
+  readonly paidLine: number;
+  readonly line: number;
+  readonly amount: number;
+}
+
+/** Lists a till's reversals. They are found by their ids, which all begin alike. */
+export function listTillReversals(books: BooksFile, till: TillName): TillReversal[] {
+  const select = `SELECT json_extract(paid.json, '$.till.line') AS paidLine,
+      json_extract(back.json, '$.till.line') AS line, json_extract(paid.json, '$.legs[0].amount') AS amount
+    FROM row AS back JOIN row AS paid ON paid.id = json_extract(back.json, '$.corrects')
+    WHERE back.id > ?1 AND back.id < ?1 || '~' AND json_extract(back.json, '$.till.name') = ?2`;
+  return books
+    .guard(() => books.database.prepare(select).all(takeBackCommandId("" as RowId), till))
+    .map(({ paidLine, line, amount }) => ({
+      paidLine: Number(paidLine),
+      line: Number(line),
+      amount: Number(amount),
+    }));
 }
 
 const maxRecentDifferences = 500;

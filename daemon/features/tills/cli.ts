@@ -57,9 +57,10 @@ export const tillCommands = noun({ name: "till", alias: "tills" }, [
     done: "cli.till.paid",
   }),
   command("undo <name> <receipt>", {
-    options: { reason: reasonOption },
+    options: { reason: reasonOption, to: text("cli.option.till-to") },
     route: "POST /api/v1/tills/{till}/reversals",
-    input: async ({ name, receipt, reason }, context) => ({
+    input: async ({ name, receipt, reason, to }, context) => ({
+      to,
       payment: receipt.includes("/") ? receipt : await findPayment(context, name, receipt),
       reason,
     }),

@@ -211,6 +211,11 @@ const line = z
       .object({ at: time, first: z.int(), float: moneyOut, ...totals })
       .exactOptional()
       .describe("The cashier's session that this count ends. It began at line `first`."),
+    undone: moneyOut
+      .exactOptional()
+      .describe(
+        "Only with `closings`: the payments among those lines that were taken back among them too. Both `taken` and `back` include this amount.",
+      ),
     difference: moneyOut
       .exactOptional()
       .describe(
@@ -312,7 +317,15 @@ export const routes = defineRoutes("books", {
     permission: "money.add",
     ...usualSafeguards,
     params,
-    body: z.strictObject({ payment, reason: text.exactOptional() }),
+    body: z.strictObject({
+      payment,
+      reason: text.exactOptional(),
+      to: typedLogin
+        .exactOptional()
+        .describe(
+          "The person who should have got the payment. The money stays in the drawer, and the first person owes what they have spent of it.",
+        ),
+    }),
     answer: paymentResult,
   },
   "POST /api/v1/tills/{till}/payouts": {

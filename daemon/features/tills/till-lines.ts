@@ -24,18 +24,20 @@ export function listTillLines(
     toTillLineViews(row).map((line) => ({ ...line, ...byNameOf(core, row.by, row.at) })),
   );
   return {
-    lines: closings ? withDifferences(core, till, lines) : lines,
+    lines: closings ? withSums(core, till, lines) : lines,
     ...(rows.length > limit ? defined({ next: page.at(-1)?.id }) : {}),
   };
 }
 
-/** Adds to each count and closing the sum of the differences that were booked in the lines that it covers. */
-function withDifferences({ books }: Core, till: TillName, lines: readonly TillLineView[]): TillLineView[] {
+/** Adds to each count and closing the sums of the differences and of the undone payments in the lines that it covers. */
+function withSums({ books }: Core, till: TillName, lines: readonly TillLineView[]): TillLineView[] {
   const differences = books.tillDifferences(till);
+  const reversals = books.tillReversals(till);
   return lines.map((each) => {
     const first = each.closing?.first ?? each.counted?.first ?? each.line;
     const last = each.closing?.last ?? each.line;
     const covered = differences.filter(({ line }) => line >= first && line <= last);
-    return { ...each, difference: totalAmount(covered) };
+    const undone = totalAmount(reversals.filter(({ paidLine, line }) => paidLine >= first && line <= last));
+    return { ...each, difference: totalAmount(covered), ...(undone > 0 && { undone }) };
   });
 }

@@ -130,6 +130,13 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         )
         .flatMap((row) => ("legs" in row ? row.legs : []))
         .reduce((held, { account, amount }) => (account === `till.${till}` ? held - amount : held), 0),
+    tillReversals: (till) =>
+      world.rows.filter(isMoneyRow).flatMap((back) => {
+        const paid = world.rows.filter(isMoneyRow).find(({ id }) => id === back.corrects);
+        return back.till?.name === till && paid?.till
+          ? [{ paidLine: paid.till.line, line: back.till.line, amount: paid.legs[0]?.amount ?? 0 }]
+          : [];
+      }),
     tillDifferences: (till) =>
       world.rows.flatMap((row) =>
         row.kind === "till" && row.till.name === till && row.till.act === "difference"

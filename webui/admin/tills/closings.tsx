@@ -80,8 +80,11 @@ function ArchiveMenu() {
   );
 }
 
-const totalsOf = ({ closing, counted }: TillLineView) =>
-  closing ?? counted ?? { receipts: 0, taken: 0, back: 0 };
+/** A payment that was undone before the closing counts neither as taken nor as given back. */
+function totalsOf({ closing, counted, undone = 0 }: TillLineView) {
+  const { receipts = 0, taken = 0, back = 0 } = closing ?? counted ?? {};
+  return { receipts, taken: taken - undone, back: back - undone };
+}
 
 const nameLine = ({ say, moment, language }: Words, { closing, at }: TillLineView): string =>
   closing

@@ -3,7 +3,7 @@
 
 import { Alert, Button, Group, SegmentedControl, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import type { VisitBill } from "#features/people/routes/visits.ts";
 import type { TillPersonView, TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -34,6 +34,12 @@ export function TillPayment({ till }: { readonly till: TillView }) {
   const { say } = useWords();
   const [person, setPerson] = useState<TillPersonView>();
   const [confirmation, setConfirmation] = useState<string>();
+  const [confirmedReceipt, setConfirmedReceipt] = useState<string>();
+  const isUndone = till.receipts.some(({ receipt, back }) => back && receipt === confirmedReceipt);
+  const confirm = useCallback((sentence?: string, receipt?: string): void => {
+    setConfirmation(sentence);
+    setConfirmedReceipt(receipt);
+  }, []);
   return (
     <Section title={say("till.pay")}>
       {person ? (
@@ -42,15 +48,15 @@ export function TillPayment({ till }: { readonly till: TillView }) {
           till={till}
           person={person}
           back={() => setPerson(undefined)}
-          done={(sentence) => {
-            setConfirmation(sentence);
+          done={(sentence, receipt) => {
+            confirm(sentence, receipt);
             setPerson(undefined);
           }}
         />
       ) : (
         <PersonSearch
           till={till}
-          done={setConfirmation}
+          done={confirm}
           choose={(found) => {
             setConfirmation(undefined);
             setPerson(found);
@@ -58,7 +64,7 @@ export function TillPayment({ till }: { readonly till: TillView }) {
         />
       )}
       <div role="status">
-        {confirmation !== undefined && (
+        {confirmation !== undefined && !isUndone && (
           <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
             {confirmation}
           </Alert>
@@ -68,7 +74,7 @@ export function TillPayment({ till }: { readonly till: TillView }) {
   );
 }
 
-function PersonSearch({
+export function PersonSearch({
   till,
   choose,
   done,
@@ -164,7 +170,7 @@ interface CustomerPanelProps {
   readonly till: TillView;
   readonly person: TillPersonView;
   readonly back: () => void;
-  readonly done: (sentence: string) => void;
+  readonly done: (sentence: string, receipt?: string) => void;
 }
 
 const operations = ["pay", "voucher", "pay-out"] as const;
@@ -301,7 +307,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
         receipt,
       });
       const note = deferred ? "cluster.paid-in-deferred" : "cluster.paid-in-alone";
-      done(alone ? `${message} ${say(note)}` : message);
+      done(alone ? `${message} ${say(note)}` : message, receipt);
     },
   );
   const ready = amount !== undefined && amount > 0;

@@ -1,10 +1,11 @@
 // Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
 // can also be reversed.
 import { ActionIcon, Alert, Button, Group, Stack, Text, Title, Tooltip } from "@mantine/core";
-import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
+import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt, IconUserShare } from "@tabler/icons-react";
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { Problem } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
@@ -20,6 +21,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import slip from "../parts/slip.module.css";
 import classes from "./desk.module.css";
+import { MovePaymentForm } from "./move-payment.tsx";
 
 /** Number of receipts listed. Older ones can be found by their number. */
 const maxShown = 8;
@@ -31,6 +33,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
   const may = usePermissions();
   const [issuedReceipt, setIssuedReceipt] = useState<HandedReceiptView>();
   const [receiptToReverse, setReceiptToReverse] = useState<TillReceiptView>();
+  const [receiptToMove, setReceiptToMove] = useState<TillReceiptView>();
   const [searchedNumber, setSearchedNumber] = useState("");
   const params = { till: till.name };
   const searchResult = useApi("GET /api/v1/tills/{till}/receipts", {
@@ -54,6 +57,9 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
     (body: { payment: string; reason?: string }) => ({ params, body }),
     () => setReceiptToReverse(undefined),
   );
+  const mayCorrect = ({ amount, back }: TillReceiptView): boolean =>
+    amount > 0 && !back && may("money.correct");
+  const isSpent = undo.error instanceof Problem && undo.error.code === "account-limit-reached";
   return (
     <Section title={say("till.receipts")}>
       {till.receipts.length === 0 && <Text c="dimmed">{say("till.receipts.none")}</Text>}
@@ -64,10 +70,11 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
             receipt={receipt}
             give={() => issue.mutate(receipt.id)}
             mail={receipt.email && isMailOn ? () => mail.mutate(receipt.id) : undefined}
+            move={receipt.undo || mayCorrect(receipt) ? () => setReceiptToMove(receipt) : undefined}
             undo={
               receipt.undo
                 ? () => undo.mutate({ payment: receipt.id })
-                : receipt.amount > 0 && !receipt.back && may("money.correct")
+                : mayCorrect(receipt)
                   ? () => setReceiptToReverse(receipt)
                   : undefined
             }
@@ -81,6 +88,19 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
         </Text>
       )}
       <ProblemNotice error={issue.error ?? mail.error ?? undo.error ?? searchResult.error} />
+      {isSpent && <Hint>{say("till.undo.spent")}</Hint>}
+      <Aside title={say("till.move.payment")} close={() => setReceiptToMove(undefined)}>
+        {receiptToMove && (
+          <MovePaymentForm
+            till={till}
+            receipt={receiptToMove}
+            done={() => {
+              undo.reset();
+              setReceiptToMove(undefined);
+            }}
+          />
+        )}
+      </Aside>
       <Aside title={say("till.receipt")} close={() => setIssuedReceipt(undefined)}>
         {issuedReceipt && <PrintableReceipt receipt={issuedReceipt} />}
       </Aside>
@@ -128,6 +148,7 @@ interface ReceiptRowProps {
   readonly receipt: TillReceiptView;
   readonly give: () => void;
   readonly mail: (() => void) | undefined;
+  readonly move: (() => void) | undefined;
   readonly undo: (() => void) | undefined;
 }
 
@@ -135,6 +156,7 @@ function ReceiptRow({
   receipt: { receipt, name, amount, form, at, back },
   give,
   mail,
+  move,
   undo,
 }: ReceiptRowProps) {
   const { say, money, moment, language } = useWords();
@@ -143,6 +165,7 @@ function ReceiptRow({
   const actions = [
     { label: say("till.receipt.print", { receipt }), act: give, Icon: IconReceipt },
     { label: say("till.receipt.send", { receipt }), act: mail, Icon: IconMail },
+    { label: say("till.move.receipt", { receipt }), act: move, Icon: IconUserShare },
     { label: say("till.undo.receipt", { receipt }), act: undo, Icon: IconArrowBackUp },
   ];
   return (

@@ -72,6 +72,15 @@ export const cashDesk: Translation<typeof english> = {
   "till.undo": "Annuler le paiement",
   "till.undo.receipt": "Annuler le reçu {receipt}",
   "till.undo.counted": "La caisse a été comptée depuis. Pourquoi rendre {amount} à {name} ?",
+  "till.move.payment": "Réattribuer le paiement",
+  "till.move.receipt": "Réattribuer le reçu {receipt} à une autre personne",
+  "till.move.hint":
+    "À qui ce paiement de {amount} était-il destiné ? L'argent reste dans le tiroir. {from} devra ce qui est déjà dépensé.",
+  "till.move.ask": "Le paiement de {amount} passera de {from} à {to}.",
+  "till.move.done": "Le paiement de {amount} est passé de {from} à {to}.",
+  "till.undo.spent":
+    "Si le paiement est allé à la mauvaise personne, réattribuez-le par le bouton à côté de son reçu.",
+  "cli.option.till-to": "Identifiant de la personne à qui le paiement était destiné",
   "till.duplicate": "Duplicata",
   "till.balance": "Crédit après paiement",
   "till.print": "Imprimer le reçu",

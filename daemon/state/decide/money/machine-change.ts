@@ -17,7 +17,7 @@ export function isMachineChange(command: Command, view: View): boolean {
   // A machine's batch of vouchers is named after its till.
   if (command.name === "give-voucher")
     return wasPaid(command.batch.id as TillName, command.user, command.atMost ?? Infinity);
-  if (command.name !== "take-back") return false;
+  if (command.name !== "take-back" || command.to !== undefined) return false;
   const receipt = findOwnMachine(view, command.till)?.recent.find(({ row }) => row === command.payment);
   return receipt?.form === "card" && wasPaid(command.till, receipt.user, receipt.amount);
 }

@@ -5,6 +5,7 @@ import { isUser, keyNameOf, signatureOf, signerOf } from "#domain/access/actor.t
 import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
+  movedPaymentId,
   type RowId,
   type TillName,
   takeBackCommandId,
@@ -33,6 +34,7 @@ import type { Vat } from "#domain/money/vat.ts";
 import { gotLoginBy } from "#domain/people/login-spans.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -46,7 +48,7 @@ import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
 import { countReturnable } from "./returnable.ts";
 import { findMoneyRow } from "./rows.ts";
 import { inDrawerOfBox, moveTillFromBox, recordAtTill, tillStateOf, writeTillLine } from "./till-lines.ts";
-import { taxPayOut, taxReversal } from "./vat.ts";
+import { taxPayment, taxPayOut, taxReversal } from "./vat.ts";
 import { redeemVoucher } from "./vouchers.ts";
 
 export interface TillCommands {
@@ -54,9 +56,12 @@ export interface TillCommands {
   "remove-till": { input: { till: TillName }; answer: Done };
   /** Records that a receipt is printed or mailed. `first` is false for a duplicate. */
   "hand-out-receipt": { input: { till: TillName; payment: RowId }; answer: { first: boolean } };
-  /** Reverses a till payment exactly once: the command id is derived from the payment. */
+  /**
+   * Reverses a till payment exactly once: the command id is derived from the payment. With `to`, the money stays
+   * in the drawer and is paid in for that person, under a receipt of its own. The answer is the reversal's.
+   */
   "take-back": {
-    input: { till: TillName; payment: RowId; reason?: string; after?: number };
+    input: { till: TillName; payment: RowId; reason?: string; to?: UserId; after?: number };
     answer: { balance: Money; receipt: string };
   };
   /** Pays a user's credit out in cash. A `voucher` for change is first redeemed, in the same transaction. */
@@ -81,7 +86,8 @@ export const tillCommands: CommandTable<TillCommands> = {
     observer: "administrator",
     permission: "money.add",
     offline: "never",
-    repeat: (command, row) => command.payment === row.corrects,
+    // The reversal's row does not show where the money went.
+    repeat: (command, row) => command.payment === row.corrects && command.to === undefined,
   },
   "pay-out-cash": {
     decide: payOutCash,
@@ -277,8 +283,9 @@ function takeBackPayment(
   command: Command<"take-back">,
   view: View,
 ): { balance: Money; receipt: string } | Refusal {
-  const { till: name, payment, by, reason = "", id } = command;
+  const { till: name, payment, by, reason = "", id, to } = command;
   if (id !== takeBackCommandId(payment)) return badInput("id", "key");
+  if (to !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const localTill = findOpenTill(view, name, by);
   if (isRefusal(localTill)) return localTill;
   const paid = findMoneyRow(view, payment);
@@ -290,13 +297,18 @@ function takeBackPayment(
   if (isCounted && reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const forms = subtractAmounts(noAmounts, paid.till.forms ?? {});
   const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
-  if (!isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
+  if (to === paid.user) return badInput("to", "yourself");
+  // The new payment comes first, so that the drawer never seems to hold less than nothing.
+  const payee = to && { user: to, amount: money(amount), reason: paid.reason || name, form };
+  const repaid = payee && payAgain(command, view, localTill.till, payee);
+  if (isRefusal(repaid)) return repaid;
+  if (!repaid && !isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
     writeTillLine(
       view,
       { id: `${id}.returned`, by, till: localTill.till },
       { act: "returned", forms: { [form]: amount } },
     );
-  const till = recordReceipt(view, command, localTill.till, { act: "taken-back", forms });
+  const till = recordReceipt(view, repaid ? { by } : command, localTill.till, { act: "taken-back", forms });
   if (isRefusal(till)) return till;
   const reversal = {
     name: "take-back",
@@ -310,9 +322,9 @@ function takeBackPayment(
     till,
     ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }),
   };
-  // Reversing a bounced cheque, or an administrator's correction, is allowed to leave the user in debt. A
+  // Reversing a bounced cheque, a move, or an administrator's correction, is allowed to leave the user in debt. A
   // cashier or a card reader can give back only the credit that the user has left.
-  const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
+  const limit = repaid || forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
   const moved = moveCreditWithRow(reversal, view, {
     movement: "till-payment",
     till: name,
@@ -324,6 +336,26 @@ function takeBackPayment(
   const before = state.recent.find(({ row }) => row === paid.id);
   if (before) changeReceipt(view, state, { ...before, back: true });
   return rememberReceipt(view, reversal, { ...moved, ...rowFields, form });
+}
+
+/** Books for the right person the payment that `command` takes back. It brings no money in. */
+function payAgain(
+  command: Command<"take-back">,
+  view: View,
+  place: Till,
+  { form, ...payee }: Pick<MovementRequest, "user" | "amount" | "reason"> & { readonly form: PayForm },
+): { receipt: string } | Refusal {
+  const till = recordReceipt(view, command, place, { act: "paid", forms: { [form]: payee.amount } });
+  if (isRefusal(till)) return till;
+  const payment = { name: command.name, by: command.by, id: movedPaymentId(command.payment), ...payee };
+  const names = { till, ...taxPayment(view, payee.user, payee.amount) };
+  const moved = moveCreditWithRow(payment, view, {
+    movement: "till-payment",
+    till: place.name,
+    names,
+    within: true,
+  });
+  return isRefusal(moved) ? moved : rememberReceipt(view, payment, { ...moved, ...names, form });
 }
 
 function payOutCash(

@@ -146,6 +146,19 @@ test("a reversed payment reverses VAT only if it had any", () => {
   assert.deepEqual(vatByRate(world), {});
 });
 
+test("a payment that moves to another person bears its VAT once, also if part of it was spent", () => {
+  const world = setUp();
+  const to = "u-bruno" as UserId;
+  world.must({ name: "add-user", by, user: to, login: "bruno", displayName: "Bruno", limited: true });
+  setRule(world, 200);
+  const payment = payAtTill(world, 12);
+  world.must({ name: "adjust", by, id: id(), user: amelie, amount: euros(-1.2), reason: "A sale" });
+  world.must({ name: "take-back", by, id: takeBackCommandId(payment), till: desk.name, payment, to });
+  assert.deepEqual(vatByRate(world), { 200: 2 });
+  payAtTill(world, 1.2);
+  assert.deepEqual(vatByRate(world), { 200: 2.2 });
+});
+
 test("a pay-out reverses the VAT of the latest payments at their own rates, even after a transfer", () => {
   const world = setUp();
   const bruno = "u-bruno" as UserId;
