@@ -82,8 +82,15 @@ export interface RefusalFacts extends ExtraFacts {
   "card-not-given": None; // no card came out of the dispenser
   "card-unread": None; // the dispenser issued a card, but no reader read it
   "card-unknown": None; // the card is not registered; its owner can sign in to add it
-  // An act stays as it is. A string names what was changed again, or whose money has moved.
-  "cannot-undo": { changed?: string; moved?: string; erased?: Flag; old?: Flag };
+  // An act stays as it is. A string names what was changed again, is in use or is gone, or whose money has moved.
+  "cannot-undo": {
+    changed?: string;
+    used?: string;
+    gone?: string;
+    moved?: string;
+    erased?: Flag;
+    old?: Flag;
+  };
   "changed-meanwhile": Partial<Thing>; // someone else changed the record since the caller read it
   "cloud-access-ended": None; // the user revoked cloud access, or never granted it
   "cloud-address": None; // the address points to the box itself or to a metadata service

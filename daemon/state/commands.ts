@@ -29,7 +29,8 @@ export const movesMoney = (name: CommandName): boolean =>
 /** Says whether an undo may restore what a command changes. It must be able to do so at any connected box. */
 export function mayBeUndone({ name }: Command): boolean {
   const entry = findCommandEntry(name);
-  return entry?.offline === "never" && entry.observer !== "voter" && !movesMoney(name) && name !== "undo-act";
+  if (name === "undo-act" || name === "drop-dangling-name") return false;
+  return entry?.offline === "never" && entry.observer !== "voter" && !movesMoney(name);
 }
 
 /** Says whether a command may be sent again when its answer was lost. */

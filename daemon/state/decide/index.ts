@@ -33,6 +33,7 @@ import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
 import { keepStep } from "./undo/keep-step.ts";
+import { checkReferencesHold } from "./undo/undo-references.ts";
 import { checkMayStillAct } from "./undo/undo-rights.ts";
 
 /**
@@ -143,8 +144,11 @@ function authorizeAndDecide(
       ? decideLocalChange(command, reach, view, (checked) => entry.decide(checked, view))
       : ((reach && checkNamedInReach(command, reach, view)) ?? entry.decide(command, view)));
   if (isRefusal(outcome)) return outcome;
-  const notAsAct = command.name === "undo-act" ? checkMayStillAct(command, view, decideAgain) : undefined;
-  return notAsAct ?? (reach && checkRowsInReach(reach, view)) ?? checkNoEscalation(command, view) ?? outcome;
+  const notUndone =
+    command.name === "undo-act"
+      ? (checkMayStillAct(command, view, decideAgain) ?? checkReferencesHold(command, view))
+      : undefined;
+  return notUndone ?? (reach && checkRowsInReach(reach, view)) ?? checkNoEscalation(command, view) ?? outcome;
 }
 
 function decideAgain(command: Command, view: View): Outcome {

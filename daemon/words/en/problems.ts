@@ -248,6 +248,8 @@ export const problems = {
   "refused.card-taken": "This card already belongs to someone. Ask an administrator to free it.",
   "refused.cannot-undo": "There is no change that can be undone.",
   "refused.cannot-undo.changed": "Nothing was undone: “{changed}” has been changed again since.",
+  "refused.cannot-undo.used": "Nothing was undone: “{used}” is already in use.",
+  "refused.cannot-undo.gone": "Nothing was undone: “{gone}” has been removed since.",
   "refused.cannot-undo.moved": "Nothing was undone: the account of “{moved}” has been used since.",
   "refused.cannot-undo.erased":
     "Nothing was undone: somebody whom this change concerns has been erased since.",

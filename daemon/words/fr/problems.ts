@@ -269,6 +269,8 @@ export const problems: Translation<typeof english> = {
     "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
   "refused.cannot-undo": "Aucune modification ne peut être annulée.",
   "refused.cannot-undo.changed": "Rien n'a été annulé : « {changed} » a de nouveau changé depuis.",
+  "refused.cannot-undo.used": "Rien n'a été annulé : « {used} » sert déjà.",
+  "refused.cannot-undo.gone": "Rien n'a été annulé : « {gone} » n'existe plus.",
   "refused.cannot-undo.moved": "Rien n'a été annulé : le compte de « {moved} » a servi depuis.",
   "refused.cannot-undo.erased": "Rien n'a été annulé : une personne concernée a été effacée depuis.",
   "refused.cannot-undo.old": "Cette modification est trop ancienne pour être annulée.",

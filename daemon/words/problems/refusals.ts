@@ -149,7 +149,14 @@ export const refusalRules = {
   "card-taken": conflict,
   "cannot-undo": {
     ...conflict,
-    more: { changed: ["changed"], moved: ["moved"], erased: ["erased"], old: ["old"] },
+    more: {
+      changed: ["changed"],
+      used: ["used"],
+      gone: ["gone"],
+      moved: ["moved"],
+      erased: ["erased"],
+      old: ["old"],
+    },
   },
   "changed-meanwhile": { ipp: "client-error-not-possible", http: 412, more: { named: ["kind", "name"] } },
   "code-refused": { ...conflict, more: { digits: ["digits"] } },

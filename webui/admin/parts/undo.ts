@@ -1,8 +1,11 @@
 // Gives a toast the box's undo of a change.
 import { actsByAnswer, callApi } from "#shared/api.ts";
 
-/** `answer` is the very object that the change's request returned. Undefined if the box offers no undo. */
-export function undoOf(answer: object): (() => Promise<unknown>) | undefined {
-  const act = actsByAnswer.get(answer);
-  return act ? () => callApi("POST /api/v1/undo", { body: { act } }) : undefined;
+/** Takes the very objects that the change's requests returned. Undefined unless the box can undo them all. */
+export function undoOf(...answers: readonly object[]): (() => Promise<void>) | undefined {
+  const acts = answers.flatMap((answer) => actsByAnswer.get(answer) ?? []);
+  if (acts.length < answers.length) return undefined;
+  return async () => {
+    for (const act of acts.toReversed()) await callApi("POST /api/v1/undo", { body: { act } });
+  };
 }

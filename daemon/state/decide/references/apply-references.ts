@@ -67,7 +67,7 @@ export function followRemoval(view: View, command: CommandHeader, removed: Remov
 
 type NamingRecord = readonly [id: string, record: object];
 
-function listNamingRecords(view: View, holder: Holder, named: Named): NamingRecord[] {
+export function listNamingRecords(view: View, holder: Holder, named: Named): NamingRecord[] {
   const { place, namedKinds } = holder;
   if (!namedKinds.has(named.kind)) return [];
   const records = isPrefix(place)

@@ -16,20 +16,16 @@ const restoredTables: readonly TableName[] = [
   "rights",
 ];
 
-/** The things that others come to rely on. They are restored, but adding one is undone by removing it. */
-const things: readonly Prefix[] = [
+/** Removing one of these has conditions that the table of references does not know, so adding one is not undone. */
+const addedForGood: readonly Prefix[] = [
   "/q/user/",
   "/q/budget/",
-  "/q/printer/",
-  "/q/queue/",
-  "/q/price/",
-  "/q/terminal/",
-  "/q/copier/",
   "/q/till/",
-  "/q/source/",
   "/q/provider/",
   "/q/contract/",
 ];
+
+const equipment: readonly Prefix[] = ["/q/printer/", "/q/queue/", "/q/price/", "/q/terminal/", "/q/copier/"];
 
 /** Whoever holds one of these prints in somebody's name. */
 const credentials: readonly Prefix[] = ["/q/card/", "/q/code/", "/q/token/", "/q/screen/"];
@@ -62,6 +58,7 @@ const ofSite: readonly Prefix[] = [
   "/q/reader-profiles",
   "/q/run/",
   "/q/remembered-lists",
+  "/q/source/",
   "/q/rights",
   "/q/page/right-cells/",
   "/q/quotas/group",
@@ -80,7 +77,8 @@ const ofSite: readonly Prefix[] = [
 ];
 
 const restored: readonly string[] = [
-  ...things,
+  ...addedForGood,
+  ...equipment,
   ...credentials,
   ...ofPeople,
   ...ofSite,
@@ -127,7 +125,7 @@ export const listOwnFieldsOfBox = (key: string): readonly string[] => fieldsOf(o
 
 export function isRestorable({ key, before, after }: KeptRecord): boolean {
   if (isCount(key)) return true;
-  if (!isUnder(key, restored) || (before === undefined && isUnder(key, things))) return false;
+  if (!isUnder(key, restored) || (before === undefined && isUnder(key, addedForGood))) return false;
   if (key.startsWith("/q/account/")) return describeMoney(before) === describeMoney(after);
   const read = (record: unknown, field: string): string =>
     JSON.stringify((record as Record<string, unknown> | undefined)?.[field]);

@@ -125,6 +125,28 @@ async function withZoe(name: string): Promise<
   };
 }
 
+test("what was kept for an undo goes with the erasure of the person whom it names, or after a while", async () => {
+  const place = await withZoe("kept");
+  const { accounting, books, store } = place;
+  const change = { department: "maths" };
+  await accounting.execute({ name: "change-user", by, user: zoe, change, partOf: { id: "one" } });
+  await accounting.execute({
+    name: "set-unit",
+    by,
+    unit: { kind: "site", name: "north" },
+    partOf: { id: "two" },
+  });
+  const listKept = async () => (await store.range("/k/kept-step/")).items.map(({ key }) => key);
+  assert.deepEqual(await listKept(), ["/k/kept-step/one/0", "/k/kept-step/two/0"]);
+  const user = accounting.query({ name: "user", id: zoe }) ?? assert.fail();
+  await eraseUser(accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  await place.keep();
+  await place.upkeepAt(start + 60_000);
+  assert.deepEqual(await listKept(), ["/k/kept-step/two/0"]);
+  await trimStore({ accounting, books, clock: { now: () => start + 30 * 60_000 } });
+  assert.deepEqual([await listKept(), accounting.query({ name: "kept-act", act: "two" })], [[], undefined]);
+});
+
 test("erasure removes a person's names from state, ledger and log, but keeps totals and the hash chain", async () => {
   const place = await withZoe("erased");
   const { accounting, books, data } = place;

@@ -1,7 +1,8 @@
 // Tests the box's undo through the API: what comes back, when it is refused, and that it gives no right.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierName, SourceName } from "#domain/ids.ts";
+import type { CopierName, PrinterName, SourceName } from "#domain/ids.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { undoWithinMs } from "#domain/undo.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -97,6 +98,44 @@ test("an act on many people is undone whole, or not at all if one of them was ch
   const { json } = await undo(it.web, act);
   assert.deepEqual([json.code, json.with], ["cannot-undo", { changed: "Ann Martin" }]);
   assert.deepEqual(await listDepartments(), ["letters", "letters"]);
+});
+
+test("a removed printer comes back into its terminal and its rights", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PUT printers/annex", { uri: "folder:/srv/annex" });
+  await change(it.web, "PUT terminals/hall", { printers: ["hall", "annex"] });
+  const printer = "annex" as PrinterName;
+  it.box.world.must({ name: "set-right", by, group: "pupils", printer, ticks: { print: false } });
+  const read = async () => [
+    (await ask(it.web, "GET rights")).json,
+    (it.box.world.get("/q/terminal/hall") as Terminal).printers,
+  ];
+  const before = await read();
+  const act = await change(it.web, "DELETE printers/annex");
+  assert.notDeepEqual(await read(), before);
+  assert.equal((await undo(it.web, act)).status, 200);
+  assert.deepEqual(await read(), before);
+});
+
+test("nothing is undone if a later record rests on the change, or what it would name is gone", async () => {
+  await using it = await startFurnishedApi();
+  const usePrice = (price: string) => change(it.web, "PUT printers/hall", { uri: "folder:/srv/hall", price });
+  const added = await change(it.web, "PUT prices/photo", { mono: 900, color: 3000 });
+  await usePrice("photo");
+  assert.deepEqual((await undo(it.web, added)).json.with, { used: "photo" });
+  const left = await usePrice("default");
+  assert.equal((await undo(it.web, added)).status, 200);
+  assert.deepEqual((await undo(it.web, left)).json.with, { gone: "photo" });
+});
+
+test("the closing of an account is undone, but not once the person is erased", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = (await ask(it.web, "POST users", { login: "bob" })).json;
+  await change(it.web, "POST users/bob/cards", { number: "04FFEE11" });
+  await assertComesBack(it, "DELETE users/bob", /^\/q\/(card\/|login\/local\/bob|count\/user)/, 3);
+  const closing = await change(it.web, "DELETE users/bob");
+  assert.equal(await change(it.web, `DELETE users/${id}/data`), undefined);
+  assert.deepEqual((await undo(it.web, closing)).json.with, { erased: 1 });
 });
 
 test("money offers no undo, and a payment since stops the undo of an account's terms", async () => {

@@ -3,16 +3,14 @@ import { Button, Group, Stack, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "#admin/parts/lists/list-upload.tsx";
+import { undoOf } from "#admin/parts/undo.ts";
 import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
-import type { PriceView } from "#features/printers/routes/prices.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { defined } from "#words/defined.ts";
 import { formatSizePrices } from "#words/money/size-prices.ts";
-import { usePrices } from "../queries.ts";
-import { withRemovals } from "./price-facts.ts";
 
 const fields = [
   "name",
@@ -117,46 +115,19 @@ const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
     body: { ...prices, sizes: { ...prices.sizes, ...defined({ a3 }) } },
   });
 
-/** Undoes the import of one price profile: restores its previous prices, or deletes it if it was new. */
-function restorePrice(listed: ListedPrice, previous: PriceView | undefined): Promise<unknown> {
-  const params = { price: listed.name };
-  if (!previous) return callApi("DELETE /api/v1/prices/{price}", { params });
-  const { mono, color, sizes, tariff, largeFormat, sheet, vat } = withRemovals(previous, listed);
-  return callApi("PUT /api/v1/prices/{price}", {
-    params,
-    body: {
-      mono,
-      color,
-      sizes: { a3: 1000, ...sizes },
-      tariff,
-      sheet,
-      vat,
-      ...(largeFormat === undefined ? {} : { largeFormat }),
-    },
-  });
-}
-
 function useSetPrices(close: () => void) {
   const { say } = useWords();
-  const existingPrices = usePrices();
   return useAction(
     async (prices: readonly ListedPrice[]) => {
-      for (const price of prices) await setPrice(price);
-      return prices;
+      const answers: object[] = [];
+      for (const price of prices) answers.push(await setPrice(price));
+      return answers;
     },
     {
       onSuccess: close,
-      toast: (prices) => ({
-        sentence: say("import.prices.done", { n: prices.length }),
-        undo: () =>
-          Promise.all(
-            prices.map((listed) =>
-              restorePrice(
-                listed,
-                existingPrices.find((price) => price.name === listed.name),
-              ),
-            ),
-          ),
+      toast: (answers) => ({
+        sentence: say("import.prices.done", { n: answers.length }),
+        undo: undoOf(...answers),
       }),
     },
   );
