@@ -104,16 +104,21 @@ const fieldsWithOutsideEffects: Readonly<Partial<Record<Prefix, readonly string[
   "/q/establishment": ["kind", "languages"],
 };
 
-/** The box writes these fields by itself. They do not hinder an undo, and it leaves them as they are. */
-const ownFieldsOfBox: Readonly<Partial<Record<Prefix, readonly string[]>>> = {
+/** These fields say what has happened to a person. They do not hinder an undo, and it leaves them as they are. */
+const historyFields: Readonly<Partial<Record<Prefix, readonly string[]>>> = {
   "/q/user/": ["former", "pastLogins", "loginSince", "returnedAt", "setBy"],
+};
+
+/** A box asks a device for these after each change, and again after its undo. So they do not hinder it either. */
+const reportedFields: Readonly<Partial<Record<Prefix, readonly string[]>>> = {
+  "/q/printer/": ["capabilities", "identity"],
   "/q/copier/": ["found"],
 };
 
 const isUnder = (key: string, prefixes: readonly string[]): boolean =>
   prefixes.some((prefix) => (prefix.endsWith("/") ? key.startsWith(prefix) : key === prefix));
 
-const fieldsOf = (table: typeof ownFieldsOfBox, key: string): readonly string[] =>
+const fieldsOf = (table: typeof historyFields, key: string): readonly string[] =>
   Object.entries(table).find(([prefix]) => isUnder(key, [prefix]))?.[1] ?? [];
 
 export const isTrace = (key: string): boolean => isUnder(key, traces);
@@ -121,7 +126,11 @@ export const isCredential = (key: string): boolean => isUnder(key, credentials);
 /** Other acts change a count too, so an undo takes away only what its act added. */
 export const isCount = (key: string): boolean =>
   isUnder(key, [keys.userCount, keys.tillCount, keys.activityBudgetCount]);
-export const listOwnFieldsOfBox = (key: string): readonly string[] => fieldsOf(ownFieldsOfBox, key);
+export const listHistoryFields = (key: string): readonly string[] => fieldsOf(historyFields, key);
+export const listUncomparedFields = (key: string): readonly string[] => [
+  ...fieldsOf(historyFields, key),
+  ...fieldsOf(reportedFields, key),
+];
 
 export function isRestorable({ key, before, after }: KeptRecord): boolean {
   if (isCount(key)) return true;

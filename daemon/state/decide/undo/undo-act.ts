@@ -17,7 +17,7 @@ import {
   usualRules,
 } from "../command-table.ts";
 import { appendUndoneRow } from "../reports/audit.ts";
-import { isCount, listOwnFieldsOfBox } from "./restorable-records.ts";
+import { isCount, listHistoryFields, listUncomparedFields } from "./restorable-records.ts";
 
 export interface UndoCommands {
   /** Only the act's author may undo it, and only if they could still do it (`undo-rights.ts`). */
@@ -73,9 +73,9 @@ function toRestored(present: unknown, { key, before, after }: KeptRecord): unkno
     return { pages: 0, entries: 0, ...(before as TableHead | undefined), changes };
   }
   if (!hasFields(before) || !hasFields(present)) return before;
-  const own = Object.fromEntries(listOwnFieldsOfBox(key).map((field) => [field, present[field]]));
+  const history = Object.fromEntries(listHistoryFields(key).map((field) => [field, present[field]]));
   const version = countsVersions(key, present) ? { version: Number(present["version"]) + 1 } : {};
-  return { ...before, ...defined(own), ...version };
+  return { ...before, ...defined(history), ...version };
 }
 
 /** Whether a record is no longer as the act left it. */
@@ -83,7 +83,7 @@ function hasChangedSince(view: View, { key, after }: KeptRecord): boolean {
   if (isCount(key)) return false;
   // If this undo has written a table's head, the count of changes is its own.
   const ignored = [
-    ...listOwnFieldsOfBox(key),
+    ...listUncomparedFields(key),
     ...(isTableHead(key) && view.writes.has(key) ? ["changes"] : []),
   ];
   const describe = (record: unknown): string | undefined => {
