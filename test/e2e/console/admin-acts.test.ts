@@ -137,5 +137,5 @@ test("undoing a top-up made for several users at once in the console restores th
   await moveTo(page, "/admin/prices");
   await page.getByRole("link", { name: "Tarif général" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
-  await page.getByText("imprimante « hall »").waitFor();
+  await page.getByText("sert encore (imprimante : ").waitFor();
 });
