@@ -8,12 +8,12 @@ import { Slot } from "#admin/parts/frame/slots.tsx";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import { MoreMenu } from "#admin/parts/record.tsx";
 import { useReviewed } from "#admin/parts/review.tsx";
+import { undoOf } from "#admin/parts/undo.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { undoOf } from "../../parts/undo.ts";
 import { PrinterCalibration, useCalibrating } from "./printer-calibration.tsx";
 
 /** Returns the buttons for the head of a printer's page, and the outcome of the last one, to show below the head. */
