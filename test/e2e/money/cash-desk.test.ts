@@ -77,6 +77,31 @@ test("a cashier pays out a person who left, and Enter does not choose between na
   assert.equal((await box.client.call("GET /api/v1/users/{login}", { params })).balance, 0);
 });
 
+test("a cashier moves a payment to the right pupil, and the desk withdraws its confirmation", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await addPerson(box, { login: "jean", name: "Jean Le Goff", card: "04A1B2" });
+  await box.client.call("POST /api/v1/users", { body: { login: "ines", name: "Inès Roux" } });
+  const { page, picture } = await openAsCashier(t, box);
+  await page.getByLabel(words("till.float")).fill("50");
+  await page.keyboard.press("Enter");
+  await serve(page, "04A1B2", "10");
+  const confirmation = page.getByRole("status").filter({ hasText: "cdi-1 :" });
+  await confirmation.waitFor();
+  await page.getByRole("button", { name: words("till.move.receipt", { receipt: "cdi-1" }) }).click();
+  const form = page.getByRole("dialog");
+  await form.getByLabel(words("till.person")).fill("Roux");
+  await form.getByRole("button", { name: /Inès Roux/ }).click();
+  await picture("cash-desk-move");
+  await form.getByRole("button", { name: words("till.move.payment") }).click();
+  await confirmation.waitFor({ state: "detached" });
+  const { balance } = await box.client.call("GET /api/v1/users/{login}", { params: { login: "ines" } });
+  const { tills } = await box.client.call("GET /api/v1/tills", {});
+  assert.deepEqual([balance, tills[0]?.held.cash], [100_000, 600_000]);
+});
+
 test("a cashier tops up each customer by card, amount and Enter, and the till's totals include every receipt and reversal", {
   skip,
   timeout,

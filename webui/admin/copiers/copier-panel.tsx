@@ -195,7 +195,7 @@ function TrialResult({ trial }: { readonly trial: PanelView["trial"] }) {
 
 const actLabels = { newSecret: "panel.secret.new", turnOff: "panel.off" } as const;
 
-/** Neither act can be undone, because the box does not keep the copier's secret. So each is confirmed. */
+/** Either act stops the copier's panel at once, so each is confirmed. */
 function DisruptiveActs(acts: Readonly<Record<keyof typeof actLabels, () => void>>) {
   const { say } = useWords();
   const [chosen, setChosen] = useState<keyof typeof actLabels>();
