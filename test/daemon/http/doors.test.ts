@@ -26,6 +26,8 @@ test("a director reads every report and budget, and sends nothing but a trial an
   assert.deepEqual(admitted.filter((route) => !route.startsWith("GET ")).sort(), [
     "POST /api/v1/limits/trial",
     "POST /api/v1/report-files",
+    // It undoes only one's own changes, and a director makes none.
+    "POST /api/v1/undo",
   ]);
   for (const [route] of routes)
     if (/^GET \/api\/v1\/(reports|budget|overview)/.test(route)) assert.ok(admitted.includes(route), route);

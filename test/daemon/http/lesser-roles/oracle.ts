@@ -199,7 +199,10 @@ function isLocalSetUp(
     if (key.startsWith("/q/till/")) return !["desk", "annex"].includes(record.name);
     const { kind, name } = record.owner ?? record;
     const isLedInside = !record.manager || isOwn(find("user", record.manager));
-    return (kind === "group" || kind === "activity") && hasOwnPeople(name) && isLedInside;
+    // An activity that shares its name with a department does not have that department's people.
+    if (kind === "activity")
+      return isLedInside && listOutside("user").every(({ activities }) => !activities?.includes(name));
+    return kind === "group" && hasOwnPeople(name) && isLedInside;
   });
 }
 
