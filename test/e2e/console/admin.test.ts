@@ -85,8 +85,6 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   if (isSweep) await accessible();
   await page.getByRole("link", { name: "ecole" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
-  const review = page.getByRole("dialog").filter({ hasText: "La file par défaut change" });
-  await review.getByRole("button", { name: "Retirer" }).click();
   await page.getByText("La file ecole est retirée.").waitFor();
   await picture("admin-undo");
   await page.getByRole("button", { name: "Annuler" }).click();
