@@ -329,6 +329,7 @@ const auditRow = z.object({
       }),
     )
     .exactOptional(),
+  undone: z.literal(true).exactOptional(),
   ...vatFields,
   receipt: optionalString,
   bookkeeping: z
