@@ -70,10 +70,13 @@ class Side {
   readonly state: StateReader;
   readonly #obstacles: PrintObstacles;
   readonly #kinds: PersonKinds<Terms>;
+  /** Samples print even at a site that has no queue yet. */
+  readonly #hasQueue: boolean;
   readonly #belongings = new Map<string, object>();
 
   constructor(state: StateReader) {
     this.state = state;
+    this.#hasQueue = [...state.scan("/q/queue/")].some(({ printers }) => printers.length > 0);
     this.#obstacles = new PrintObstacles(state);
     this.#kinds = new PersonKinds<Terms>(
       new SampleSite(state),
@@ -92,7 +95,12 @@ class Side {
     const person = indexed ?? this.#toPerson(user);
     const terms = this.#kinds.find(person);
     return (
-      terms && { user, payer: terms.payer, prices: terms.prices, obstacle: this.#obstacles.find(person) }
+      terms && {
+        user,
+        payer: terms.payer,
+        prices: terms.prices,
+        obstacle: this.#hasQueue ? this.#obstacles.find(person) : "right",
+      }
     );
   }
 

@@ -86,3 +86,8 @@ test("a last day that has come is told like a change", () => {
     { kind: "money", budget: "Lettres", total: 50_000 },
   ]);
 });
+
+test("without the site's last queue, nobody could print", () => {
+  const { harms } = foretell(createFurnishedSite(), [{ name: "remove-queue", by, queue: pages }]);
+  assert.partialDeepStrictEqual(harms, [{ kind: "cannot-print", obstacle: "right", count: 6 }]);
+});
