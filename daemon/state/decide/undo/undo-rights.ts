@@ -20,8 +20,8 @@ export function checkMayStillAct(
     value: written.has(key) ? written.get(key) : view.peek(key as Key),
     revision: 0,
   });
-  for (const step of listKeptSteps(view, act)) {
-    const { version: _seen, ...command } = step?.command as Command & { readonly version?: number };
+  for (const step of listKeptSteps(view, act).filter((each) => each !== undefined)) {
+    const { version: _seen, ...command } = step.command as Command & { readonly version?: number };
     const trial = new View(read, view.stamp, view.past);
     const outcome = decide({ ...command, by } as Command, trial);
     if (isRefusal(outcome)) return outcome;

@@ -5,6 +5,7 @@ import { Section } from "#admin/parts/frame/section.tsx";
 import { UnitInput } from "#admin/parts/inputs/unit-input.tsx";
 import { Allowed, useIsInReach, usePermissions } from "#admin/parts/permissions.tsx";
 import { printersQuery } from "#admin/parts/queries.ts";
+import { undoOf } from "#admin/parts/undo.ts";
 import { unitsQuery, unitTitle } from "#admin/parts/unit-kinds.ts";
 import { printerUrl } from "#admin/parts/urls.ts";
 import type { UnitView } from "#features/people/routes/units.ts";
@@ -15,7 +16,6 @@ import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
-import { undoOf } from "../../parts/undo.ts";
 
 function useSites(): readonly UnitView[] {
   const may = usePermissions();

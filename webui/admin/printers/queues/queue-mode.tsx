@@ -2,11 +2,11 @@
 // recording them. It offers an undo.
 import { SegmentedControl } from "@mantine/core";
 import { queueModes } from "#admin/parts/queue-modes.ts";
+import { undoOf } from "#admin/parts/undo.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
-import { undoOf } from "../../parts/undo.ts";
 import { putQueue } from "./queue-form.tsx";
 
 export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
