@@ -20,6 +20,6 @@ function rememberList({ list }: CommandOf<RememberedListCommands>, view: View): 
   if (isSame || JSON.stringify(list).length > maxRememberedLength / 2) return done;
   const lists = [{ ...list, at: view.at }, ...all.filter((each) => each !== before)];
   while (JSON.stringify(lists).length > maxRememberedLength) lists.pop();
-  view.put(keys.rememberedLists, { lists });
+  view.put(keys.rememberedLists, { ...view.get(keys.rememberedLists), lists });
   return done;
 }
