@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
 import type { Contract, RouteName } from "#contract.ts";
 import { defined } from "#domain/defined.ts";
-import type { Problem } from "#http/error-responses.ts";
+import type { AnyFacts } from "#domain/refusal.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
@@ -55,7 +55,15 @@ export class BoxUnreachable extends Fault {
   }
 }
 
-export type ProblemDocument = Pick<Problem, "status" | "code" | "detail" | "kind" | "retry" | "with">;
+export interface ProblemDocument {
+  readonly status: number;
+  readonly code: string;
+  readonly detail: string;
+  readonly kind: "refusal" | "fault";
+  readonly retry?: "now" | "later" | "never";
+  /** The facts of a refusal. */
+  readonly with?: AnyFacts;
+}
 
 /** Delays before each retry. Only idempotent requests and those with an idempotency key are retried. */
 const retryDelaysMs = [200, 800];

@@ -76,7 +76,7 @@ const createSecrecy = (titles: TitleCipher): Secrecy => ({
 
 /** Opens the state, the ledger, the keys and the other services that all features share. */
 export async function openCore(parts: CoreParts) {
-  const { data, settings, money, decideOnKeys, newId, clock, machine, log, shutdown } = parts;
+  const { data, settings, money, decideOnKeys, newId, clock, log, shutdown } = parts;
   const { config } = settings;
   const { engine, texts, secrecy, opened, inUse, failed, diskFailed } = await openData(parts);
   const { books } = opened;
@@ -96,11 +96,7 @@ export async function openCore(parts: CoreParts) {
   const { currency } = config;
   // Older data may hold the currency among its shared settings, which are not in force yet.
   if (!isDataOlder) assertSameCurrency(meta(), currency, money.moved());
-  // No command is decided before the other boxes could contradict this one's clock.
-  await engine.clustered?.neighbours.asked;
-  const otherClocks = followOtherClocks(engine, clock);
-  const time = await watchClock({ data, clock, machine, otherClocks, log: log.child("clock") });
-  shutdown.add("clock", () => time.stop());
+  const time = await startClockWatch(parts, engine);
   const isClockRight = createClockCheck(time, books, clock);
   const securityEvents = createSecurityEvents({ log: parts.securityLog, clock });
   shutdown.add("security events", securityEvents.flush);
@@ -151,6 +147,15 @@ export async function openCore(parts: CoreParts) {
     newId,
   };
   return { core, engine, access, ledger, failed, isClockRight, unwatched };
+}
+
+/** No command is decided before the other boxes could contradict this one's clock. */
+async function startClockWatch({ data, clock, machine, log, shutdown }: CoreParts, engine: Engine) {
+  await engine.clustered?.neighbours.asked;
+  const otherClocks = followOtherClocks(engine, clock);
+  const time = await watchClock({ data, clock, machine, otherClocks, log: log.child("clock") });
+  shutdown.add("clock", () => time.stop());
+  return time;
 }
 
 async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {

@@ -1,23 +1,33 @@
 // A job that a user has confirmed at a terminal, with what they saw and answered.
 
-import type { PrinterName } from "#domain/ids.ts";
-import type { Job } from "#domain/jobs/job.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { JobFieldValues } from "#domain/jobs/job-field.ts";
 import type { Money } from "#domain/money/money.ts";
-import type { ReleaseRequest } from "#printing/jobs/release.ts";
 
 /** One job to release, with the printer, options and price that were confirmed for it. */
-export interface ConfirmedJob
-  extends Pick<ReleaseRequest, "job" | "printer" | "ticket" | "effect" | "instead"> {
+export interface ConfirmedJob {
+  readonly job: JobId;
   readonly title: string;
+  readonly printer: PrinterName;
+  readonly ticket: Ticket;
   /** The price that the user saw and accepted; absent for an automatic release, which shows none. */
   readonly shown?: Money;
+  /** What the print rules change in the job, as the user saw it together with the price. */
+  readonly effect?: string;
   readonly impressions: number;
   /** The user's answer to a question about this document. */
   readonly jobAnswer?: JobAnswer;
+  /** The more expensive printer that the user was about to use before switching. */
+  readonly instead?: PrinterName;
 }
 
 /** An answer about a document: agreement to a rule's question, its activity, or its custom fields. */
-export type JobAnswer = Pick<Job, "agreed" | "activity" | "fields">;
+export interface JobAnswer {
+  readonly agreed?: true;
+  readonly activity?: string;
+  readonly fields?: JobFieldValues;
+}
 
 /** How far a job had come when it was stopped to be finished at another printer. */
 export interface StoppedJob {

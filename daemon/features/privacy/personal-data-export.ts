@@ -117,49 +117,13 @@ export function* withoutTitles({ rows, waiting, scans, ...rest }: PersonData): L
 /** Yields the page piece by piece. The rows of its tables are formatted as they are taken. */
 export function* renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): Generator<string> {
   const { language, now } = settings;
-  const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
-  const { taughtNames = [], passkeys, scans } = data;
+  const { user, messages, waiting, scans, refunds, payments } = data;
   const date = (at: number | undefined): string =>
     at === undefined ? "" : formatDate(language, at, settings.zone);
   const title = say(language, "privacy.file", { name: user.name || user.login });
   const sections = [
     renderTable(settings, say(language, "privacy.file.profile"), [], labelProfile(language, user)),
-    renderTable(
-      settings,
-      say(language, "privacy.file.cards"),
-      ["date", "what"],
-      cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
-    ),
-    renderTable(
-      settings,
-      say(language, "privacy.file.devices"),
-      ["date", "what"],
-      devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
-    ),
-    renderTable(
-      settings,
-      say(language, "privacy.file.browsers"),
-      ["date", "what"],
-      browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
-    ),
-    renderTable(
-      settings,
-      say(language, "sender.names"),
-      [],
-      taughtNames.map(({ at, named, address }) => [date(at), named, address]),
-    ),
-    renderTable(
-      settings,
-      say(language, "factor.passkeys"),
-      ["date", "what"],
-      passkeys.map(({ addedAt, name, host }) => [date(addedAt), `${name} (${host})`]),
-    ),
-    renderTable(
-      settings,
-      say(language, "privacy.file.clouds"),
-      ["date", "what"],
-      clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]),
-    ),
+    ...signInTables(data, settings, date),
     renderTable(settings, say(language, "privacy.file.pushed"), [], data.pushed),
     renderTable(
       settings,
@@ -215,6 +179,53 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
   yield '<script type="application/json" id="data">';
   yield* writeEmbeddedJson(data);
   yield "</script></html>\n";
+}
+
+/** The cards, devices and services by which the box knows the person. */
+function signInTables(
+  { cards, devices, browsers, taughtNames = [], passkeys, clouds }: PersonData,
+  settings: PersonalDataSettings,
+  date: (at: number | undefined) => string,
+): Section[] {
+  const { language } = settings;
+  return [
+    renderTable(
+      settings,
+      say(language, "privacy.file.cards"),
+      ["date", "what"],
+      cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.devices"),
+      ["date", "what"],
+      devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.browsers"),
+      ["date", "what"],
+      browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
+    ),
+    renderTable(
+      settings,
+      say(language, "sender.names"),
+      [],
+      taughtNames.map(({ at, named, address }) => [date(at), named, address]),
+    ),
+    renderTable(
+      settings,
+      say(language, "factor.passkeys"),
+      ["date", "what"],
+      passkeys.map(({ addedAt, name, host }) => [date(addedAt), `${name} (${host})`]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.clouds"),
+      ["date", "what"],
+      clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]),
+    ),
+  ];
 }
 
 function scanCloudTable({ scanPreferences }: PersonData, settings: PersonalDataSettings): Section {

@@ -52,7 +52,7 @@ test("the console says what a change does, and a harmful one is made only anyway
     await page.getByRole("menuitem", { name: "Clôturer" }).click();
   };
   await close();
-  await panel.getByText(/Le budget Arts ne pourrait plus dépenser ses 20,00/).waitFor();
+  assert.match(await panel.getByText(/Le budget Arts ne pourrait plus dépenser/).innerText(), /ses 20,00/);
   await panel.getByRole("link", { name: "Voir les budgets" }).waitFor();
   await pictures("consequences-closing");
   await assertAccessible();

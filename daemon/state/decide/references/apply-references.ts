@@ -2,7 +2,6 @@
 // out of all other records, so that nothing passes to a later thing of that name.
 import type { Named } from "#domain/references.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import type { Command } from "#state/commands.ts";
 import { type Removed, withoutRemoved } from "#state/references/names-in-record.ts";
 import {
   type Holder,
@@ -15,14 +14,14 @@ import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { listKeysThatMayName, listRemovedThings } from "./removed-things.ts";
+import { listKeysThatMayName, listRemovedThings, type NamedCommand } from "./removed-things.ts";
 import { storeFollower } from "./store-follower.ts";
 
 const maxNamesShown = 5;
 /** Well within a transaction's limit, since one more record may write several keys. What is left over dangles. */
 const maxWrites = 400;
 
-export function applyReferences(view: View, command: Command): Refusal | undefined {
+export function applyReferences(view: View, command: NamedCommand): Refusal | undefined {
   for (const removed of listRemovedThings(view, command)) {
     // Every change of a printer, queue, price, terminal or copier writes this key. So the removal commits only if
     // the search has seen what other boxes did to those.

@@ -2,11 +2,12 @@
 import type { CopierName } from "#domain/ids.ts";
 import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import type { Named, NamedKind } from "#domain/references.ts";
-import type { Command } from "#state/commands.ts";
 import { isMissing } from "#state/references/existence.ts";
 import type { Removed } from "#state/references/names-in-record.ts";
 import type { Key } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import type { CommandHeader, CommandOf } from "../command-table.ts";
+import type { UnitCommands } from "../people/units.ts";
 
 const kindsWithKeys: readonly NamedKind[] = [
   "printer",
@@ -18,10 +19,15 @@ const kindsWithKeys: readonly NamedKind[] = [
   "source",
 ];
 
-export function listRemovedThings(view: View, command: Command): Removed[] {
+/** The one command whose writes do not tell what it has removed. */
+type UnitRemoval = CommandOf<UnitCommands, "remove-unit">;
+const isUnitRemoval = (command: NamedCommand): command is UnitRemoval => command.name === "remove-unit";
+
+export type NamedCommand = CommandHeader & { readonly name: string };
+
+export function listRemovedThings(view: View, command: NamedCommand): Removed[] {
   // A unit also exists without a record, as long as people name it. So deleting its record does not end it.
-  if (command.name === "remove-unit")
-    return command.onlyRecord ? [] : [{ kind: command.kind, name: command.unit }];
+  if (isUnitRemoval(command)) return command.onlyRecord ? [] : [{ kind: command.kind, name: command.unit }];
   const removed: Removed[] = [];
   for (const [key, value] of view.writes) {
     const kind = value === undefined && kindsWithKeys.find((each) => key.startsWith(`/q/${each}/`));

@@ -1,9 +1,17 @@
 // Summarises the resolutions, pixel types and duplex modes of a raster document's pages. These decide whether
 // a printer can take the document unchanged.
 import type { RasterFacts, Sides } from "#domain/jobs/document.ts";
-import type { RasterPage } from "./raster.ts";
+import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
 
-type SurveyedPage = Pick<RasterPage, "size" | "dpiX" | "dpiY" | "type" | "sides" | "copies" | "transform">;
+interface SurveyedPage {
+  readonly size: PaperSize;
+  readonly dpiX: number;
+  readonly dpiY: number;
+  readonly type: string;
+  readonly sides: Sides;
+  readonly copies: number;
+  readonly transform?: unknown;
+}
 
 /** Collects the headers and checksums of a raster's pages. */
 export class RasterSurvey {
