@@ -52,7 +52,8 @@ test("the console says what a change does, and a harmful one is made only anyway
     await page.getByRole("menuitem", { name: "Clôturer" }).click();
   };
   await close();
-  assert.match(await panel.getByText(/Le budget Arts ne pourrait plus dépenser/).innerText(), /ses 20,00/);
+  const stranded = await panel.getByText(/Le budget Arts ne pourrait plus dépenser/).textContent();
+  assert.match(stranded ?? "", /ses 20,00/);
   await panel.getByRole("link", { name: "Voir les budgets" }).waitFor();
   await pictures("consequences-closing");
   await assertAccessible();
