@@ -155,6 +155,10 @@ export const takeBackCommandId = (payment: RowId): CommandId => `back.${payment}
 /** The id under which a till payment that went to the wrong person is booked for the right one. */
 export const movedPaymentId = (payment: RowId): CommandId => `moved.${payment}` as CommandId;
 
+/** Returns the payment that a row books again for the right person, if it is such a row. */
+export const movedFrom = (row: RowId): RowId | undefined =>
+  /^moved\.(.+)\/\d+$/.exec(row)?.[1] as RowId | undefined;
+
 /** Command id for correcting a row's VAT. It is fixed, so that happens only once. */
 export const vatCorrectionCommandId = (row: RowId): CommandId => `correction.${row}` as CommandId;
 

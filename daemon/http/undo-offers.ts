@@ -1,6 +1,7 @@
 // Runs an operator's request as one act, and offers its undo if the box has kept all that it changed.
 import type { Core } from "#core.ts";
 import { type Actor, identityOf } from "#domain/access/actor.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { beginAct, endAct } from "#state/access/request-acts.ts";
 import type { Route } from "./route.ts";
@@ -25,6 +26,6 @@ export async function handleAsAct(
   const answer = await handle().finally(() => endAct(by));
   const state = request.isPartial ? "partial" : accounting.query({ name: "kept-act", act: id })?.state;
   if (state === "kept") lastActs.set(identityOf(by), id);
-  else if (state) lastActs.delete(identityOf(by));
+  else if (state && !isRefusal(answer)) lastActs.delete(identityOf(by));
   return state === "kept" ? { answer, act: id } : { answer };
 }

@@ -20,6 +20,8 @@ export interface Unit extends LocalRecord {
   readonly manager?: UserId;
   /** The directory or list from which the unit was imported. */
   readonly source?: SourceName;
+  /** What user sources call it, since an operator said that it is the same under that name. */
+  readonly knownAs?: string;
   /** A site's IANA time zone. Defaults to the place's. */
   readonly zone?: string;
   /** Boxes at a site. */

@@ -114,6 +114,12 @@ export async function removeUnit(
 ): Promise<Outcome<"remove-unit">> {
   const found = core.accounting.query({ name: "unit", kind, unit: name });
   if (!found) return notFound(kind, name);
+  // A voter of the previous release has no table of references.
+  const printer =
+    kind === "site" && !core.accounting.query({ name: "every-box-updated" })
+      ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)
+      : undefined;
+  if (printer) return refuse("still-in-use", { kind: "printer", name: printer.name });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
   return core.accounting.execute({ name: "remove-unit", by, kind, unit: found.unit.name });
 }

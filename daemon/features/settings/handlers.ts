@@ -2,7 +2,7 @@
 import { identityOf, signatureOf } from "#domain/access/actor.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
 import { changeSettings, isSensitiveSetting } from "#http/change-settings.ts";
 import type { Handlers } from "#http/handler.ts";
 import { checkNewNetworks, checkNewProxies } from "./console-access.ts";
@@ -79,9 +79,13 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
     },
   },
 
-  "POST /api/v1/undo": ({ accounting, lastActs }, { body, by }) => {
+  "POST /api/v1/undo": async ({ accounting, lastActs }, { body, by }) => {
     const act = body.act ?? lastActs.get(identityOf(by));
-    return act === undefined ? refuse("cannot-undo") : accounting.execute({ name: "undo-act", by, act });
+    if (act === undefined) return refuse("cannot-undo");
+    const undone = await accounting.execute({ name: "undo-act", by, act });
+    // A request that waits for an approval must name its act, because the last one may be another by then.
+    const isVague = body.act === undefined && isRefusedAs(undone, "approval-separate");
+    return isVague ? badInput("act", "missing") : undone;
   },
 
   "POST /api/v1/box/restart": async (context, { by }) => {

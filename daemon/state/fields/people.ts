@@ -106,6 +106,7 @@ export const unitFields = {
   audience: { decidesRelease: "indirectly", audit: "word", label: "unit.members" },
   closed: { decidesRelease: "indirectly", audit: "switch", label: "unit.closed" },
   within: { decidesRelease: false, ...within },
+  knownAs: inert,
   namesErased: inert,
   version: inert,
 } as const satisfies ReleaseTable<Unit>;

@@ -140,7 +140,8 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
       rules: {
         when: {
           groups: switchesRuleOff("group"),
-          departments: switchesRuleOff("department"),
+          // A rule holds for every spelling of a department, of which a removal takes only one.
+          departments: "kept",
           queues: switchesRuleOff("queue"),
           printers: switchesRuleOff("machine"),
         },
@@ -148,7 +149,8 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
         action: {
           printer: switchesRuleOff("printer"),
           activity: switchesRuleOff("activity"),
-          approver: { name: { ...switchesRuleOff("group"), only: isKind("group") }, user: reportsLeaver },
+          // Without its approvers a rule goes on refusing, where switching it off would let everything print.
+          approver: { name: "kept", user: reportsLeaver },
         },
       },
     },

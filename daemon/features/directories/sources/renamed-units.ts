@@ -1,8 +1,7 @@
 // Finds the departments and groups that a source seems to have renamed, and keeps their people in them until an
 // operator says whether they are the same. A unit that was renamed keeps its stored name, and gets the new one as its
-// title, by which the source's people then find it.
+// title and as `knownAs`, by which the source's people then find it.
 import type { Accounting } from "#accounting.ts";
-import type { SourceName } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { type DoubtedUnit, doubtedKinds } from "#domain/people/user-source.ts";
 import type { FoundPerson } from "./source-person.ts";
@@ -26,16 +25,11 @@ const toUnitNames = (list: (kind: Kind) => (readonly [string, string])[]): UnitN
   group: new Map(list("group")),
 });
 
-/** Lists the units of a source by their titles, unless another unit has that title as its name. */
-export const readUnitNames = (accounting: Queries, source: SourceName): UnitNames =>
+export const readUnitNames = (accounting: Queries): UnitNames =>
   toUnitNames((kind) =>
     accounting
       .query({ name: "units", kind })
-      .flatMap(({ unit: { name, title, source: from } }) =>
-        from === source && title && !accounting.query({ name: "unit", kind, unit: title })
-          ? [[title, name] as const]
-          : [],
-      ),
+      .flatMap(({ unit: { name, knownAs } }) => (knownAs === undefined ? [] : [[knownAs, name] as const])),
   );
 
 /** Returns the very same person if none of their units has another name. */
@@ -85,19 +79,21 @@ function* countDepartures(
 
 /**
  * Lists the units that all their people leave, most of them for one that is new. Nothing is asked about a single
- * person, or about a unit on which nobody's printing depends.
+ * person, or about a unit on which nobody's printing depends. An `open` doubt stays while the source has its new name.
  */
 export function* findDoubtedUnits(
   accounting: Queries,
   changed: readonly ChangedPerson[],
   known: ReadonlyMap<string, KnownPerson>,
+  open: readonly DoubtedUnit[] = [],
 ): LongWork<DoubtedUnit[]> {
   const departures = yield* countDepartures(accounting, changed, known);
-  const doubts: DoubtedUnit[] = [];
+  const doubts = open.filter(({ kind, name, now }) => departures[kind].get(name)?.to.has(now));
   for (const kind of doubtedKinds) {
     const find = (unit: string) => accounting.query({ name: "unit", kind, unit });
     const candidates = [...departures[kind]].flatMap(([name, { people, to }]) => {
-      if (people < (find(name)?.members ?? 0)) return [];
+      const isAsked = doubts.some((doubt) => doubt.kind === kind && doubt.name === name);
+      if (isAsked || people < (find(name)?.members ?? 0)) return [];
       const [likeliest] = [...to].filter(([now]) => !find(now)).sort(([, a], [, b]) => b - a);
       return likeliest && likeliest[1] > Math.max(1, people / 2)
         ? [{ kind, name, now: likeliest[0], people: likeliest[1] }]

@@ -166,18 +166,20 @@ export class SourceRuns {
     const title = doubts.find((each) => each.kind === kind && each.name === name)?.now;
     if (title === undefined) return notFound(kind, name);
     const renamed =
-      isSame && (await accounting.execute({ name: "set-unit", by, unit: { kind, name, title, source } }));
+      isSame &&
+      (await accounting.execute({ name: "set-unit", by, unit: { kind, name, title, knownAs: title } }));
     return isRefusal(renamed) ? renamed : undefined;
   }
 
   /** Lists the units that seem renamed, except one that the request says is another. */
   async #findDoubts(
     { comparison, known }: RunComparison,
+    open: SourceRun["doubts"],
     answered: RunRequest["unit"],
   ): Promise<DoubtedUnit[]> {
     const { accounting } = this.#deps;
     if (!accounting.query({ name: "every-box-updated" })) return [];
-    const doubts = await finishInTurns(findDoubtedUnits(accounting, comparison.changed, known));
+    const doubts = await finishInTurns(findDoubtedUnits(accounting, comparison.changed, known, open));
     return doubts.filter(({ kind, name }) => kind !== answered?.kind || name !== answered.name);
   }
 
@@ -366,7 +368,7 @@ export class SourceRuns {
 
   async #apply(
     source: Source,
-    run: Pick<SourceRun, "run" | "left" | "marker">,
+    run: Pick<SourceRun, "run" | "left" | "marker" | "doubts">,
     { by: requester, full, leavers = 0, unit }: RunRequest,
     compared: RunComparison,
     done = noChanges(),
@@ -411,7 +413,7 @@ export class SourceRuns {
       .filter(([id, person]) => person.isLeaving && !returningIds.has(id))
       .map(([, person]) => person);
     await this.#closeLeavers(by, [...before, ...leaving]);
-    const doubts = await this.#findDoubts(compared, unit);
+    const doubts = await this.#findDoubts(compared, run.doubts, unit);
     await forEachInBatches(holdBack(changed, doubts), async (person) => {
       const { id, login } = person.person;
       const former = known.get(id) ?? this.#deps.accounting.query({ name: "user-by-login", login });
@@ -444,7 +446,7 @@ export class SourceRuns {
   ): Promise<RunComparison | SourceProblem> {
     const { known, units } = await loadKnownUsers(this.#deps, source.name);
     const comparison = new SourceComparison(known, (person) => digestPerson(this.#deps.secrets, person));
-    const names = readUnitNames(this.#deps.accounting, source.name);
+    const names = readUnitNames(this.#deps.accounting);
     const opened =
       source.kind === "list"
         ? await openList(this.#deps, this.#files, {

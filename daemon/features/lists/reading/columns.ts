@@ -105,6 +105,8 @@ export interface ListChoices {
   readonly from?: string;
   /** A source knows its people by the list's number or login, so reading a further number would make them all new. */
   readonly isSynced?: true;
+  /** Set if a person reads the result, and the choices of the last such list apply. */
+  readonly recall?: boolean | undefined;
 }
 
 export const hasField = ({ columns }: ImportedList, ...fields: readonly ImportField[]): boolean =>
@@ -224,7 +226,7 @@ function isLoneHeader(rows: readonly SheetRow[], at: number): boolean {
 function mapLoginHeads(
   head: readonly string[],
   body: readonly SheetRow[],
-  { currency, isSynced }: ListChoices,
+  { currency, isSynced, recall }: ListChoices,
 ): ColumnFields | undefined {
   const names = head.map(normalizeHeader);
   const relativesAt = findRelatives(head, currency);
@@ -237,7 +239,8 @@ function mapLoginHeads(
   const found = head.map((cell, i) => findCommonField(cell, currency) ?? findKey(cell, i));
   const isGespage = !found.includes("login") && names.includes("nomaffiche");
   const common = found.map((field, i) => (isGespage && names[i] === "nom" ? "login" : field));
-  const fields = addRegisterFields(head, common, isSynced === true);
+  // A script may have sent these columns for years, and seen them ignored.
+  const fields = addRegisterFields(head, common, isSynced === true || !recall);
   const hasLogins = fields.some(
     (field, i) => field === "login" && (body.length === 0 || body.some(({ cells }) => cells[i])),
   );

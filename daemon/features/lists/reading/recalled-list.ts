@@ -39,7 +39,7 @@ export function recallList(
   { rows, list }: ListSheet,
   all: readonly RememberedList[],
   mac: Mac,
-  choices: ListChoices & { readonly recall?: boolean | undefined },
+  choices: ListChoices,
 ): RecalledList {
   // Headings of which none is recognised stand where an operator once pointed to.
   const pointed = choices.recall && choices.headerRow === undefined ? all.map((each) => each.headerRow) : [];
@@ -72,7 +72,7 @@ export function recallList(
 export function toRememberedColumns(
   { list, earlier }: RecalledList,
   mac: Mac,
-  { fields, recall }: Pick<ListChoices, "fields"> & { readonly recall?: boolean | undefined },
+  { fields, recall }: Pick<ListChoices, "fields" | "recall">,
 ): Pick<RememberedList, "columns" | "isChosen" | "headerRow"> {
   const own = toHeadingKeys(list.heads, mac).map((key, i) => [key, list.columns[i]?.field ?? ""]);
   return {

@@ -18,13 +18,13 @@ export const findRegisterField = (head: string): ImportField | undefined =>
 const nameFields: ReadonlySet<ImportField> = new Set(["firstName", "lastName", "name"] as const);
 
 /**
- * Gives a register's columns the fields that no other column has, so "Reg" does not compete with "Class". A source
- * is read unattended and knows its people by their number, so it gets only their names this way.
+ * Gives a register's columns the fields that no other column has, so "Reg" does not compete with "Class". A source or a script
+ * has no reader who would see a column start to count, so it gets only the names this way.
  */
 export function addRegisterFields(
   head: readonly string[],
   found: ColumnFields,
-  isSynced: boolean,
+  onlyNames: boolean,
 ): ColumnFields {
   const names = head.map(normalizeHeader);
   const isSurname = (i: number): boolean =>
@@ -34,7 +34,7 @@ export function addRegisterFields(
   const fields = found.map((field, i) => (field && hasSurname && names[i] === "name" ? "name" : field));
   for (const [i, cell] of head.entries()) {
     const field = findRegisterField(cell);
-    if (!field || fields[i] || fields.includes(field) || (isSynced && !nameFields.has(field))) continue;
+    if (!field || fields[i] || fields.includes(field) || (onlyNames && !nameFields.has(field))) continue;
     const isNeedless = field === "firstName" ? !hasSurname : field === "name" && hasSurname;
     if (!isNeedless) fields[i] = field;
   }

@@ -5,6 +5,7 @@ import { isUser, keyNameOf, signatureOf, signerOf } from "#domain/access/actor.t
 import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
+  movedFrom,
   movedPaymentId,
   type RowId,
   type TillName,
@@ -292,8 +293,14 @@ function takeBackPayment(
   const amount = paid?.legs.find(({ n }) => n !== undefined)?.amount ?? 0;
   if (paid?.till?.act !== "paid" || paid.till.name !== name || amount <= 0)
     return notFound("receipt", payment);
-  const isCounted = paid.till.line < (localTill.state.open?.first ?? 0);
+  const line = findLineOfMoney(view, paid.id) ?? paid.till.line;
+  const isCounted = line < (localTill.state.open?.first ?? 0);
   if (isCounted && !mayCorrectTill(view, by)) return refuse("receipt-counted");
+  // A move may leave a debt. Taking its money out afterwards, or leaving the debt to nobody, is not a cashier's.
+  const isDelicate = to
+    ? localTill.till.automatic || view.get(keys.user(paid.user))?.closed
+    : movedFrom(paid.id) !== undefined;
+  if (isDelicate && !mayCorrectTill(view, by)) return refuse("account-authorization-failed");
   if (isCounted && reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const forms = subtractAmounts(noAmounts, paid.till.forms ?? {});
   const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
@@ -302,7 +309,7 @@ function takeBackPayment(
   const payee = to && { user: to, amount: money(amount), reason: paid.reason || name, form };
   const repaid = payee && payAgain(command, view, localTill.till, payee);
   if (isRefusal(repaid)) return repaid;
-  if (!repaid && !isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
+  if (!repaid && !isInDrawer(localTill.state, { line, form, amount: money(amount) }))
     writeTillLine(
       view,
       { id: `${id}.returned`, by, till: localTill.till },
@@ -336,6 +343,12 @@ function takeBackPayment(
   const before = state.recent.find(({ row }) => row === paid.id);
   if (before) changeReceipt(view, state, { ...before, back: true });
   return rememberReceipt(view, reversal, { ...moved, ...rowFields, form });
+}
+
+/** Returns the line at which a payment's money came into the drawer, however often it was moved since. */
+function findLineOfMoney(view: View, payment: RowId): number | undefined {
+  const earlier = movedFrom(payment);
+  return (earlier && findLineOfMoney(view, earlier)) ?? findMoneyRow(view, payment)?.till?.line;
 }
 
 /** Books for the right person the payment that `command` takes back. It brings no money in. */

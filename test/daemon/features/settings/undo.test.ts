@@ -192,6 +192,7 @@ test("giving a card back needs re-authentication, and giving an administrator ba
   await site.switchOnApprovals();
   const demotion = await change(boss, "PATCH users/third", { roles: [] });
   assert.equal((await undo(boss, demotion)).json.code, "approval-needed");
+  assert.equal((await undo(boss, undefined)).json.code, "bad-input", "what is approved must name its act");
   site.skip(10 * minuteMs);
   await change(boss, "POST users/ann/cards", { number: "04FFEE11" });
   const removal = await change(boss, "POST users/ann/cards/remove", { number: "04FFEE11" });

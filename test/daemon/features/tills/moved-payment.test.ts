@@ -61,6 +61,16 @@ test("a cashier moves cash that is partly spent, once, and the drawer's count ha
   assert.deepEqual(books.tillReversals(till), [{ paidLine: 2, line: 4, amount: 100_000 }]);
 });
 
+test("a cashier cannot take spent cash out of the drawer by moving it first", async () => {
+  await using site = await startAfterMistake();
+  const { it, carl, payment } = site;
+  await must(carl, "POST /tills/desk/reversals", { payment, to: "ann" });
+  const moved = it.box.world.rows.find(({ id }) => id.startsWith("moved."))?.id;
+  const reversal = await ask(carl, "POST /tills/desk/reversals", { payment: moved });
+  assert.equal(reversal.json.code, "account-authorization-failed");
+  await must(it.socket, "POST /tills/desk/reversals", { payment: moved });
+});
+
 test("after the count an administrator moves the payment, and the empty drawer stays empty", async () => {
   await using site = await startAfterMistake();
   const { it, carl, payment, listBalances } = site;

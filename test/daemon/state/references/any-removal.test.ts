@@ -22,8 +22,11 @@ const history = /^\/k\/|^\/q\/(rules-before|account)\//;
 function listKeysWith(world: World, name: string): string[] {
   const isOn = (value: object): boolean =>
     !("off" in value) && !("provider" in value && !("offered" in value));
-  const leaveOutWhatIsOff = (_: string, value: unknown) =>
-    value instanceof Object && !isOn(value) ? undefined : value;
+  // A rule keeps its departments and its approvers on purpose.
+  const leaveOutWhatIsOff = (field: string, value: unknown) =>
+    value instanceof Object && (!isOn(value) || field === "approver" || field === "departments")
+      ? undefined
+      : value;
   return [...world.records]
     .filter(
       ([key, { value }]) =>

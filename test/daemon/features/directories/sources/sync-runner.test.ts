@@ -472,6 +472,10 @@ test("a department with a budget that seems renamed keeps its people until the a
   const { read, list, named, answer, accounting } = await setUpDepartments(t);
   const doubts = [{ kind: "department", name: "Registry", now: "Admissions", people: 3 }];
   assert.deepEqual((await read(list("Admissions", "Lobby"))).doubts, doubts);
+  // Neither the question nor its answer is lost when somebody else is given the new name.
+  const user = "local" as UserId;
+  await accounting.execute({ name: "add-user", by, user, login: user, displayName: user, limited: true });
+  await accounting.execute({ name: "change-user", by, user, change: { department: "Admissions" } });
   assert.deepEqual((await read(list("Admissions", "Lobby"))).doubts, doubts);
   assert.deepEqual([named("a")?.department, named("d")?.department], ["Registry", "Lobby"]);
   assert.equal((await answer(true)).doubts, undefined);
