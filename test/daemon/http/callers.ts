@@ -384,7 +384,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "PATCH /api/v1/settings": "mts",
   "POST /api/v1/settings/choice": "mts",
   "POST /api/v1/box/restart": "mnts",
-  "POST /api/v1/undo": "mlochnuts",
+  "POST /api/v1/undo": "mlochnutsPJM",
   "POST /api/v1/backups": "s",
   "POST /api/v1/backup": "mts",
   "GET /api/v1/nightly-backup": "mts",
