@@ -39,9 +39,8 @@ test("a preview needs the permission of its route, and names nobody to a caller 
   await using it = await startFurnishedApi();
   const technician = await signInBrowser(it, "tom", ["technician"]);
   assert.equal((await preview(technician, "DELETE", "users/ann")).status, 403);
-  for (const path of ["queues/main", "terminals/hall"]) await requestApi(it.web, "DELETE", `/api/v1/${path}`);
-  assert.match((await preview(it.web, "DELETE", "printers/hall")).text, /Ann Martin/);
-  const { json, text } = await preview(technician, "DELETE", "printers/hall");
+  assert.match((await preview(it.web, "DELETE", "queues/main")).text, /Ann Martin/);
+  const { json, text } = await preview(technician, "DELETE", "queues/main");
   assert.equal(json.harms[0].kind, "cannot-print");
   assert.doesNotMatch(text, /Ann Martin/);
 });
