@@ -21,6 +21,7 @@ const limitedLists = [
   "/q/box",
   "/q/calendar",
   "/q/issuer",
+  "/q/noticed-changes",
   "/q/reader-profiles",
   "/q/vat",
 ];

@@ -71,10 +71,11 @@ function removeUnit({ kind, unit: name, ...command }: Command<"remove-unit">, vi
   const inUse = (kind === "department" || kind === "activity") && removeBudget(view, command, { kind, name });
   if (inUse) return inUse;
   const before = view.get(keys.unit(kind, name));
-  if (!before) return done;
-  const refused = kind === "group" ? relinkGroup(view, name, before, {}) : undefined;
+  // A unit without a record can still have settings, which go with it.
+  if (!before && command.onlyRecord) return done;
+  const refused = before && kind === "group" ? relinkGroup(view, name, before, {}) : undefined;
   if (refused) return refused;
-  view.delete(keys.unit(kind, name));
+  view.deleteExisting(keys.unit(kind, name));
   appendAuditRow(view, command, `${kind} removed`, name);
   return done;
 }

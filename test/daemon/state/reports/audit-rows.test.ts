@@ -28,6 +28,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "end-secret-withdrawal",
     "report-incident",
     "report-alert",
+    "notice-change",
     "record-meter",
     "report-printer",
     "claim-mail-orders",
