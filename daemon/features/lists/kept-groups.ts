@@ -46,7 +46,7 @@ export class KeptGroups {
     const given = (earlier?.givenGroups ?? []).filter((name) => !keep || includesGroup(keep, name));
     this.#units = units;
     this.#choices = choices;
-    // A script that names a group says all that its people are in.
+    // A script that passes `group` or `keep` decides the groups itself, so no earlier one is kept for it.
     this.#given =
       keep || (group && !recall)
         ? []

@@ -1,6 +1,7 @@
 // Tests the panel that says what a change does, before a closing and before an action on many people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
@@ -61,10 +62,6 @@ test("the console says what a change does, and a harmful one is made only anyway
   await panel.waitFor({ state: "detached" });
   assert.equal(await isClosed(), false);
   await close();
-  const saved = page.waitForResponse(
-    (each) => each.request().method() === "PUT" && !each.url().includes("/previews/"),
-  );
   await page.getByRole("button", { name: "Clôturer quand même" }).click();
-  await saved;
-  assert.equal(await isClosed(), true);
+  await untilEqual("the department to close", isClosed, true);
 });
