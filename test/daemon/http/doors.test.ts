@@ -33,7 +33,8 @@ test("a director reads every report and budget, and sends nothing but a trial an
     if (/^GET \/api\/v1\/(reports|budget|overview)/.test(route)) assert.ok(admitted.includes(route), route);
 });
 
-test("every route admits exactly the callers in the permission matrix", async () => {
+// Every caller at every route takes over a minute of processor time, and four times as long on a busy machine.
+test("every route admits exactly the callers in the permission matrix", { timeout: 480_000 }, async () => {
   await using it = await startFurnishedApi();
   const trust = [
     "trust/quoin.pem",

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { isRefusal } from "#domain/refusal.ts";
+import type { InspectSettings } from "#printing/documents/inspect/inspection-limits.ts";
 import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "#runtime/clock.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 import { fixture, fixtureNames } from "#test/fixtures/make.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { machineSandbox } from "#test/setup/sandbox.ts";
@@ -16,15 +17,18 @@ import { inspectFixture, quietLog } from "./inspection-fixture.ts";
 const bombTimeoutMs = 4_000;
 
 /**
- * Inspects a normal document with the short timeout that is meant for decompression bombs. Retries, because a
- * busy machine may exceed that timeout.
+ * Creates an inspection for bombs, whose timeout is short. `inspectHonest` stretches that timeout from then on,
+ * because a busy machine needs longer just to start the inspector that replaces a killed one.
  */
-async function inspectHonest(inspection: Inspection, name: string): ReturnType<typeof inspectFixture> {
-  const deadline = systemClock.timeout(120_000);
-  for (;;) {
-    const found = await inspectFixture(inspection, await fixture(name));
-    if (!isRefusal(found) || !found.with?.["seconds"] || deadline.aborted) return found;
-  }
+function createImpatientInspection(settings: Partial<InspectSettings>) {
+  let stretch = 1;
+  const clock: Clock = { ...systemClock, after: (ms, callback) => systemClock.after(ms * stretch, callback) };
+  const inspection = createInspection({ clock, log: quietLog, settings });
+  const inspectHonest = async (name: string): ReturnType<typeof inspectFixture> => {
+    stretch = 30;
+    return inspectFixture(inspection, await fixture(name));
+  };
+  return { inspection, inspectHonest };
 }
 
 const names = fixtureNames();
@@ -99,11 +103,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   test(`a decompression bomb is refused by ${engine}`, {
     skip: engine === "poppler" && needs("pdftoppm"),
   }, async () => {
-    const inspection = createInspection({
-      clock: systemClock,
-      log: quietLog,
-      settings: { engine, timeoutMs: bombTimeoutMs },
-    });
+    const { inspection, inspectHonest } = createImpatientInspection({ engine, timeoutMs: bombTimeoutMs });
     try {
       for (const name of pdfBombs) {
         const made = await fixture(name);
@@ -112,7 +112,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
         // On a fast machine the engines fill their memory and give up before the time is over.
         assert.equal(found.refused, found.with?.["seconds"] ? made.refused : "document-unreadable");
       }
-      const next = await inspectHonest(inspection, "zero-pages.pdf");
+      const next = await inspectHonest("zero-pages.pdf");
       assert.ok(isRefusal(next) && next.refused === "document-empty", "the next document is looked at");
     } finally {
       await inspection.close();
@@ -144,21 +144,15 @@ for (const name of psBombs) {
     // This test checks that file-bomb.ps is stopped when it has filled its scratch folder. So do not give it
     // the short timeout, which on a busy machine would stop it first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
-    const inspection = createInspection({
-      clock: systemClock,
-      log: quietLog,
-      settings: { ...limit, inspectors: 1 },
-    });
+    const { inspection, inspectHonest } = createImpatientInspection({ ...limit, inspectors: 1 });
     const before = scratchFiles();
     try {
       const made = await fixture(name);
       const found = await inspectFixture(inspection, made);
       assert.ok(isRefusal(found), `${name} was taken`);
       assert.equal(found.refused, made.refused);
-      assert.ok(
-        !isRefusal(await inspectHonest(inspection, "onepage-a4.ps")),
-        "the next document is looked at",
-      );
+      const next = await inspectHonest("onepage-a4.ps");
+      assert.ok(!isRefusal(next), `the next document was refused: ${JSON.stringify(next)}`);
       assert.deepEqual(scratchFiles(), before);
     } finally {
       await inspection.close();
