@@ -51,6 +51,12 @@ async function proposeWithCredit(
     await returnOwnAllowance(parts, account);
     await recallAllAllowances(parts, account);
   }
+  // What boxes hold of either account could neither move at once nor be taken back as a doubled grant.
+  if (command.name === "join-users")
+    for (const account of [command.from, command.into].map(userAccount)) {
+      await returnOwnAllowance(parts, account);
+      await recallAllAllowances(parts, account);
+    }
   let answer = await parts.online(command, sessionToken);
   let shortfall = findRecallableShortfall(answer);
   if (shortfall && (await returnOwnAllowance(parts, shortfall.account))) {

@@ -4,7 +4,7 @@
 
 import type { RowId, UserId } from "#domain/ids.ts";
 import { ownPartOf, readFunding, userLegOf } from "#domain/money/charge-funding.ts";
-import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { joiningActPrefix, type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import { orderOfCharge } from "#domain/money/refund-amount.ts";
 import { totalAmount } from "#domain/sum.ts";
 import type { OwnBalanceChange } from "../reports/own-balances.ts";
@@ -64,7 +64,8 @@ export class TaxedOnceReview {
       case "refund":
         return this.#undoneSale(row, moved);
       case "transfer":
-        return moved > 0 ? this.#transferred : upTo(moved);
+        // A joining also transfers debts.
+        return moved > 0 && !row.id.startsWith(joiningActPrefix) ? this.#transferred : upTo(moved);
       case "top-up":
       case "till-payment":
       case "online-payment":

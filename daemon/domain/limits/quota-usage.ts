@@ -144,6 +144,20 @@ export function addUse(
   return { ...usage, periods };
 }
 
+/** Adds another owner's usage. Of two different periods the later one counts. */
+export function addUsage(usage: QuotaUsage, added: QuotaUsage["periods"]): QuotaUsage {
+  const periods = { ...usage.periods };
+  const sum = (a: QuotaUse, b: QuotaUse): QuotaUse => mapUse((measure) => a[measure] + b[measure]);
+  for (const span of spans) {
+    const other = added[span];
+    const own = other && usageInPeriod(usage, span, other.first);
+    if (!other || !own) continue;
+    const ofOffers = (own.ofOffers ?? other.ofOffers) && sum(offerUseIn(own), offerUseIn(other));
+    periods[span] = { ...own, ...sum(own, other), ...defined({ ofOffers }) };
+  }
+  return { ...usage, periods };
+}
+
 /**
  * Resets the usage of one quota unit in the period of length `span` that contains `day`. Longer periods keep
  * the usage from before the reset period. For example, resetting a week leaves the month's earlier weeks

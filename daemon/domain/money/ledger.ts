@@ -148,6 +148,9 @@ export interface MoneyRow extends RowBase {
   readonly voucher?: string;
 }
 
+/** How the ids of the rows begin that move the money of a joined account. */
+export const joiningActPrefix = "join.";
+
 /** Records that a till was opened, emptied, counted or closed. No user's credit changes. */
 export interface TillRow extends RowBase {
   readonly kind: "till";

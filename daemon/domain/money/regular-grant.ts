@@ -22,6 +22,7 @@ import {
   listRemainingGrants,
   listTakenFromGrants,
   sumOfGrants,
+  takeFromGrants,
 } from "./grant.ts";
 import type { GrantTerms } from "./grant-plan.ts";
 import { addGrantedDays, type DayRange, type GrantedDays, sumGrantedForDays } from "./granted-days.ts";
@@ -224,6 +225,29 @@ function assumeRecord(
   const from = firstDayOfSpan(span, firstDayOfSpan("year", today, calendar), calendar);
   if (nextGrant !== period.next) return { terms, earlier: [{ from, next: nextGrant, span, amount }] };
   return { terms, earlier: [{ from, next: period.from, span, amount }], current: { ...period, amount } };
+}
+
+/**
+ * Lists what to take back from `kept`, which holds the money of both, if two accounts of one person each got a
+ * regular grant for the running period: the smaller of the two, as far as it is neither spent nor set aside.
+ */
+export function listDoubledGrants(
+  kept: GrantedAccount,
+  ended: GrantedAccount,
+  now: number,
+  calendar: Calendar,
+): readonly Grant[] {
+  const [one, other] = [kept, ended].map(({ regular }) =>
+    regular?.current && dateAt(now, regular.terms.zone) < regular.current.next
+      ? grantOf(regular.terms, regular.current.amount, regular.current.from, calendar)
+      : undefined,
+  );
+  if (!one || !other) return [];
+  const free = Math.max(0, (kept.granted ?? 0) - kept.reserved - kept.allowances);
+  return takeFromGrants(
+    listRemainingGrants(kept).filter((grant) => haveSameExpiry(grant, one) || haveSameExpiry(grant, other)),
+    money(Math.min(one.amount, other.amount, free)),
+  );
 }
 
 /** How many periods ahead to search for the next grant: a year of daily periods. */

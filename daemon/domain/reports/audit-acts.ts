@@ -39,6 +39,7 @@ export const auditActs = {
   "user added": { thing: "people", person: "subject", detail: "text" },
   "user changed": { thing: "people", person: "subject", detail: "fields" },
   "user closed": { thing: "people", person: "subject" },
+  "users joined": { thing: "people", person: "both" },
   "user left": { thing: "people", person: "subject", detail: "text" },
   "user removed": { thing: "people", person: "id" },
   "card added": { thing: "people", person: "subject" },

@@ -10,6 +10,7 @@ const ownReasons = [
   "deleted by its owner",
   "erased",
   "import undone",
+  "joined",
   "left",
   "never answered",
   "older copy",

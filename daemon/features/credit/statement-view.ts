@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "#domain/ids.ts";
 import type { PriceLine } from "#domain/jobs/charges/price.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
-import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { joiningActPrefix, type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import { byNameOf, findNameByLogin } from "#http/person-names.ts";
 import type { Language } from "#words/index.ts";
 import { usualPaper } from "#words/place-usage.ts";
@@ -51,7 +51,8 @@ export function namesInRow(
   core: Pick<Core, "accounting">,
   row: MoneyRow,
 ): Pick<StatementRow, "byName" | "transferNames"> {
-  const logins = movementOfRow(row) === "transfer" ? row.reason?.split(transferArrow) : undefined;
+  const isBetweenPeople = movementOfRow(row) === "transfer" && !row.id.startsWith(joiningActPrefix);
+  const logins = isBetweenPeople ? row.reason?.split(transferArrow) : undefined;
   const names = logins?.map((login) => findNameByLogin(core, login, row.at) ?? login);
   return {
     ...byNameOf(core, row.by, row.at),

@@ -57,6 +57,8 @@ export function* findStrandedMoney(
     yield;
     const user = after.get(key as `/q/user/${string}`);
     if (!user?.closed || before.get(keys.user(user.id))?.closed !== false || !inScope(user.id)) continue;
+    // What a joined account still holds is lent to a box, and follows when it comes back.
+    if (user.joinedTo) continue;
     const account = after.get(keys.account(userAccount(user.id)));
     if (account && ownBalance(account) > 0)
       harms.add({ kind: "money" }, { user, amount: ownBalance(account) });

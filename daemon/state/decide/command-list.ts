@@ -73,6 +73,7 @@ import { type CreditCommands, creditCommands } from "./money/top-ups-and-correct
 import { type VatCommands, vatCommands } from "./money/vat-setting.ts";
 import { type VoucherCommands, voucherCommands } from "./money/vouchers.ts";
 import { type DirectoryCommands, directoryCommands } from "./people/directories.ts";
+import { type JoiningCommands, joiningCommands } from "./people/joining.ts";
 import { type LeaverCommands, leaverCommands } from "./people/leavers.ts";
 import { type PeopleCommands, peopleCommands } from "./people/people.ts";
 import { type PrivacyCommands, privacyCommands } from "./people/privacy.ts";
@@ -173,6 +174,7 @@ export interface AllCommands
     CloudCommands,
     PrivacyCommands,
     LeaverCommands,
+    JoiningCommands,
     BackupCommands,
     ClusterCommands,
     AllowanceCommands,
@@ -267,6 +269,7 @@ const commands: CommandTable<AllCommands> = {
   ...cloudCommands,
   ...privacyCommands,
   ...leaverCommands,
+  ...joiningCommands,
   ...backupCommands,
   ...clusterCommands,
   ...allowanceCommands,

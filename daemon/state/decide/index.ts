@@ -28,6 +28,7 @@ import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
 import { followPeopleInRules } from "./limits/people-in-rules.ts";
 import { assertAccounts } from "./money/account-assertions.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
+import { followJoinedUsers } from "./people/joining.ts";
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
@@ -117,6 +118,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   if (refused) return refused;
   const inUse = applyReferences(view, command);
   if (inUse) return inUse;
+  followJoinedUsers(view);
   assertAccounts(view);
   endUnfitSlips(view, command);
   recordAccountControl(view, command);

@@ -89,6 +89,8 @@ export const userFields = {
   notices: inert,
   mailed: inert,
   closedAt: inert,
+  joinedTo: inert,
+  joinedFrom: inert,
   version: inert,
 } as const satisfies ReleaseTable<User>;
 

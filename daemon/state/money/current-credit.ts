@@ -28,6 +28,8 @@ export function entitlementOf(
   user: User | undefined,
   account: Account,
 ): Entitlement & Pick<Credit, "plan"> {
+  // The free credit of a joined account is not taken back, since it passes on.
+  if (user?.joinedTo) return { closed: false };
   if (user?.closed) return { closed: true };
   // A cut-off box gives every account a limit.
   const plan = account.limited && user?.limited ? findPlanOfMember(records, user) : undefined;

@@ -34,6 +34,7 @@ function dangles(state: StateReader, mention: Mention): boolean {
   const { kind, name, reference } = mention;
   // A site begins without prices, and one that charges nothing needs none.
   if (kind === "price" && name === defaultPrice) return false;
+  if (reference.onRemoval === "own-command") return false;
   if (isSwitchedOff(mention) || !isMissing(state, mention)) return false;
   if (reference.onRemoval !== "switch-off" || (kind !== "machine" && kind !== "queue")) return true;
   // A rule's condition ignores capitals.

@@ -64,7 +64,7 @@ export function* listMentions(record: object, fields: object, entry = record as 
 
 /** Whether the record changes when the named thing goes. */
 export const isFollowing = ({ onRemoval }: AnyReference): boolean =>
-  onRemoval !== "refuse" && onRemoval !== "report";
+  onRemoval !== "refuse" && onRemoval !== "report" && onRemoval !== "own-command";
 
 /** Whether the name stands in an entry that is switched off, where it has no effect. */
 export const isSwitchedOff = ({ reference, entry }: Mention): boolean =>
@@ -81,6 +81,20 @@ export function withoutRemoved(record: object, fields: object, removed: Removed)
       .flatMap(Object.entries)
       .filter(([field]) => !off.some((each) => field in each && (each as Fields)[field] === undefined)),
   );
+}
+
+/** Returns a record in which `heir` stands for a thing, in the fields that hold a single name. */
+export function withHeir(record: object, fields: object, named: Named, heir: string): object {
+  const changed = { ...record } as Record<string, unknown>;
+  for (const [field, described] of Object.entries(fields)) {
+    const value = changed[field];
+    const references = asReferences(described);
+    if (!references && isObject(value) && !Array.isArray(value))
+      changed[field] = withHeir(value, described, named, heir);
+    else if (value === named.name && references?.some(({ names }) => names === named.kind))
+      changed[field] = heir;
+  }
+  return changed;
 }
 
 /** Adds to `unmet` the references for which dropping the name is not enough. */

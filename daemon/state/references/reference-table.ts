@@ -4,7 +4,7 @@
 // No rename needs an entry: things and units keep their stored name when their title changes, and people are named
 // by their ids.
 
-import type { SourceName } from "#domain/ids.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { phaseOf, rulesOf } from "#domain/jobs/job-phase.ts";
 import type { GroupRights } from "#domain/limits/access-right.ts";
@@ -52,6 +52,8 @@ const limit = "kept";
 const box = "kept";
 /** Closing, erasing or removing a person ends it, and nobody else ever gets their id. */
 const person = "own-command";
+/** The same, but it passes on when their account is joined to another. Cards and codes pass with their person. */
+const passesOn = { names: "user", onRemoval: "own-command" } as const;
 const personal = { fields: { user: person } } as const;
 
 export const coreReferences: ReferenceTable<CoreRecords> = {
@@ -117,7 +119,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     keyOf: ({ id }) => keys.job(id),
     fields: {
       queue: { ...refuses("queue"), only: waitsForRelease },
-      sender: person,
+      sender: { user: passesOn, boundUser: "history" },
       spoolBox: "own-command",
       copy: "own-command",
       // A release checks the choice of an activity and a purse anew.
@@ -173,7 +175,16 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     nameOf: byOwner,
     keyOf: ({ owner: { kind, name } }) => (kind === "group" ? keys.groupQuotas : keys.quota(kind, name)),
     act: "quota removed",
-    fields: { owner: { name: [endsWithOwner("department"), endsWithOwner("activity")], member: person } },
+    fields: {
+      owner: {
+        name: [
+          endsWithOwner("department"),
+          endsWithOwner("activity"),
+          { ...passesOn, only: ({ kind }) => kind === "user" },
+        ],
+        member: person,
+      },
+    },
   },
   "grant-plans": {
     nameOf: byGroup,
@@ -186,8 +197,14 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     act: "payer removed",
     fields: { owner: { name: ends("group") }, pays: "own-command" },
   },
-  "/q/payer/": { fields: { owner: person, pays: "own-command" } },
-  "/q/budget-member/": { fields: { user: person, joined: "own-command", left: "own-command" } },
+  "/q/payer/": {
+    keyOf: ({ owner }) => keys.payer(owner.name as UserId),
+    fields: { owner: { name: passesOn }, pays: "own-command" },
+  },
+  "/q/budget-member/": {
+    keyOf: ({ user }) => keys.budgetMember(user),
+    fields: { user: passesOn, joined: "own-command", left: "own-command" },
+  },
   "/q/budget/": {
     thing: "budget",
     nameOf: byOwner,
@@ -205,7 +222,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
       name: "own-name",
       parents: refuses("group"),
       department: drops("department"),
-      manager: person,
+      manager: passesOn,
       source: "history",
       boxes: box,
       within: limit,
@@ -232,6 +249,8 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
       lastActivity: "history",
       visitPrinter: "history",
       visitSite: "history",
+      joinedTo: "history",
+      joinedFrom: "history",
     },
   },
   "/q/calendar": {
@@ -279,7 +298,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/token/": {
     thing: "personal-queue",
     keyOf: ({ id }) => keys.token(id),
-    fields: { queue: ends("queue"), user: person, setWith: limit },
+    fields: { queue: ends("queue"), user: passesOn, setWith: limit },
   },
 
   "/q/login/": person,
@@ -287,9 +306,12 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/linked/": person,
   "/q/code/": personal,
   "/q/factor/": personal,
-  "/q/taught-names/": personal,
+  "/q/taught-names/": { keyOf: ({ user }) => keys.taughtNames(user), fields: { user: passesOn } },
   "/q/card/": { fields: { user: person, setWith: limit } },
-  "/q/delegation/": { fields: { from: person, to: person } },
+  "/q/delegation/": {
+    keyOf: ({ from, to }) => keys.delegation(from, to),
+    fields: { from: passesOn, to: passesOn },
+  },
   "/q/session/": { fields: { user: person, provider: "own-command", onlyAt: box } },
   "/q/api-keys": { fields: { makers: person } },
   "/q/recovery": { fields: { written: person, stick: person } },

@@ -333,6 +333,13 @@ export const problems = {
     "This person is in the group through their department or another group. Change that one.",
   "refused.group-inherited.named":
     "This person is in “{name}” through their department or another group. Change that one.",
+  "refused.cannot-join": "These two accounts can't be joined. Choose another account.",
+  "refused.cannot-join.closed": "The account “{closed}” has ended. Keep the other one instead.",
+  "refused.cannot-join.role": "“{role}” has a role. Remove it first, or keep that account instead.",
+  "refused.cannot-join.synced":
+    "“{synced}” comes from a directory or list. Remove it there first, or keep that account instead.",
+  "refused.cannot-join.printing":
+    "“{printing}” has a print, copy or order under way. Try again when it has ended.",
   "refused.nesting-impossible": "Too many groups are in other groups. Take some out first.",
   "refused.nesting-impossible.circle": "The group “{circle}” would be inside itself. Choose another group.",
   "refused.nesting-impossible.closed": "The group “{closed}” is closed. Reopen it, or choose another.",

@@ -366,6 +366,13 @@ export const problems: Translation<typeof english> = {
     "Cette personne est dans ce groupe par son département ou un autre groupe. Changez celui-là.",
   "refused.group-inherited.named":
     "Cette personne est dans « {name} » par son département ou un autre groupe. Changez celui-là.",
+  "refused.cannot-join": "Ces deux comptes ne peuvent pas être fusionnés. Choisissez-en un autre.",
+  "refused.cannot-join.closed": "Le compte « {closed} » a pris fin. Gardez plutôt l'autre.",
+  "refused.cannot-join.role": "« {role} » a un rôle. Retirez-le d'abord, ou gardez plutôt ce compte.",
+  "refused.cannot-join.synced":
+    "« {synced} » vient d'un annuaire ou d'une liste. Retirez-l'en d'abord, ou gardez plutôt ce compte.",
+  "refused.cannot-join.printing":
+    "« {printing} » a une impression, une copie ou une commande en cours. Réessayez ensuite.",
   "refused.nesting-impossible": "Trop de groupes font partie d'autres groupes. Retirez-en d'abord.",
   "refused.nesting-impossible.circle":
     "Le groupe « {circle} » serait son propre sous-groupe. Choisissez un autre groupe.",

@@ -256,6 +256,10 @@ export const refusalRules = {
     more: { remedy: ["detail", "remedy"], told: ["detail", "told"], detail: ["detail"] },
   },
   "group-inherited": { ...conflict, more: { named: ["name"] } },
+  "cannot-join": {
+    ...conflict,
+    more: { closed: ["closed"], role: ["role"], synced: ["synced"], printing: ["printing"] },
+  },
   "nesting-impossible": { ...conflict, more: { circle: ["circle"], closed: ["closed"], deep: ["n"] } },
   "network-fixed": conflict,
   "network-not-pending": gone,

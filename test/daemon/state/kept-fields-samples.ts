@@ -374,6 +374,10 @@ export const samples: Samples<CommandName> = {
   "decline-first-step": (_, n) => ({ by, step: "mail", declined: n % 2 === 0 }),
   "record-zone": (_, n) => ({ by, zone: n % 2 === 0 ? "UTC" : "Europe/Paris", hasPast: true }),
   "set-retention": (_, n) => ({ by, retention: { titles: (n % 90) + 1 } }),
+  "join-users": (world) => {
+    const other = [...world.scan("/q/user/")].find(({ id, closed }) => closed && id !== amelie);
+    return { by, from: other?.id ?? amelie, into: amelie };
+  },
   "erase-user": (world) => {
     const left = [...world.scan("/q/user/")].find(({ closed, erasedAt }) => closed && erasedAt === undefined);
     return { by, user: left?.id ?? amelie, marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] };

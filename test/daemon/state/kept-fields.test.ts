@@ -29,6 +29,7 @@ const rareLives: readonly (readonly CommandName[])[] = [
   ["set-quota", "convert-quota"],
   ["put-scim-resource", "change-scim-members"],
   ["add-user", "close-user", "remove-user", "erase-user"],
+  ["add-user", "close-user", "join-users"],
   ["allocate-budget", "set-payer", "reserve", "settle", "move-charge"],
 ];
 

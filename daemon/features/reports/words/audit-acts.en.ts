@@ -5,6 +5,7 @@ import type { AuditAct } from "#domain/reports/audit-acts.ts";
 export const auditActs = {
   "audit.act.user added": "{by} added {subject}.",
   "audit.act.user changed": "{by} changed the account of {subject}.",
+  "audit.act.users joined": "{by} joined the account of {subject} to that of {other}.",
   "audit.act.user closed": "{by} closed the account of {subject}.",
   "audit.act.user left": "{by} recorded that {subject} has left.",
   "audit.act.user removed": "{by} removed a closed account.",

@@ -5,6 +5,7 @@ import type { auditActs as english } from "./audit-acts.en.ts";
 export const auditActs: Translation<typeof english> = {
   "audit.act.user added": "{by} a ajouté {subject}.",
   "audit.act.user changed": "{by} a modifié le compte de {subject}.",
+  "audit.act.users joined": "{by} a fusionné le compte de {subject} avec celui de {other}.",
   "audit.act.user closed": "{by} a fermé le compte de {subject}.",
   "audit.act.user left": "{by} a noté le départ de {subject}.",
   "audit.act.user removed": "{by} a supprimé un compte fermé.",

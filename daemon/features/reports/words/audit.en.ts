@@ -39,6 +39,7 @@ export const audit = {
   "because.deleted by its owner": "deleted by its owner",
   "because.erased": "data erased",
   "because.import undone": "import undone",
+  "because.joined": "accounts joined",
   "because.left": "left",
   "because.never answered": "never answered",
   "because.older copy": "older copy",

@@ -41,6 +41,7 @@ export const audit: Translation<typeof english> = {
   "because.deleted by its owner": "supprimé par son propriétaire",
   "because.erased": "données effacées",
   "because.import undone": "import annulé",
+  "because.joined": "comptes fusionnés",
   "because.left": "départ",
   "because.never answered": "resté sans réponse",
   "because.older copy": "copie plus ancienne",

@@ -37,7 +37,9 @@ function recordInOwnRecord(view: View, { by }: Command, key: CredentialKey): voi
   // A card is also enrolled at a terminal, by whoever knows the user's code.
   const list = key.startsWith(keys.card("")) ? listReleaseCredentials : listBrowserCredentials;
   const setWith = setter === "self" ? findOwnRights(view, record.user, list) : setter;
-  if (setWith) view.put(key, { ...record, setWith });
+  // One that comes from a joined account keeps the limits that it had there.
+  const rights = intersectRights([setWith, record.setWith]);
+  if (rights) view.put(key, { ...record, setWith: rights });
 }
 
 function recordInUser(view: View, command: Command, before: User | undefined, after: User): void {
@@ -53,12 +55,17 @@ function recordInUser(view: View, command: Command, before: User | undefined, af
     const own = findOwnRights(view, after.id);
     return kind === "pin" || kind === "code" ? own : intersectRights([after.setWith?.[kind], own]);
   };
+  const isJoining = after.joinedFrom?.length !== before?.joinedFrom?.length;
   const setWith = { ...after.setWith };
   for (const kind of touched) {
     const own = setter === "self" ? inherit(kind) : setter;
     // Whoever set the address gets the link that is mailed to it.
     const isMailed = kind === "password" && after.slip?.mailed;
-    const rights = isMailed ? intersectRights([own, after.setWith?.email]) : own;
+    const rights = intersectRights([
+      own,
+      isMailed ? after.setWith?.email : undefined,
+      isJoining ? after.setWith?.[kind] : undefined,
+    ]);
     const isRemoved = kind !== "email" && kind !== "logins" && after[kind] === undefined;
     if (rights === undefined || isRemoved) delete setWith[kind];
     else if (isSet(kind) || rights.givesRolesIn) setWith[kind] = rights;

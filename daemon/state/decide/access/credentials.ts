@@ -62,7 +62,7 @@ export const credentialCommands: CommandTable<CredentialCommands> = {
 type Command<N extends keyof CredentialCommands> = CommandOf<CredentialCommands, N>;
 
 /** Maximum cards per user. Users normally have two, but a lost card stays listed until it is removed. */
-const maxCards = 8;
+export const maxCards = 8;
 export const hasMaxCards = (cards: readonly string[]): boolean => cards.length >= maxCards;
 
 /**

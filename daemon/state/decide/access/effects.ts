@@ -55,6 +55,8 @@ export const readUser: Reader<"/q/user/"> = ({ before, after }, view) => {
   return [
     ...when(gainsRole(before, after, view.at, "administrator"), { givesControl: true, user }),
     ...when(gainsRole(before, after, view.at) || (before && opensAccount(before, after)), access),
+    // The cards of the account that was joined now open this one.
+    ...when(after.joinedFrom?.length !== before?.joinedFrom?.length, access),
     // Scans and links go to this address, whoever typed it.
     ...when(before && (before.email ?? "") !== (after.email ?? ""), access),
     ...when(joinsUnlimited || (!after.limited && (before?.limited ?? true)), { unlimited: true, user }),

@@ -97,17 +97,18 @@ export function raiseRulesToIds(view: View): void {
 }
 
 /**
- * Runs after every decision, and carries the rules along when somebody is renamed or leaves. A login that was
+ * Runs after every decision, and carries the rules along when somebody is renamed, joined or leaves. A login that was
  * named before anybody had it gets its holder's id now.
  */
 export function followPeopleInRules(view: View): void {
   for (const { before, after } of listChanges(view, "/q/user/")) {
     if (!before || !after?.login || before.visit !== undefined) continue;
-    if (before.login === after.login && (before.closed || !after.closed)) continue;
+    const heir = after.joinedTo !== before.joinedTo && after.joinedTo && view.get(keys.user(after.joinedTo));
+    if (!heir && before.login === after.login && (before.closed || !after.closed)) continue;
     const hadLogin = (login: string): boolean =>
       !before.closed && foldForSearch(login) === foldForSearch(before.login);
     const follow = (person: NamedPerson): NamedPerson =>
-      person.user === after.id ? nameUser(person.login, after) : person;
+      person.user === after.id ? nameUser(person.login, heir || after) : person;
     const followHolder = (person: NamedPerson): NamedPerson =>
       follow(person.user === undefined && hadLogin(person.login) ? { ...person, user: after.id } : person);
     changeRules(view, (rule) => mapPeople(rule, followHolder, follow));

@@ -2,9 +2,9 @@
 
 import { dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import type { AccountId } from "#domain/ids.ts";
+import type { AccountId, UserId } from "#domain/ids.ts";
 import type { QuotaHold } from "#domain/jobs/charges/reservation.ts";
-import type { Purse } from "#domain/limits/purse.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
 import {
   parseQuotaAccountId,
   type QuotaAccount,
@@ -16,6 +16,7 @@ import {
 } from "#domain/limits/quota.ts";
 import {
   type Attribution,
+  addUsage,
   addUse,
   type CountedQuota,
   type CountedUse,
@@ -35,6 +36,7 @@ import {
   quotaLimitsFor,
   zoneOfOwner,
 } from "#state/limits/remaining-quota.ts";
+import { listOwnPurses } from "#state/money/purse-choice.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -128,6 +130,21 @@ export function recordQuotaUse(view: View, job: CountedUse): void {
     const isNewDay = after.periods.day?.first !== usage.periods.day?.first;
     view.put(keys.quotaUsage(counted.owner), isNewDay ? { ...after, zone } : after);
   }
+}
+
+/** Adds what the account `from` has used of its quotas and its shares of budgets to what `into` has used. */
+export function joinQuotaUsage(view: View, from: UserId, into: User): void {
+  const budgets = listOwnPurses(view, into).flatMap((purse) => budgetOwnerOf(purse) ?? []);
+  const listOwners = (user: UserId): QuotaOwner[] => [
+    { kind: "user", name: user },
+    ...budgets.map((budget) => ({ ...budget, member: user })),
+  ];
+  const read = (owner: QuotaOwner) => quotaUsageOf(view, view.today, owner, zoneOfOwner(view, owner));
+  const used = listOwners(from).map(read);
+  listOwners(into.id).forEach((owner, n) => {
+    const added = used[n]?.periods ?? {};
+    if (Object.keys(added).length > 0) view.put(keys.quotaUsage(owner), addUsage(read(owner), added));
+  });
 }
 
 /**

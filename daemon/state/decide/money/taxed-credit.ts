@@ -55,6 +55,13 @@ export function takeLatestCredit(view: View, user: UserId, amount: Money): Parts
   return taken;
 }
 
+/** Returns the parts of a user's debt, which is about to pass to another account. */
+export function takeDebts(view: View, user: UserId): Parts {
+  const taken = listDebts(view, user);
+  removeParts(view, user, "debts", taken);
+  return taken;
+}
+
 /** Writes nothing while all debts are taxed alike, since an unlimited account adds to its debt with every print. */
 export function addDebt(view: View, user: UserId, part: CreditPart): void {
   if (part.amount <= 0 || !findTrackedAccount(view, user)) return;

@@ -227,7 +227,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
   // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
   // same login next year would inherit the closed user's money.
   if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
-  if (known && isClosedByHand(known, command.source)) return refuse("account-closed");
+  if (known && (known.joinedTo || isClosedByHand(known, command.source))) return refuse("account-closed");
   const before = known ?? createSyncedUser(view, command, login);
   const cards = syncCards(view, command, before);
   const { source, aliases = [] } = command;

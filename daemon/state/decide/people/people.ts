@@ -283,7 +283,7 @@ export function setLogins(view: View, before: User | undefined, after: User): Us
 }
 
 /** The balance stays listed on the account. The login may be reused by a new user, who starts at 0. */
-function closeUser(command: Command<"close-user">, view: View): User | Refusal {
+export function closeUser(command: Command<"close-user">, view: View): User | Refusal {
   const before = findOpenUser(view, command.user);
   if ("refused" in before) return before;
   for (const id of command.jobs) {

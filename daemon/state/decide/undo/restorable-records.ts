@@ -98,9 +98,9 @@ const traces: readonly Prefix[] = [
   "/k/row/",
 ];
 
-/** A change of these fields does more than its record shows: it signs browsers out, or changes settings. */
+/** A change of these fields does more than its record shows: it signs browsers out, redirects money, or changes settings. */
 const fieldsWithOutsideEffects: Readonly<Partial<Record<Prefix, readonly string[]>>> = {
-  "/q/user/": ["returns"],
+  "/q/user/": ["returns", "joinedTo"],
   "/q/establishment": ["kind", "languages"],
 };
 

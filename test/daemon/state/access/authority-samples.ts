@@ -277,6 +277,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "decline-first-step": ["an administrator", { step: "mail", declined: true }],
   "record-zone": ["nobody there", { zone: "UTC", hasPast: true }],
   "set-retention": ["an administrator", { retention: { titles: 7 } }],
+  "join-users": ["an administrator", { from: "u-other" as UserId, into: person.user }],
   "erase-user": [
     "an administrator",
     { ...person, marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] },

@@ -1,0 +1,202 @@
+// Joins two accounts of one person. The one that ends stays as a closed record that leads to the other, because the
+// ledger's rows name it and cut-off boxes may still book on it.
+import { intersectRights } from "#domain/access/credential-trust.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { listSlices } from "#domain/money/copier-slice.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
+import { userFields } from "#state/fields/people.ts";
+import { type Key, keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { maxCards } from "../access/credentials.ts";
+import { checkNotAbove } from "../access/escalation.ts";
+import {
+  administersDepartmentsOf,
+  findOperator,
+  hasPermissionFor,
+  isDelegateAbove,
+  type RightsView,
+} from "../access/limited-operators.ts";
+import { type CommandHeader, type CommandTable, usualRules } from "../command-table.ts";
+import { joinQuotaUsage } from "../limits/quota-counts.ts";
+import { handOverMoney, joinMoney } from "../money/joined-money.ts";
+import { nextVersion } from "../optimistic-locking.ts";
+import { passReferencesOn } from "../references/passed-references.ts";
+import { listKeysThatMayName } from "../references/removed-things.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { closeUser, maxLogins, setLogins } from "./people.ts";
+
+export interface JoiningCommands {
+  /** Gives `into` all that `from` has, and ends `from`, which may be closed already. Answers with `into`. */
+  "join-users": { input: Joining; answer: User };
+}
+
+interface Joining {
+  readonly from: UserId;
+  readonly into: UserId;
+}
+
+export const joiningCommands: CommandTable<JoiningCommands> = {
+  "join-users": {
+    decide: joinUsers,
+    ...usualRules.operator("people.change"),
+    isNew: true,
+  },
+};
+
+/** Checks the rights of `by` for both people itself, so that another decision can call it. */
+export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: View): User | Refusal {
+  const from = view.get(keys.user(command.from));
+  const into = view.get(keys.user(command.into));
+  if (!from || !into) return notFound("user", from ? command.into : command.from);
+  const refused =
+    checkMayJoin(view, command, from) ?? checkMayJoin(view, command, into) ?? checkJoinable(view, from, into);
+  if (refused) return refused;
+  const { code: _code, ...ended } = { ...from, cards: [], joinedTo: into.id };
+  view.put(keys.user(from.id), ended);
+  for (const id of from.joinedFrom ?? []) {
+    const earlier = view.get(keys.user(id));
+    if (earlier?.joinedTo) view.put(keys.user(id), { ...earlier, joinedTo: into.id });
+  }
+  joinMemberships(view, from.id, into.id);
+  passReferencesOn(view, { kind: "user", name: from.id }, into.id);
+  view.deleteExisting(keys.delegation(into.id, into.id));
+  joinQuotaUsage(view, from.id, into);
+  joinMoney(view, command.by, ended, into);
+  const closed = from.closed
+    ? ended
+    : closeUser({ name: "close-user", by: command.by, user: from.id, jobs: [], reason: "joined" }, view);
+  if (isRefusal(closed)) return closed;
+  // The closing may have given `into` a login that the two had shared.
+  const joined = takeCredentials(view, from, view.get(keys.user(into.id)) ?? into);
+  view.put(keys.user(into.id), joined);
+  appendAuditRow(view, command, "users joined", from.login, `to ${into.login}`);
+  return joined;
+}
+
+/** A joining moves money and documents, and lets one person's cards open the other's account. */
+const neededPermissions: readonly Permission[] = ["people.change", "money.correct", "jobs.release"];
+
+function checkMayJoin(view: View, { by }: Pick<CommandHeader, "by">, person: User): Refusal | undefined {
+  const rights: RightsView = { ...view.stamp, get: (key) => view.getStored(key) };
+  const operator = findOperator(rights, by);
+  if (operator === "unlimited") return undefined;
+  if (!operator) return refuse("account-authorization-failed");
+  if (!neededPermissions.every((permission) => hasPermissionFor(operator, permission, person)))
+    return "user" in operator ? notFound("user", person.id) : refuse("account-authorization-failed");
+  return !administersDepartmentsOf(rights, operator, person) || isDelegateAbove(rights, person, operator)
+    ? refuse("account-authorization-failed", { above: person.login })
+    : checkNotAbove(rights, operator, person);
+}
+
+function checkJoinable(view: View, from: User, into: User): Refusal | undefined {
+  const isOrdinary = ({ login, visit, joinedTo }: User): boolean => login !== "" && !visit && !joinedTo;
+  if (from.id === into.id || !isOrdinary(from) || !isOrdinary(into)) return refuse("cannot-join");
+  if (!isUserActive(into, view.at)) return refuse("cannot-join", { closed: into.login });
+  // A role is only ever given by hand.
+  if (from.roles?.length) return refuse("cannot-join", { role: from.login });
+  if (hasOwnSource(view, from, into)) return refuse("cannot-join", { synced: from.login });
+  if (isPrinting(view, from)) return refuse("cannot-join", { printing: from.login });
+  return from.cards.length + into.cards.length > maxCards
+    ? badInput("card", "too-many", { n: maxCards })
+    : undefined;
+}
+
+/** A directory, list or library that knows only the account that ends could no longer sign its person in. */
+function hasOwnSource(view: View, from: User, into: User): boolean {
+  if (from.closed || from.leavingSince !== undefined) return false;
+  const isShared = (source: string): boolean => into.sources?.some(({ name }) => name === source) === true;
+  return (
+    (from.patron !== undefined && into.patron === undefined) ||
+    (from.sources ?? []).some(({ name }) => view.get(keys.source(name)) && !isShared(name))
+  );
+}
+
+function isPrinting(view: View, { id }: User): boolean {
+  const account = view.get(keys.account(userAccount(id)));
+  if (account && (account.reserved > 0 || listSlices(account, view.at).length > 0)) return true;
+  return listKeysThatMayName(view, { kind: "user", name: id }, "/q/job/").some((key) => {
+    const job = view.peek(key as Key) as Job | undefined;
+    return job?.sender.user === id && (!isHeld(job) || job.order !== undefined);
+  });
+}
+
+/** Where both were added to a budget or taken out of it, what was set for `into` holds. */
+function joinMemberships(view: View, from: UserId, into: UserId): void {
+  const [given, own] = [view.get(keys.budgetMember(from)), view.get(keys.budgetMember(into))];
+  if (!given || !own) return;
+  const known = [...own.joined, ...own.left];
+  const unite = (list: "joined" | "left") => [
+    ...own[list],
+    ...given[list].filter(
+      ({ kind, name }) => !known.some((each) => each.kind === kind && each.name === name),
+    ),
+  ];
+  view.put(keys.budgetMember(into), { ...own, joined: unite("joined"), left: unite("left") });
+}
+
+/** Returns `into` with the cards and logins of `from`, and with its code and PIN if it has none. */
+function takeCredentials(view: View, from: User, into: User): User {
+  for (const index of from.cards) {
+    const card = view.get(keys.card(index));
+    if (card) view.put(keys.card(index), { ...card, user: into.id });
+  }
+  const code = from.code === undefined ? undefined : view.get(keys.code(from.code));
+  if (from.code !== undefined && code) {
+    if (into.code === undefined) view.put(keys.code(from.code), { ...code, user: into.id });
+    else view.delete(keys.code(from.code));
+  }
+  // A login that is shared with a third person must go on meaning neither.
+  const logins = [from.login, ...(from.logins ?? [])].filter((login) => !view.get(keys.namesakes(login)));
+  const setWith = defined({
+    ...into.setWith,
+    pin: (into.pin === undefined ? from : into).setWith?.pin,
+    code: (into.code === undefined ? from : into).setWith?.code,
+    logins: intersectRights([into.setWith?.logins, from.setWith?.logins]),
+  });
+  const joined: User = {
+    ...into,
+    ...defined({ code: into.code ?? from.code, pin: into.pin ?? from.pin }),
+    ...(Object.keys(setWith).length > 0 && { setWith }),
+    cards: [...into.cards, ...from.cards],
+    logins: [...new Set([...(into.logins ?? []), ...logins.slice(0, maxLogins)])],
+    listKeys: [...new Set([...(into.listKeys ?? []), ...(from.listKeys ?? [])])],
+    joinedFrom: [...(into.joinedFrom ?? []), ...(from.joinedFrom ?? []), from.id],
+    version: nextVersion(into),
+  };
+  return withoutEmpty<User>(setLogins(view, into, joined), userFields);
+}
+
+/**
+ * Runs after every decision, and passes on what has reached an account since it was joined: what a cut-off box
+ * printed, took or gave back, a late payment, or the refund of an old charge.
+ */
+export function followJoinedUsers(view: View): void {
+  if (view.isAlone) return;
+  const findJoined = (id: UserId | undefined): User | undefined => {
+    const user = id && view.peek(keys.user(id));
+    return user?.joinedTo ? user : undefined;
+  };
+  const findHeir = (user: User | undefined): User | undefined => {
+    const heir = user?.joinedTo && view.get(keys.user(user.joinedTo));
+    return heir?.login ? heir : undefined;
+  };
+  for (const [key, record] of [...view.writes]) {
+    if (!record) continue;
+    if (key.startsWith("/q/job/")) {
+      const job = record as Job;
+      const heir = isHeld(job) ? findHeir(findJoined(job.sender.user)) : undefined;
+      if (heir) view.put(keys.job(job.id), { ...job, sender: { ...job.sender, user: heir.id } });
+    } else if (key.startsWith(userAccountPrefix)) {
+      const from = findJoined(key.slice(userAccountPrefix.length) as UserId);
+      const heir = findHeir(from);
+      if (from && heir) handOverMoney(view, { kind: "box", name: view.box }, from, heir);
+    }
+  }
+}
+
+const userAccountPrefix = keys.account(userAccount("" as UserId));

@@ -1,0 +1,267 @@
+// Tests the joining of two accounts of one person. Amélie's account ends, and "twin" stays.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type JobId, type PriceName, type SourceName, type UserId, userAccount } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { keys } from "#state/storage/keys.ts";
+import { reviewWorld } from "#test/fakes/api/api-books.ts";
+import { drawSteps } from "../money/money-sequences.ts";
+import { Bursary, euro, pagePrice, zone } from "../money/pockets.ts";
+import {
+  acceptTestJob,
+  addStaff,
+  amelie,
+  buildDocumentFacts,
+  operator as by,
+  byBox,
+  hall,
+  jobOf,
+  pages,
+} from "../school.ts";
+import { box } from "../world.ts";
+
+class TwoAccounts extends Bursary {
+  readonly twin = this.add("twin");
+
+  join(from = amelie, into = this.twin, login: string = by.name) {
+    const outcome = this.world.execute({ name: "join-users", by: { ...by, name: login }, from, into });
+    assert.deepEqual(this.world.breaches(), []);
+    return isRefusal(outcome) ? [outcome.refused, ...Object.keys(outcome.with ?? {})].join(" ") : "joined";
+  }
+
+  user(id: UserId): User {
+    return this.world.get(keys.user(id)) as User;
+  }
+
+  change(user: UserId, change: Partial<User>): void {
+    this.world.must({ name: "change-user", by, user, change });
+  }
+
+  euros(user: UserId): number[] {
+    return this.pockets(user).map((amount) => amount / euro);
+  }
+}
+
+test("paid credit stays paid, free credit keeps its last day, and a debt stays a debt", () => {
+  const school = new TwoAccounts();
+  school.payAtTill(amelie, 5 * euro);
+  school.grant(amelie, 2 * euro, "2026-02-01");
+  school.grant(school.twin, euro);
+  const debtor = school.add("debtor", { overdraft: 10 * euro });
+  school.print(debtor, (8 * euro) / pagePrice);
+  assert.equal(school.join(), "joined");
+  assert.deepEqual([...school.euros(amelie), ...school.euros(school.twin)], [0, 0, 5, 3]);
+  assert.equal(school.join(debtor), "joined");
+  assert.deepEqual([...school.euros(debtor), ...school.euros(school.twin)], [0, 0, -3, 3]);
+  school.wait(30, school.twin);
+  assert.deepEqual(school.euros(school.twin), [-3, 1]);
+});
+
+test("a closed account brings the free credit that its closing took, and a later joining takes it along", () => {
+  const school = new TwoAccounts();
+  school.payAtTill(amelie, 5 * euro);
+  const printed = school.print(amelie, euro / pagePrice);
+  school.grant(amelie, 2 * euro);
+  school.close(amelie);
+  const third = school.add("third");
+  assert.deepEqual([school.join(), school.join(school.twin, third)], ["joined", "joined"]);
+  school.refund(amelie, printed, euro);
+  assert.deepEqual(school.euros(third), [5, 2]);
+  assert.deepEqual(school.user(third).joinedFrom, [amelie, school.twin]);
+  assert.deepEqual(school.user(third).logins, ["twin", "amelie"]);
+});
+
+test("the person has one regular grant and one quota for the running period", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  const plan = { amount: money(10 * euro), span: "month", zone } as const;
+  world.must({ name: "set-grant-plan", by, group: "pupils", plan });
+  const owner = { kind: "group", name: "pupils" } as const;
+  world.must({ name: "set-quota", by, quota: { owner, limits: { pages: 100 }, span: "month", zone } });
+  for (const user of [amelie, twin]) school.change(user, { groups: ["pupils"] });
+  school.print(amelie, 60);
+  school.print(twin, 20);
+  school.join();
+  assert.deepEqual(school.euros(twin), [0, 6]);
+  assert.partialDeepStrictEqual(school.reserve(twin, 21), { refused: "quota-reached", with: { pages: 20 } });
+});
+
+test("cards, PIN, login, documents and whatever names the person pass to the account that stays", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  const friend = school.add("friend");
+  const endsAt = world.now + 60_000;
+  world.must({ name: "add-card", by, user: amelie, index: "1.card" });
+  world.must({ name: "set-code", by, user: amelie, index: "1.code", digits: 8 });
+  world.must({ name: "add-queue-token", by, user: amelie, hash: "laptop", queue: pages });
+  world.must({ name: "set-delegation", by, user: friend, to: amelie, endsAt });
+  world.must({ name: "set-delegation", by, user: amelie, to: twin, endsAt });
+  world.must({ name: "set-unit", by, unit: { kind: "department", name: "maths", manager: amelie } });
+  const setting = { pays: "establishment" } as const;
+  world.must({ name: "set-payer", by, owner: { kind: "user", name: amelie }, setting });
+  const rule = { id: "r", when: { logins: ["amelie"] }, action: { do: "black" } } as const;
+  world.must({ name: "set-rules", by, rules: [rule], zone });
+  school.change(amelie, { pin: "hash" });
+  acceptTestJob(world);
+  assert.equal(school.join(), "joined");
+
+  assert.partialDeepStrictEqual(school.user(twin), { cards: ["1.card"], code: "1.code", pin: "hash" });
+  assert.partialDeepStrictEqual(school.user(amelie), { closed: true, joinedTo: twin });
+  assert.equal(world.get(keys.login("local", "amelie")), twin);
+  assert.deepEqual(
+    [...world.scan("/q/delegation/")].map(({ to }) => to),
+    [twin],
+  );
+  assert.partialDeepStrictEqual(world.get(keys.payer(twin)), setting);
+  const stillNaming = [...world.records]
+    .filter(([key, { value }]) => key.startsWith("/q/") && `${key} ${JSON.stringify(value)}`.includes(amelie))
+    .map(([key]) => key);
+  assert.deepEqual(stillNaming, [keys.user(amelie), keys.account(userAccount(amelie)), keys.user(twin)]);
+  const asTwin = { kind: "user", name: "twin" } as const;
+  world.must({ name: "reserve", by: asTwin, job: "j1" as JobId, printer: hall, settler: box });
+  assert.ok(world.rows.some((row) => row.kind === "audit" && row.act === "users joined"));
+});
+
+test("what a cut-off box prints, takes, accepts and gives back after the joining reaches the account that stays", () => {
+  const school = new TwoAccounts();
+  const { world, twin, journal } = school;
+  school.payAtTill(amelie, 5 * euro);
+  const lent = school.lend(amelie);
+  acceptTestJob(world);
+  journal.settle(journal.reserve("j1"));
+  assert.equal(school.join(), "joined");
+  assert.deepEqual([lent > 0, school.pockets(amelie)[0]], [true, lent]);
+  journal.pay("cash", euro, { here: false });
+  const job = jobOf("j2", buildDocumentFacts(1));
+  journal.write({ kind: "act", command: { name: "accept-job", by: byBox, job } });
+  journal.giveBack(lent - 3 * pagePrice);
+  journal.drain();
+  assert.deepEqual([...school.euros(amelie), ...school.euros(twin)], [0, 0, 5.85, 0]);
+  assert.deepEqual(
+    [...world.scan("/q/job/")].map(({ sender }) => sender.user),
+    [twin],
+  );
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a joining is refused during a print, for a role, and for an account that has ended or was joined", () => {
+  const school = new TwoAccounts();
+  const gone = school.add("gone");
+  school.close(gone);
+  addStaff(school.world, "boss", ["cashier"]);
+  school.payAtTill(amelie, euro);
+  const printing = school.reserve(amelie, 1);
+  assert.deepEqual(
+    [school.join(amelie, amelie), school.join(amelie, gone), school.join("u-boss" as UserId), school.join()],
+    ["cannot-join", "cannot-join closed", "cannot-join role", "cannot-join printing"],
+  );
+  if (!isRefusal(printing)) school.settle(printing, 1);
+  assert.deepEqual([school.join(), school.join()], ["joined", "cannot-join"]);
+});
+
+test("a directory's account ends only once its entry is gone, and the entry never reopens it", () => {
+  const school = new TwoAccounts();
+  const { world } = school;
+  const run = { by, source: "school" as SourceName, run: 1 };
+  world.must({ name: "set-source", by, source: { name: run.source, kind: "directory" } });
+  world.must({ name: "begin-run", ...run, box, full: true });
+  const user = "u-paul" as UserId;
+  const entry = {
+    user,
+    returning: user,
+    personId: "1",
+    digest: "d",
+    login: "paul",
+    fields: {},
+    adopts: false,
+  };
+  world.must({ name: "sync-person", ...run, ...entry });
+  assert.equal(school.join(user), "cannot-join synced");
+  world.must({ name: "leave-source", ...run, user });
+  assert.equal(school.join(user), "joined");
+  assert.deepEqual(world.execute({ name: "sync-person", ...run, ...entry }), { refused: "account-closed" });
+});
+
+test("an administrator of one site joins only their own people, and a card keeps the limits of whoever added it", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  addStaff(world, "local", ["administrator"]);
+  addStaff(world, "desk", ["operator"]);
+  school.change("u-local" as UserId, { scope: { sites: ["north"] } });
+  school.change(twin, { site: "north" });
+  world.must({ name: "add-card", by: { ...by, name: "desk" }, user: amelie, index: "1.card" });
+  assert.equal(school.join(amelie, twin, "desk"), "account-authorization-failed");
+  assert.match(school.join(amelie, twin, "local"), /^no-such-thing/);
+  assert.match(school.join(twin, amelie, "local"), /^no-such-thing/);
+  school.change(amelie, { site: "north" });
+  school.change(twin, { roles: ["administrator"] });
+  assert.equal(school.join(amelie, twin, "local"), "account-authorization-failed above");
+  school.change(twin, { roles: [] });
+  const safeguards = { lacksProof: true } as const;
+  const unproven = world.execute({ name: "join-users", by, from: amelie, into: twin, safeguards });
+  assert.deepEqual(unproven, { refused: "proof-needed" });
+  assert.equal(school.join(amelie, twin, "local"), "joined");
+  assert.deepEqual(
+    [...world.scan("/q/card/")].map(({ setWith }) => setWith),
+    [{}],
+  );
+});
+
+test("whatever two accounts paid, printed and owed under changing VAT rules, each amount is taxed once", async () => {
+  for (let seed = 1; seed <= 60; seed += 1) {
+    const school = new TwoAccounts();
+    const { world, twin } = school;
+    const profile = {
+      name: "default" as PriceName,
+      mono: money(euro),
+      color: money(euro),
+      sizes: {},
+      vat: 200,
+    };
+    world.must({ name: "set-price", by, profile });
+    for (const user of [amelie, twin]) school.change(user, { overdraft: money(500 * euro) });
+    const refunds: (() => unknown)[] = [];
+    const print = (user: UserId) => (n: number) => {
+      const printed = school.print(user, n);
+      refunds.push(() => school.refund(user, printed, n * euro));
+    };
+    const steps: Record<string, (n: number) => unknown> = {
+      print: print(amelie),
+      printTwin: print(twin),
+      pay: (n) => school.payAtTill(amelie, 3 * n * euro),
+      payTwin: (n) => school.payAtTill(twin, 3 * n * euro),
+      taxPayments: () => world.must({ name: "set-vat", by, vat: { due: "payment", permille: 200 } }),
+      taxPrints: () => world.must({ name: "set-vat", by, vat: { due: "print", permille: 0 } }),
+    };
+    for (const step of drawSteps(seed, Object.keys(steps)).split(", ")) {
+      const [name = "", n] = step.split(" ");
+      world.now += 60_000;
+      steps[name]?.(Number(n));
+    }
+    const together = school.pockets(amelie)[0] + school.pockets(twin)[0];
+    school.join();
+    assert.equal(school.pockets(twin)[0], together);
+    for (const refund of refunds.slice(0, seed % 3)) refund();
+    const [own] = school.pockets(twin);
+    if (own < 0) school.payAtTill(twin, -own);
+    else school.payOut(twin, own);
+
+    const rows = world.rows.filter(isMoneyRow);
+    const sumOf = (id: string): number =>
+      sumBy(
+        rows.flatMap(({ legs }) => legs),
+        ({ account, amount }) => (account === id ? amount : 0),
+      );
+    const vat = rows.flatMap((row) => (row.vat ? [row.vat, ...(row.moreVat ?? [])] : []));
+    assert.deepEqual(
+      [sumBy(vat, ({ net, amount }) => net + amount), sumOf("transfers"), school.account(amelie).balance],
+      [sumOf("revenue"), 0, 0],
+      `seed ${seed}`,
+    );
+    assert.deepEqual([...(await reviewWorld(world).mistakes()), ...world.breaches()], [], `seed ${seed}`);
+  }
+});
