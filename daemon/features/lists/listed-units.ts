@@ -27,11 +27,16 @@ export class ListedUnits {
     );
   }
 
-  /** A unit's stored name comes first, as scripts send it. Then the title that the console shows, if only one has it. */
+  /**
+   * A unit's stored name comes first, as scripts send it. Then the title that the console shows, if only one has it.
+   * An accent may be saved as a character of its own, which looks the same and must not make a second unit.
+   */
   toName(kind: UnitKind, listed: string): string {
-    if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, listed))) return listed;
+    if (this.#byName.has(toKey(kind, listed))) return listed;
+    const composed = listed.normalize("NFC");
+    if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, composed))) return composed;
     const [unit, another] = this.#byTitle.get(`${kind} ${foldForSearch(listed)}`) ?? [];
-    return unit && !another ? unit.name : listed;
+    return unit && !another ? unit.name : composed;
   }
 
   titleOfGroup(name: string): string {

@@ -116,15 +116,20 @@ export function buildImportTable<Field extends string>(
   };
 }
 
-/** Returns the index of the first row that has two known headers and no amount, or -1. */
-export const findHeaderRow = (
+/**
+ * Returns the index of the first row that has two known headers and no amount, or -1. A list of one column has
+ * a header if its first cell is a known one.
+ */
+export function findHeaderRow(
   rows: readonly SheetRow[],
   fieldOf: (head: string) => string | undefined,
   isAmount: (cell: string) => boolean,
-): number =>
-  rows
-    .slice(0, maxHeaderSearchRows)
-    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+): number {
+  const first = rows.slice(0, maxHeaderSearchRows);
+  if (first.every(({ cells }) => !cells.slice(1).some(Boolean)))
+    return fieldOf(first[0]?.cells[0] ?? "") ? 0 : -1;
+  return first.findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+}
 
 /** Returns the table as if no column held these fields. */
 export const withoutFields = <Table extends ImportTable<string>>(

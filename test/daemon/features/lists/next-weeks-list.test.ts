@@ -69,6 +69,19 @@ test("a list may use the titles that the console shows, and its preview names th
   assert.partialDeepStrictEqual(user("ann"), { department: "sci", groups: ["eleves"], activities: ["2421"] });
 });
 
+test("a department is one department however its accents are saved", async () => {
+  await using school = await openSchool();
+  await school.send("imports", "Login;Department", "ann;Théâtre", `ben;${"Théâtre".normalize("NFD")}`);
+  assert.deepEqual([school.user("ann")?.department, school.user("ben")?.department], ["Théâtre", "Théâtre"]);
+});
+
+test("the heading of a list of one column becomes no activity", async () => {
+  await using school = await openSchool();
+  const preview = (...lines: string[]) => school.send("imports/accounts/preview", ...lines);
+  assert.equal((await preview("Activity", "Chess", "Choir")).added, 2);
+  assert.equal((await preview("Chess", "Project", "Choir")).added, 3);
+});
+
 test("chosen columns are recalled by their headings in any order, and a new heading is named", async () => {
   await using school = await openSchool();
   const { send, user } = school;
