@@ -90,6 +90,7 @@ export interface RefusalFacts extends ExtraFacts {
     moved?: string;
     erased?: Flag;
     old?: Flag;
+    partly?: Flag;
   };
   "changed-meanwhile": Partial<Thing>; // someone else changed the record since the caller read it
   "cloud-access-ended": None; // the user revoked cloud access, or never granted it

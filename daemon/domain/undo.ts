@@ -17,9 +17,10 @@ export interface KeptAct extends Pick<ActMark, "needsProof"> {
   /** `partial`: one of its commands could not be kept, so none is undone. */
   readonly state: "kept" | "partial" | "undone";
   readonly steps: number;
-  /** How many keys its undo writes, and the length of what is kept. One transaction must hold the undo. */
-  readonly writes: number;
+  /** The length of what is kept. */
   readonly length: number;
+  /** How many of the last steps are undone, while the undo of a large act is under way. */
+  readonly undoneSteps?: number;
 }
 
 /** A record before a command and after it. A value is absent if the record was. */

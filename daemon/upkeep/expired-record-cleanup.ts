@@ -98,8 +98,7 @@ export async function trimStore({
     tries.every((at) => isOld(at, failedAttemptRetentionMs)),
   );
   const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now));
-  for (const prefix of ["/q/kept-act/", "/k/kept-step/"] as const)
-    await accounting.trim(prefix, (kept) => isTooOldToUndo(kept, now));
+  await trimKeptActs({ accounting, clock });
   await trimTaughtNames(accounting);
   if (!isClockRight) return { receipts, locks, sessions };
   await trimQuotas({ accounting, clock });
@@ -110,6 +109,12 @@ export async function trimStore({
   await trimVisits({ accounting, clock });
   await trimMails({ accounting, clock });
   return { receipts, locks, sessions };
+}
+
+/** What is kept for an undo is personal data that no ledger has, so it goes whatever the ledger's condition. */
+export async function trimKeptActs({ accounting, clock }: TrimmingAccess): Promise<void> {
+  for (const prefix of ["/q/kept-act/", "/k/kept-step/"] as const)
+    await accounting.trim(prefix, (kept) => isTooOldToUndo(kept, clock.now()));
 }
 
 /** Earlier releases let a claim teach any name. One that is not the claimant's own may be another person's. */

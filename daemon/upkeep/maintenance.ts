@@ -9,7 +9,7 @@ import { runEvery } from "#runtime/periodic-tasks.ts";
 import { findViolations } from "#state/invariants.ts";
 import { keys } from "#state/storage/keys.ts";
 import { createRecordReader } from "#state/storage/records.ts";
-import { isOldQuotaAllowance, trimStore } from "./expired-record-cleanup.ts";
+import { isOldQuotaAllowance, trimKeptActs, trimStore } from "./expired-record-cleanup.ts";
 
 /** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
 const verifyEveryMs = 60 * 60_000;
@@ -80,16 +80,17 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
   );
   void verify.runNow(); // in the background, since it takes a second per 100,000 rows
   shutdown.add("verification", () => verify.stop());
-  // Records are deleted because the ledger has them.
-  const trimIfSound = async (): Promise<void> =>
-    verifier.isDamaged || parts.isDataOlder ? undefined : trim(parts);
+  const trimIfSound = async (): Promise<void> => {
+    if (parts.isDataOlder || parts.together?.mayTrim() === false) return;
+    // Most records are deleted because the ledger has them.
+    await (verifier.isDamaged ? trimKeptActs(parts) : trim(parts));
+  };
   const trimming = runEvery(trimEveryMs, "trim the store", trimIfSound, { clock, log });
   shutdown.add("trimming", () => trimming.stop());
   return { keeper, verifier };
 }
 
 async function trim({ accounting, books, clock, together, isClockRight }: MaintenanceParts): Promise<void> {
-  if (together?.mayTrim() === false) return;
   await trimStore({
     accounting,
     books,

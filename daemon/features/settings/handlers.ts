@@ -82,10 +82,16 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   "POST /api/v1/undo": async ({ accounting, lastActs }, { body, by }) => {
     const act = body.act ?? lastActs.get(identityOf(by));
     if (act === undefined) return refuse("cannot-undo");
-    const undone = await accounting.execute({ name: "undo-act", by, act });
+    const undoPortion = () => accounting.execute({ name: "undo-act", by, act });
+    let undone = await undoPortion();
     // A request that waits for an approval must name its act, because the last one may be another by then.
-    const isVague = body.act === undefined && isRefusedAs(undone, "approval-separate");
-    return isVague ? badInput("act", "missing") : undone;
+    if (body.act === undefined && isRefusedAs(undone, "approval-separate")) return badInput("act", "missing");
+    if (isRefusal(undone)) return undone;
+    while (undone.stepsLeft > 0) {
+      undone = await undoPortion();
+      if (isRefusal(undone)) return refuse("cannot-undo", { partly: 1 });
+    }
+    return { done: true };
   },
 
   "POST /api/v1/box/restart": async (context, { by }) => {

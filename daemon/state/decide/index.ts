@@ -34,6 +34,7 @@ import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
 import { keepStep } from "./undo/keep-step.ts";
+import { checkEveryPortion } from "./undo/undo-portions.ts";
 import { checkReferencesHold } from "./undo/undo-references.ts";
 import { checkMayStillAct } from "./undo/undo-rights.ts";
 
@@ -58,6 +59,10 @@ export function decide<N extends CommandName>(command: Command<N>, view: View): 
   // These two are no part of what is asked, so they must not reach a record or a repeat's fingerprint.
   const { safeguards, partOf, ...asked } = command as Command;
   const context = { entry, view, safeguards, partOf };
+  const notWhole =
+    asked.name === "undo-act" &&
+    checkEveryPortion(view, asked.act, (trial) => decideWithinSafeguards(asked, { ...context, view: trial }));
+  if (notWhole) return notWhole as Outcome<N>;
   return (
     id === undefined ? decideWithinSafeguards(asked, context) : decideOnce(asked, id, context)
   ) as Outcome<N>;

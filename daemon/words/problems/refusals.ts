@@ -156,6 +156,7 @@ export const refusalRules = {
       moved: ["moved"],
       erased: ["erased"],
       old: ["old"],
+      partly: ["partly"],
     },
   },
   "changed-meanwhile": { ipp: "client-error-not-possible", http: 412, more: { named: ["kind", "name"] } },

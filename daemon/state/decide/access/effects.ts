@@ -231,7 +231,7 @@ export const readBackupPlan: Reader<"/q/nightly-backup"> = ({ before, after }) =
 
 /** An undo needs the re-authentication that its act needed. */
 export const readKeptAct: Reader<"/q/kept-act/"> = ({ after }) =>
-  when(after?.state === "undone" && after.needsProof, access);
+  when(after?.needsProof && (after.state === "undone" || after.undoneSteps !== undefined), access);
 
 /** A visitor's voucher for their remaining credit gives nothing. */
 export const readVoucher: Reader<"/q/voucher/"> = ({ before, after }, _view, by) =>

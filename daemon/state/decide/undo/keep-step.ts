@@ -8,28 +8,27 @@ import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { transactionLimits } from "../store-limits.ts";
 import { isCredential, isRestorable, isTrace } from "./restorable-records.ts";
+import { maxWrites } from "./undo-portions.ts";
 
-/** Leaves room for what the undo reads and writes besides: counters, and the rights of its operator. */
-const maxWrites = transactionLimits.operations - 20;
-/** A UTF-16 unit takes three bytes at most, and an undo writes only the earlier half of what is kept. */
-const maxLength = transactionLimits.valueBytes / 2;
+/** An action on many people has up to 500 steps. One decision tries the whole undo, while terminals wait. */
+const maxSteps = 600;
+const maxLength = 2_000_000;
 
 export function keepStep(view: View, command: object, mark: ActMark): void {
   if (view.writes.size === 0 || !isEveryBoxUpdated(view)) return;
   const key = keys.keptAct(mark.id);
-  const act: KeptAct = view.get(key) ?? { at: view.at, state: "kept", steps: 0, writes: 0, length: 0 };
+  const act: KeptAct = view.get(key) ?? { at: view.at, state: "kept", steps: 0, length: 0 };
   if (act.state !== "kept") return;
   const step = describeStep(view, command);
   const stepLength = step ? JSON.stringify(step).length : 0;
-  const writes = act.writes + (step ? step.records.length + step.audited.length : 0);
   const length = act.length + stepLength;
-  if (!step || stepLength > transactionLimits.valueLength || writes > maxWrites || length > maxLength) {
+  if (!step || stepLength > transactionLimits.valueLength || act.steps >= maxSteps || length > maxLength) {
     view.put(key, { ...act, state: "partial" });
     return;
   }
   const needsProof = mark.needsProof ?? step.records.some((record) => isCredential(record.key));
   view.put(keys.keptStep(mark.id, act.steps), step);
-  view.put(key, { ...act, steps: act.steps + 1, writes, length, ...(needsProof && { needsProof }) });
+  view.put(key, { ...act, steps: act.steps + 1, length, ...(needsProof && { needsProof }) });
 }
 
 /** Returns undefined if the command did something that no undo restores. */

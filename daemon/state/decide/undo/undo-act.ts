@@ -8,47 +8,52 @@ import { isTooOldToUndo, type KeptRecord, type KeptStep } from "#domain/undo.ts"
 import { type Key, keys } from "#state/storage/keys.ts";
 import { isTableHead, type TableHead } from "#state/storage/table-records.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import {
-  type CommandHeader,
-  type CommandOf,
-  type CommandTable,
-  type Done,
-  done,
-  usualRules,
-} from "../command-table.ts";
+import { type CommandHeader, type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendUndoneRow } from "../reports/audit.ts";
 import { isCount, listHistoryFields, listUncomparedFields } from "./restorable-records.ts";
+import { countStepsLeft, listPortion, listRestoredKeys } from "./undo-portions.ts";
+
+interface Progress {
+  readonly stepsLeft: number;
+}
 
 export interface UndoCommands {
-  /** Only the act's author may undo it, and only if they could still do it (`undo-rights.ts`). */
-  "undo-act": { input: { act: string }; answer: Done };
+  /**
+   * Only the act's author may undo it, and only if they could still do it (`undo-rights.ts`). For a large act it is
+   * sent again until no step is left (`undo-portions.ts`).
+   */
+  "undo-act": { input: { act: string }; answer: Progress };
 }
 
 export const undoCommands: CommandTable<UndoCommands> = {
   "undo-act": { decide: undoAct, isNew: true, ...usualRules.operator("none"), repeat: "idempotent" },
 };
 
-/** Lists an act's steps, oldest first. A step that named somebody who was erased since is undefined. */
-export const listKeptSteps = (view: View, id: string): (KeptStep | undefined)[] =>
-  Array.from({ length: view.get(keys.keptAct(id))?.steps ?? 0 }, (_, n) => view.peek(keys.keptStep(id, n)));
-
-function undoAct(command: CommandOf<UndoCommands>, view: View): Done | Refusal {
+function undoAct(command: CommandOf<UndoCommands>, view: View): Progress | Refusal {
   const act = view.get(keys.keptAct(command.act));
-  if (!act || isTooOldToUndo(act, view.at)) return refuse("cannot-undo", { old: 1 });
-  if (act.state === "undone") return done;
+  if (!act || (isTooOldToUndo(act, view.at) && !act.undoneSteps)) return refuse("cannot-undo", { old: 1 });
+  if (act.state === "undone") return { stepsLeft: 0 };
   if (act.state === "partial") return refuse("cannot-undo");
-  for (const step of listKeptSteps(view, command.act).reverse()) {
+  const portion = listPortion(view, command.act, act);
+  const restored = new Set(listRestoredKeys(view, command.act, act));
+  for (const step of portion) {
     if (!step) return refuse("cannot-undo", { erased: 1 });
     if (!isSameActor((step.command as CommandHeader).by, command.by))
       return refuse("account-authorization-failed");
-    const changed = step.records.find((record) => hasChangedSince(view, record));
+    const changed = step.records.find((record) => hasChangedSince(view, record, restored));
     if (changed) return explainChange(view, changed, step);
     // Each step has a view of its own, so that its audit rows show only its own values.
     view.part({ at: view.at }, (part) => restoreStep(part, command, step));
+    for (const { key } of step.records) restored.add(key);
   }
   view.addToCount(keys.config, 1);
-  view.put(keys.keptAct(command.act), { ...act, state: "undone" });
-  return done;
+  const stepsLeft = countStepsLeft(act) - portion.length;
+  const { undoneSteps: _earlier, ...kept } = act;
+  view.put(
+    keys.keptAct(command.act),
+    stepsLeft > 0 ? { ...kept, undoneSteps: act.steps - stepsLeft } : { ...kept, state: "undone" },
+  );
+  return { stepsLeft };
 }
 
 function restoreStep(view: View, command: CommandHeader, { records, audited }: KeptStep): void {
@@ -79,12 +84,12 @@ function toRestored(present: unknown, { key, before, after }: KeptRecord): unkno
 }
 
 /** Whether a record is no longer as the act left it. */
-function hasChangedSince(view: View, { key, after }: KeptRecord): boolean {
+function hasChangedSince(view: View, { key, after }: KeptRecord, restored: ReadonlySet<string>): boolean {
   if (isCount(key)) return false;
   // If this undo has written a table's head, the count of changes is its own.
   const ignored = [
     ...listUncomparedFields(key),
-    ...(isTableHead(key) && view.writes.has(key) ? ["changes"] : []),
+    ...(isTableHead(key) && restored.has(key) ? ["changes"] : []),
   ];
   const describe = (record: unknown): string | undefined => {
     if (!hasFields(record)) return JSON.stringify(record);

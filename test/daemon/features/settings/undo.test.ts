@@ -1,10 +1,11 @@
 // Tests the box's undo through the API: what comes back, when it is refused, and that it gives no right.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierName, PrinterName, SourceName } from "#domain/ids.ts";
+import type { CopierName, PrinterName, SourceName, UserId } from "#domain/ids.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { undoWithinMs } from "#domain/undo.ts";
+import { maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
   type ApiAnswer,
@@ -98,6 +99,57 @@ test("an act on many people is undone whole, or not at all if one of them was ch
   const { json } = await undo(it.web, act);
   assert.deepEqual([json.code, json.with], ["cannot-undo", { changed: "Ann Martin" }]);
   assert.deepEqual(await listDepartments(), ["letters", "letters"]);
+});
+
+/** Adds the most people that one action takes. */
+const addCrowd = ({ box }: ServedBox): UserId[] =>
+  Array.from({ length: maxActTargets }, (_, n) => {
+    const user = `p${n}` as UserId;
+    box.world.must({ name: "add-user", by, user, login: user, displayName: `Pupil ${n}`, limited: true });
+    return user;
+  });
+
+const countMembers = ({ box }: ServedBox, users: readonly UserId[], department: string): number =>
+  users.filter((id) => box.deps.accounting.query({ name: "user", id })?.department === department).length;
+
+test("an act on 500 people is undone in transactions that the store takes, with a row for each person", async () => {
+  await using it = await startFurnishedApi();
+  const users = addCrowd(it);
+  const act = await change(it.web, "POST users/acts", {
+    users,
+    what: { act: "department", department: "4A" },
+  });
+  assert.equal(countMembers(it, users, "4A"), 500);
+  const { revision } = it.box.world;
+  assert.deepEqual((await undo(it.web, act)).json, { done: true });
+  assert.equal(countMembers(it, users, "4A"), 0);
+  assert.equal(it.box.world.revision - revision, 3);
+  assert.equal(it.box.world.rows.filter((row) => row.kind === "audit" && row.undone).length, 500);
+});
+
+test("nobody of 500 people is restored if one in the last portion was changed again", async () => {
+  await using it = await startFurnishedApi();
+  const users = addCrowd(it);
+  const act = await change(it.web, "POST users/acts", {
+    users,
+    what: { act: "department", department: "4A" },
+  });
+  await change(it.web, "PATCH users/p0", { email: "p0@example.org" });
+  assert.match((await undo(it.web, act)).json.detail, /Pupil 0/);
+  assert.equal(countMembers(it, users, "4A"), 500);
+});
+
+test("an undo that stopped after its first portion goes on when it is asked for again", async () => {
+  await using it = await startFurnishedApi();
+  const users = addCrowd(it);
+  const partOf = { id: "large" };
+  for (const user of users)
+    it.box.world.must({ name: "change-user", by, user, change: { department: "4A" }, partOf });
+  const undoPortion = () => it.box.world.must({ name: "undo-act", by, act: partOf.id });
+  assert.deepEqual(undoPortion(), { stepsLeft: 254 });
+  it.box.world.now += undoWithinMs;
+  assert.deepEqual([undoPortion(), undoPortion()], [{ stepsLeft: 8 }, { stepsLeft: 0 }]);
+  assert.equal(countMembers(it, users, "4A"), 0);
 });
 
 test("a removed printer comes back into its terminal and its rights", async () => {

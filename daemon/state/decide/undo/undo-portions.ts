@@ -1,0 +1,57 @@
+// Divides the undo of a large act into portions that each fit into one transaction, and tries them all before the
+// first is stored.
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { KeptAct, KeptStep } from "#domain/undo.ts";
+import { type Key, keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import { transactionLimits } from "../store-limits.ts";
+
+/** Leaves room for what the undo reads and writes besides: counters, and the rights of its operator. */
+export const maxWrites = transactionLimits.operations - 20;
+/** A UTF-16 unit takes three bytes at most, and an undo writes only the earlier half of what is kept. */
+const maxLength = transactionLimits.valueBytes / 2;
+
+export const countStepsLeft = ({ steps, undoneSteps = 0 }: KeptAct): number => steps - undoneSteps;
+
+/** Lists the steps to undo next, newest first. A step that named somebody who was erased since is undefined. */
+export function listPortion(view: View, id: string, act: KeptAct): (KeptStep | undefined)[] {
+  const portion: (KeptStep | undefined)[] = [];
+  let [writes, length] = [0, 0];
+  for (let n = countStepsLeft(act) - 1; n >= 0; n--) {
+    const step = view.peek(keys.keptStep(id, n));
+    writes += step ? step.records.length + step.audited.length : 0;
+    length += step ? JSON.stringify(step).length : 0;
+    if (portion.length > 0 && (writes > maxWrites || length > maxLength)) break;
+    portion.push(step);
+  }
+  return portion;
+}
+
+/** Lists the keys that the earlier portions have restored. */
+export const listRestoredKeys = (view: View, id: string, act: KeptAct): string[] =>
+  Array.from({ length: act.undoneSteps ?? 0 }, (_, n) => view.peek(keys.keptStep(id, act.steps - 1 - n)))
+    .flatMap((step) => step?.records ?? [])
+    .map(({ key }) => key);
+
+/** Before the first of several portions, returns the refusal that any of them would get. It stores nothing. */
+export function checkEveryPortion(
+  view: View,
+  id: string,
+  decidePortion: (trial: View) => unknown,
+): Refusal | undefined {
+  const act = view.peek(keys.keptAct(id));
+  if (act?.state !== "kept" || act.undoneSteps || listPortion(view, id, act).length === act.steps)
+    return undefined;
+  const written = new Map<string, unknown>();
+  const read = (key: string) => ({
+    value: written.has(key) ? written.get(key) : view.peek(key as Key),
+    revision: 0,
+  });
+  for (;;) {
+    const trial = new View(read, view.stamp, view.past);
+    const outcome = decidePortion(trial);
+    if (isRefusal(outcome)) return outcome;
+    if (trial.get(keys.keptAct(id))?.state === "undone") return undefined;
+    for (const [key, value] of trial.writes) written.set(key, value);
+  }
+}
