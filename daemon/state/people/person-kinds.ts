@@ -225,12 +225,18 @@ export class PersonKinds<Kind extends object> {
 }
 
 /**
- * Makes the test of whether having no credit is normal: outside schools, and wherever credit is the payer that was
- * set and there is a way to add some.
+ * Makes the test of whether having no credit is normal. In a school, credit must be the payer that was set, and there
+ * must be a way to add some. In an office one of the two is enough. Elsewhere people always expect to pay.
  */
 export function createPrepayTest(state: StateReader): (choice: PurseChoice) => boolean {
-  const isSchool = kindOf(state.get(keys.establishment)) === "school";
-  const { tills, online } = listPlacesToPay(state);
-  return ({ purse, because }) =>
-    purse === "credit" && (!isSchool || (because !== "default" && (online || tills.length > 0)));
+  const kind = kindOf(state.get(keys.establishment));
+  const { tills, machine, online } = listPlacesToPay(state);
+  const canPay = online || tills.length > 0;
+  return ({ purse, because }) => {
+    if (purse !== "credit") return false;
+    const isSet = because !== "default";
+    if (kind === "school") return isSet && canPay;
+    // A box that is cut off lists no places to pay.
+    return kind !== "office" || isSet || canPay || machine === true || state.isAlone === true;
+  };
 }

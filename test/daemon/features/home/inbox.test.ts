@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { InboxView, TaskView } from "#features/home/service.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   type Endpoint,
   requestApi,
@@ -144,6 +145,18 @@ test("the home page flags a department with no way to pay, but not one user with
     { kind: "blocked", obstacle: "credit", people: 2, units: ["Vie scolaire"], moreUnits: 0 },
   ]);
   await post(it.socket, "users/lea/top-ups", { amount: 50_000, reason: "cash" });
+  assert.deepEqual(await listTasks(administrator, "blocked"), []);
+});
+
+test("an office's home page flags people whom nobody pays for, until they have a till to pay at", async () => {
+  await using it = await startFurnishedApi();
+  it.box.world.apply(new Map([[keys.establishment, { name: "Atelier", kind: "office" }]]));
+  for (const login of ["lea", "tom"]) addPerson(it, login, "Studio");
+  const administrator = await signInBrowser(it, "odile", ["administrator"]);
+  assert.partialDeepStrictEqual(await listTasks(administrator, "blocked"), [
+    { people: 2, units: ["Studio"] },
+  ]);
+  await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: { title: "Desk" } });
   assert.deepEqual(await listTasks(administrator, "blocked"), []);
 });
 
