@@ -4,8 +4,9 @@ import type { Contract } from "#contract.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
+import { isGrantExpired, splitRefundToGrants, sumOfGrants } from "#domain/money/grant.ts";
 import type { Actor, JobRow, MoneyRow } from "#domain/money/ledger.ts";
-import { money } from "#domain/money/money.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import { isOwnerless, listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
@@ -109,8 +110,22 @@ function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundableP
   };
 }
 
+/** Says how much of a refund would go back to free credit that has ended, and is therefore lost. */
+function measureLapsed(
+  { clock }: Pick<Core, "clock">,
+  { charge, whole }: JobCharge,
+  amount: Money,
+): { lapsed?: Money } {
+  const grants = splitRefundToGrants(charge?.grants ?? [], whole.paid, amount);
+  const lapsed = sumOfGrants(grants.filter((grant) => isGrantExpired(grant, clock.now())));
+  return lapsed > 0 ? { lapsed } : {};
+}
+
 /** Summarises a job's money: its price lines, what was refunded and what still can be. */
-export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow | undefined): JobMoney {
+export function summarizeJobMoney(
+  context: Pick<Core, "books" | "clock">,
+  ending: JobRow | undefined,
+): JobMoney {
   const charges = ending ? chargesOfJob(context, ending) : [];
   const charge = charges[0]?.charge;
   const refunds = charges.flatMap(({ refund }) => refund ?? []);
@@ -126,7 +141,9 @@ export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow |
     ...(charge?.lines ? { lines: listPriceLines(context, charge) } : {}),
     ...(refunds.length > 0 ? { givenBack: sum(({ legs }) => legs[0]?.amount) } : {}),
     ...(pagesGivenBack > 0 ? { pagesGivenBack } : {}),
-    ...(open && open.whole.paid > 0 ? { refundable: open.whole.paid } : {}),
+    ...(open && open.whole.paid > 0
+      ? { refundable: open.whole.paid, ...measureLapsed(context, open, open.whole.paid) }
+      : {}),
     ...(open ? { refundablePages: refundablePagesOf(open) } : {}),
     ...(open && amount > 0 ? { movable: { charge: open.id, purse: payerOfCharge(open), amount } } : {}),
     ...(movedFrom ? { moved: { from: movedFrom, reason } } : {}),
@@ -181,5 +198,10 @@ export async function refundJob(
   const outcome = await core.accounting.execute(command);
   if (isRefusal(outcome))
     return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
-  return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };
+  return {
+    givenBack: amount,
+    pages: refundedPages(whole, command).pages,
+    ...measureLapsed(core, found, amount),
+    ...outcome,
+  };
 }

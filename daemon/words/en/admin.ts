@@ -248,6 +248,7 @@ export const admin = {
   "admin.job.refunded-pages": { one: "{n} page", other: "{n} pages" },
   "admin.job.refund.amount": "Amount to refund",
   "admin.job.refund.hint": "Once only, VAT included",
+  "admin.job.refund.lapsed": "{amount} was paid with free credit that has ended, and does not come back.",
   "admin.job.by": "Deleted or stopped by",
 
   "admin.ledger.hint": "Every movement of money. Nobody can change them.",

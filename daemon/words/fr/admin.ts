@@ -252,6 +252,7 @@ export const admin: Translation<typeof english> = {
   "admin.job.refunded-pages": { one: "{n} page", other: "{n} pages" },
   "admin.job.refund.amount": "Montant à rembourser",
   "admin.job.refund.hint": "Une seule fois, TVA comprise",
+  "admin.job.refund.lapsed": "La part payée avec une dotation terminée ({amount}) ne revient pas.",
   "admin.job.by": "Supprimée ou arrêtée par",
 
   "admin.ledger.hint": "Tous les mouvements d'argent. Personne ne peut les modifier.",

@@ -1,6 +1,6 @@
 // Refunds all or part of a job, in money and in pages, including its VAT. A job is refunded only once, with a
 // reason that is recorded in the ledger.
-import { Divider, NumberInput, Text } from "@mantine/core";
+import { Alert, Divider, NumberInput, Text } from "@mantine/core";
 import type { JobMoney } from "#features/credit/routes/refunds.ts";
 import type { JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -12,7 +12,7 @@ import { checkRefundSize, colorRangeOf, priceOfPages, refundedPages } from "#wor
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Charge = NonNullable<JobMoney["refundablePages"]> &
-  Required<Pick<JobMoney, "lines">> & { readonly paid: number };
+  Required<Pick<JobMoney, "lines">> & { readonly paid: number; readonly lapsed: number };
 
 /** Formats a refund's amount and pages, omitting whichever is zero. */
 export const formatRefund = (
@@ -27,8 +27,8 @@ export const formatRefund = (
 
 /** Refund form. Renders nothing if no page was printed or the job was already refunded. */
 export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
-  const { id, refundable: paid = 0, refundablePages: pages, lines = [] } = job;
-  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines }} />;
+  const { id, refundable: paid = 0, refundablePages: pages, lines = [], lapsed = 0 } = job;
+  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines, lapsed }} />;
 }
 
 /** The counts and the amount are absent until the user types them. */
@@ -119,6 +119,9 @@ function RefundForm({ job, whole }: { readonly job: string; readonly whole: Char
           onAmount={size.setAmount}
           disabled={save.isPending}
         />
+      )}
+      {whole.lapsed > 0 && (
+        <Alert color="yellow">{say("admin.job.refund.lapsed", { amount: money(whole.lapsed) })}</Alert>
       )}
       <ReasonInput {...form.bind("reason")} disabled={save.isPending} />
       <FormFoot

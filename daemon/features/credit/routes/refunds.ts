@@ -7,6 +7,11 @@ export const jobMoney = z.object({
   lines: z.array(priceLine).exactOptional().describe("The itemised prices that make up the charge."),
   givenBack: moneyOut.exactOptional().describe("Refunded part of the charge."),
   refundable: moneyOut.exactOptional().describe("Amount that the job's owner paid and can still get back."),
+  lapsed: moneyOut
+    .exactOptional()
+    .describe(
+      "The part that was paid with free credit that has ended. Its refund adds nothing to the balance.",
+    ),
   pagesGivenBack: z.int().exactOptional().describe("Pages that were refunded."),
   refundablePages: z
     .object({

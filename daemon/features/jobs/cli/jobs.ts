@@ -103,8 +103,9 @@ export const jobCommands = noun("job", [
       reason: reasonOption.required(),
     },
     route: "PUT /api/v1/jobs/{job}/refund",
-    show: async ({ say, money, client }, { givenBack, pages: n }, { id, pages, colorPages }) => [
+    show: async ({ say, money, client }, { givenBack, lapsed, pages: n }, { id, pages, colorPages }) => [
       givenBack > 0 && say("cli.job-refunded", { number: id, amount: money(givenBack) }),
+      lapsed !== undefined && say("admin.job.refund.lapsed", { amount: money(lapsed) }),
       (givenBack === 0 || (pages ?? colorPages) !== undefined) && say("cli.job-refunded-pages", { n }),
       await mentionRest({ say, client }, id),
     ],

@@ -342,7 +342,12 @@ export const jobRoutes = defineRoutes("jobs", {
         .describe("Which charge to refund, if the job has several. Defaults to the first."),
       reason: text,
     }),
-    answer: z.object({ givenBack: moneyOut, pages: z.int(), balance: moneyOut }),
+    answer: z.object({
+      givenBack: moneyOut,
+      pages: z.int(),
+      balance: moneyOut,
+      lapsed: jobMoney.shape.lapsed,
+    }),
   },
   "PUT /api/v1/jobs/{job}/payer": {
     summary: {
