@@ -15,11 +15,17 @@ export interface NamedPerson {
 export type HarmFacts =
   /** They could print a page before, or lacked only credit. With `isColor`, black pages still print. */
   | { readonly kind: "cannot-print"; readonly obstacle: Obstacle; readonly isColor?: true }
-  /** Documents that wait could no longer be printed. The people are their owners. */
+  /** Documents that wait could no longer be printed. The people are their owners. Also a queue that loses its last printer. */
   | { readonly kind: "documents"; readonly queue: QueueName }
   /** Money could no longer be spent: that of people who leave, or that of the `budget` with this title. */
   | { readonly kind: "money"; readonly budget?: string }
-  | { readonly kind: "payer"; readonly before: PagePayer; readonly after: PagePayer }
+  /** With `behind`, these people are also in the harm `cannot-print` with this obstacle. */
+  | {
+      readonly kind: "payer";
+      readonly before: PagePayer;
+      readonly after: PagePayer;
+      readonly behind?: Obstacle;
+    }
   /** The price of an A4 page, at the machine where it changes most. */
   | {
       readonly kind: "price";
@@ -27,6 +33,7 @@ export type HarmFacts =
       readonly isColor: boolean;
       readonly before: Money;
       readonly after: Money;
+      readonly behind?: Obstacle;
     };
 
 /** Worst first. */

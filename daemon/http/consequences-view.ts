@@ -5,7 +5,13 @@ import type { QueueName } from "#domain/ids.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import type { AuditValue } from "#domain/reports/audit-changes.ts";
 import { findAuditedField } from "#state/fields/audited-records.ts";
-import { describeHarm, describeLine, type HarmReader, summarizeLine } from "#words/consequences.ts";
+import {
+  describeHarm,
+  describeLine,
+  gatherStrips,
+  type HarmReader,
+  summarizeLine,
+} from "#words/consequences.ts";
 import { type Language, say } from "#words/index.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import { formatValue, readChange, type ValueReader } from "./audited-values.ts";
@@ -24,10 +30,10 @@ export function toConsequencesView(
   { isPast = false, hidesPeople }: Wording = {},
 ): ConsequencesView {
   const reader = { ...core, language, titleOf: createTitleLookup(core) };
-  const harms = found.harms.map((harm) => {
+  const harms = gatherStrips(found.harms).map(([harm, ...alongside]) => {
     const people = hidesPeople ? [] : [...harm.people];
     const groups = harm.leftGroups.map((group) => reader.titleOf("group", group));
-    const words = describeHarm({ ...reader, isPast }, { ...harm, people }, groups);
+    const words = describeHarm({ ...reader, isPast }, [{ ...harm, people }, ...alongside], groups);
     const remedy = (harm.kind === "documents" && findQueueRemedy(reader, harm.queue)) || words.remedy;
     return { kind: harm.kind, count: harm.count, ...words, remedy, people, leftGroups: [...harm.leftGroups] };
   });

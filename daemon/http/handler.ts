@@ -87,12 +87,27 @@ type RequiredChecks<R> =
   | (R extends { readonly reauthentication: "conditional" } ? "needsReauthentication" : never)
   | (R extends { readonly approval: "when-large" } ? "measure" : never);
 
+/** Another form of a request, which may harm fewer people. `query` is added to the request's own. */
+export interface Remedy {
+  readonly label: string;
+  readonly query: Readonly<Record<string, string>>;
+}
+
+interface Remedies<R, Context> {
+  /** The best comes first. The preview offers the first that helps in a rehearsal. */
+  readonly listRemedies: (context: Context, call: Call<R>) => readonly Remedy[];
+}
+
 /**
  * What a feature registers for a route. This is a plain handler function, unless the route requires a
  * recently typed password or an approval. Then it is the handler together with its `Checks`.
  */
 type HandlerEntry<R, Context> = [RequiredChecks<R>] extends [never]
-  ? Handler<R, Context>
+  ?
+      | Handler<R, Context>
+      | (R extends { readonly rehearsable: true }
+          ? Remedies<R, Context> & { readonly handle: Handler<R, Context> }
+          : never)
   : Pick<Checks<R, Context>, RequiredChecks<R>> & { readonly handle: Handler<R, Context> };
 
 export type Handlers<Routes, Context = Core> = {
@@ -103,7 +118,7 @@ export type Handlers<Routes, Context = Core> = {
  * A handler and its checks without the route-specific types, so that the server can run any route in the same
  * way.
  */
-export type Endpoint<Context = Core> = Partial<Checks<Route, Context>> & {
+export type Endpoint<Context = Core> = Partial<Checks<Route, Context> & Remedies<Route, Context>> & {
   readonly handle: Handler<Route, Context>;
 };
 

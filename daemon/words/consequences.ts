@@ -30,8 +30,36 @@ function summarizeNames(language: Language, names: readonly string[], count: num
   return shown.length === 0 ? "" : new Intl.ListFormat(localeOf(language)).format([...shown, ...others]);
 }
 
+/** A harm, and the lesser ones that befall the same people. */
+type Strip = readonly [Harm, ...Harm[]];
+
+const isAboutPages = ({ kind }: Harm): boolean =>
+  kind === "cannot-print" || kind === "payer" || kind === "price";
+const describePeople = ({ count, people }: Harm): string => `${count} ${people.map(({ id }) => id)}`;
+
+function isToldWith(worse: Harm, harm: Harm): boolean {
+  if ("behind" in harm && worse.kind === "cannot-print" && !worse.isColor)
+    return worse.obstacle === harm.behind;
+  return isAboutPages(worse) && isAboutPages(harm) && describePeople(worse) === describePeople(harm);
+}
+
+/** Gives the same people one strip. `harms` has the worst first. */
+export function gatherStrips(harms: readonly Harm[]): Strip[] {
+  const strips: [Harm, ...Harm[]][] = [];
+  for (const harm of harms) {
+    const strip = strips.find(([worse]) => isToldWith(worse, harm));
+    if (strip) strip.push(harm);
+    else strips.push([harm]);
+  }
+  return strips;
+}
+
 /** `groups` are the titles of the groups that the people leave. */
-export function describeHarm(reader: HarmReader, harm: Harm, groups: readonly string[]): HarmWords {
+export function describeHarm(
+  reader: HarmReader,
+  [harm, ...alongside]: Strip,
+  groups: readonly string[],
+): HarmWords {
   const { language } = reader;
   const { details, ...words } = describeFacts(reader, harm);
   const people = harm.people.map(({ name }) => name);
@@ -40,7 +68,11 @@ export function describeHarm(reader: HarmReader, harm: Harm, groups: readonly st
     groups.length === 0
       ? []
       : [say(language, "harm.left-groups", { n: groups.length, groups: groups.join(", ") })];
-  return { ...words, details: [...names, ...left, ...details] };
+  const more = alongside.flatMap((each) => {
+    const { sentence, details: facts } = describeFacts(reader, each);
+    return each.count === harm.count && facts.length > 0 ? facts : [`${sentence}.`, ...facts];
+  });
+  return { ...words, details: [...names, ...left, ...details, ...more] };
 }
 
 function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): HarmWords {
@@ -60,8 +92,11 @@ function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): 
       };
     case "documents":
       return {
-        sentence: say(language, `harm.documents${tense}`, { n: harm.total }),
-        details: [say(language, "harm.documents.queue", { queue: harm.queue })],
+        sentence:
+          harm.total === 0
+            ? say(language, `harm.empty-queue${tense}`, { queue: harm.queue })
+            : say(language, `harm.documents${tense}`, { n: harm.total }),
+        details: harm.total === 0 ? [] : [say(language, "harm.documents.queue", { queue: harm.queue })],
         remedy: { label: say(language, "harm.documents.fix"), path: "/admin/jobs" },
       };
     case "money": {

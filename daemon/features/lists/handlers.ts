@@ -11,7 +11,7 @@ import { parsePriceList, savePrice, withStaleRemoved } from "#features/printers/
 import { priceRoutes } from "#features/printers/routes.ts";
 import { withActiveOrClosedUser, withUser } from "#http/find-user.ts";
 import type { Call, Handlers } from "#http/handler.ts";
-import { type Importing, markIfHeld, rehearse } from "#http/previews.ts";
+import { describeConsequences, type Importing, markIfHeld, rehearse } from "#http/previews.ts";
 import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
@@ -71,9 +71,16 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
   },
 
   "POST /api/v1/imports/accounts/preview": async (context, call) => {
-    const result = await importAccounts(rehearse(context), call);
+    const tried = rehearse(context);
+    const result = await importAccounts(tried, call);
     if (isRefusal(result)) return result;
-    return { ...result.counts, columns: [...result.columns], ...markIfHeld(context, result.size) };
+    const consequences = await describeConsequences(tried, call.language);
+    return {
+      ...result.counts,
+      columns: [...result.columns],
+      consequences,
+      ...markIfHeld(context, result.size),
+    };
   },
 
   "POST /api/v1/imports/accounts": {
@@ -87,7 +94,7 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     },
   },
 
-  "POST /api/v1/prices/preview": async (context, { document, query, by, language }) => {
+  "POST /api/v1/prices/preview": async (context, { document, query, by, language, maySeePeople }) => {
     const { accounting, clock, currency } = context;
     const sheet = await openList(document, clock);
     if (isRefusal(sheet)) return sheet;
@@ -121,6 +128,7 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     return {
       columns: [...table.columns],
       prices,
+      consequences: await describeConsequences(rehearsal, language, { hidesPeople: maySeePeople === false }),
       refused: describeRefusedRows(language, "import.price", refused, context),
       ignored,
       unused,

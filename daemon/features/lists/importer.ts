@@ -36,7 +36,7 @@ import { lacksRight, toRefusedRow } from "./reading/refused-rows.ts";
 import {
   type CodeChange,
   type ImportRecord,
-  ImportRecords,
+  type ImportRecords,
   type PastImport,
   type ProfileChange,
   type ProfilePart,
@@ -142,7 +142,7 @@ export class PeopleImporter {
     return new PeopleImporter({
       ...deps,
       isRehearsal,
-      records: new ImportRecords(),
+      records: this.#deps.records.toReadOnly(),
       pins: { add, takeBack: async () => new Map() },
     });
   }

@@ -100,13 +100,21 @@ const scopeKeyOf = (record: ImportRecord | undefined): string => JSON.stringify(
 /** Stores the records of recent imports and tracks which imports are running. */
 export class ImportRecords {
   readonly #directory: string;
+  readonly #isReadOnly: boolean;
   readonly #underWay = new Set<string>();
   /** The scope of each import, which saves reading its long record again. */
   readonly #scopes = new Map<string, string>();
 
-  /** Without a directory nothing is stored, as befits a rehearsal. */
-  constructor(directory = "") {
+  constructor(directory: string, isReadOnly = false) {
     this.#directory = directory;
+    this.#isReadOnly = isReadOnly;
+  }
+
+  /** Returns the same records for a rehearsal, which reads them and stores nothing. */
+  toReadOnly(): ImportRecords {
+    const records = new ImportRecords(this.#directory, true);
+    for (const id of this.#underWay) records.#underWay.add(id);
+    return records;
   }
 
   /**
@@ -127,7 +135,7 @@ export class ImportRecords {
 
   /** Reads an import's record. Returns undefined if there is none within `reach`, or the import is still running. */
   async read(id: string, reach?: RoleScope): Promise<ImportRecord | undefined> {
-    if (this.#underWay.has(id) || this.#directory === "") return undefined;
+    if (this.#underWay.has(id)) return undefined;
     try {
       const record = (await readLongJsonFile(this.#file(id))) as unknown as ImportRecord;
       return isSubScope(record.within, reach) ? record : undefined;
@@ -142,7 +150,9 @@ export class ImportRecords {
     if (record) await this.#write(id, { ...record, ...fields });
   }
 
-  delete = (id: string): Promise<void> => rm(this.#file(id), { force: true });
+  async delete(id: string): Promise<void> {
+    if (!this.#isReadOnly) await rm(this.#file(id), { force: true });
+  }
 
   /** Imports that can be undone, newest first. */
   async past(reach?: RoleScope): Promise<readonly PastImport[]> {
@@ -170,7 +180,7 @@ export class ImportRecords {
   #file = (id: string): string => join(this.#directory, `${id}.json`);
 
   async #write(id: string, record: ImportRecord): Promise<void> {
-    if (this.#directory === "") return;
+    if (this.#isReadOnly) return;
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     await replaceLongJsonFile(this.#file(id), record);
     this.#scopes.set(id, scopeKeyOf(record));

@@ -17,6 +17,7 @@ import { removeQueue, saveQueue } from "./queue-setup.ts";
 import type { PrinterView } from "./routes/printers.ts";
 import type { routes } from "./routes.ts";
 import type { PrintersContext } from "./service.ts";
+import { listSuccessors } from "./successors.ts";
 import { findUnexplainedPages } from "./unexplained-pages-view.ts";
 import { buildPriceView, buildPrinterView, buildQueueView, zoneFindingView } from "./views.ts";
 
@@ -107,8 +108,7 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     return { printer: view, reached: problem === undefined, ...defined({ sentence: warning }) };
   },
 
-  "DELETE /api/v1/printers/{printer}": (context, { params, by }) =>
-    removePrinter(context, params.printer, by),
+  "DELETE /api/v1/printers/{printer}": { handle: removePrinter, listRemedies: listSuccessors },
 
   "POST /api/v1/printers/{printer}/test-page": (context, { params, by }) =>
     context.accounting.query({ name: "printer", printer: params.printer })

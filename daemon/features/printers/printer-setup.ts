@@ -27,6 +27,7 @@ import { parsePrinterLogin } from "./printer-login.ts";
 import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 
+export type PrinterRemoval = Call<(typeof printerRoutes)["DELETE /api/v1/printers/{printer}"]>;
 type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 
 /**
@@ -103,13 +104,23 @@ export function probePrinter(
  * Removes a printer. The result's `kept` holds the printer's settings, calibration and habits, encrypted, so that
  * the removal can be undone.
  */
-export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
+export async function removePrinter(core: Core, { params: { printer: name }, query, by }: PrinterRemoval) {
   const printer = core.accounting.query({ name: "printer", printer: name });
   const usedBy = core.accounting
     .query({ name: "queues" })
     .filter((queue) => queue.printers.includes(name))
     .map((queue) => queue.name);
-  const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
+  const { successor, leaveQueues } = query;
+  // A caller who may not take it out of its queues is told which of them have it.
+  const mayLeave = !core.scope && core.accounting.query({ name: "every-box-updated" });
+  const leavesQueues = successor !== undefined || (leaveQueues && mayLeave) ? true : undefined;
+  const outcome = await core.accounting.execute({
+    name: "remove-printer",
+    by,
+    printer: name,
+    usedBy,
+    ...defined({ leavesQueues, successor }),
+  });
   if (isRefusal(outcome)) return outcome;
   const { evidence, countsNothing, calibration, habits } = printer ?? {};
   const sealedSettings = core.secrets.encrypt(

@@ -12,6 +12,10 @@ const harm = z.object({
   remedy: z.object({
     label: z.string(),
     path: z.string().describe("The page of the console at which the cause is mended."),
+    query: z
+      .record(z.string(), z.string())
+      .exactOptional()
+      .describe("If present, the remedy is the same request with these parameters added."),
   }),
 });
 

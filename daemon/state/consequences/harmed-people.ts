@@ -133,6 +133,15 @@ function comparePrices(before: Terms["prices"], after: Terms["prices"]): HarmFac
   });
 }
 
+/** The payer and prices of somebody who cannot print any more are told with that harm. */
+function markFollowers(found: readonly HarmFacts[]): readonly HarmFacts[] {
+  const [worst] = found;
+  if (worst?.kind !== "cannot-print" || worst.isColor) return found;
+  return found.map((facts) =>
+    facts.kind === "payer" || facts.kind === "price" ? { ...facts, behind: worst.obstacle } : facts,
+  );
+}
+
 /** Somebody who comes or leaves is in the lines of the change, and is not harmed here. */
 export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: HarmList): LongWork<void> {
   const [before, after] = [new Side(states.before), new Side(states.after)];
@@ -160,7 +169,7 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
     if (found.length === 0) continue;
     const kept = groupsOf(after.state, now.user);
     const leftGroups = groupsOf(before.state, old.user).filter((group) => !kept.includes(group));
-    for (const facts of found) harms.add(facts, { user: now.user, leftGroups });
+    for (const facts of markFollowers(found)) harms.add(facts, { user: now.user, leftGroups });
   }
 }
 

@@ -31,6 +31,9 @@ export function* findStrandedDocuments(
   inScope: InScope,
   harms: HarmList,
 ): LongWork<void> {
+  for (const { name, printers } of inScope(undefined) ? after.scan("/q/queue/") : [])
+    if (printers.length === 0 && before.get(keys.queue(name))?.printers.length)
+      harms.add({ kind: "documents", queue: name }, {});
   for (const job of [...after.jobs.all()]) {
     const owner = job.sender.user;
     if (!isHeld(job) || !inScope(owner)) continue;

@@ -15,7 +15,14 @@ export interface Mention extends Named {
 /** A thing that is removed. Its `heirs` take its place wherever its name would only be dropped. */
 export interface Removed extends Named {
   readonly heirs?: readonly string[];
+  /** Set if the operator lets it go although a reference with `toSuccessor` would refuse. */
+  readonly isReleased?: boolean;
+  /** Takes its place in those references. */
+  readonly successor?: string | undefined;
 }
+
+export const refusesRemoval = ({ onRemoval, toSuccessor }: AnyReference, { isReleased }: Removed): boolean =>
+  onRemoval === "refuse" && !(toSuccessor && isReleased);
 
 /** A group is one group whatever its capitals and accents. */
 export const isSameThing = (a: Named, b: Named): boolean =>
@@ -109,17 +116,39 @@ function dropFromFields(parent: Fields, fields: object, removed: Removed, unmet:
         : dropFromFields(value, described, removed, unmet);
     for (const reference of references ?? []) {
       const isRemoved = (name: string): boolean => isSameThing({ kind: reference.names, name }, removed);
-      if (!isFollowing(reference) || !listNames(parent, field, reference).some(isRemoved)) continue;
-      const rest = dropName(value, isRemoved, removed.heirs ?? []);
+      const yields = reference.onRemoval === "refuse" && !refusesRemoval(reference, removed);
+      if (!isFollowing(reference) && !yields) continue;
+      if (!listNames(parent, field, reference).some(isRemoved)) continue;
+      const successor = reference.toSuccessor && removed.successor;
+      const passed = successor ? addSuccessor(value, isRemoved, successor, reference) : value;
+      const rest =
+        successor && typeof value === "string" ? successor : dropName(passed, isRemoved, removed.heirs ?? []);
       const isDropped =
         reference.onRemoval === "drop" ||
-        (reference.onRemoval === "switch-off" && Array.isArray(rest) && rest.length > 0);
+        yields ||
+        (reference.onRemoval === "switch-off" && [rest ?? []].flat().length > 0);
       if (!isDropped) unmet.push(reference);
       else if (rest === undefined) delete changed[field];
       else changed[field] = rest;
     }
   }
   return changed;
+}
+
+/** Puts the successor beside the removed name in a list or a map, unless it is there already. */
+function addSuccessor(
+  value: unknown,
+  isRemoved: (name: string) => boolean,
+  successor: string,
+  { toSuccessor }: AnyReference,
+): unknown {
+  if (Array.isArray(value))
+    return value.includes(successor)
+      ? value
+      : value.flatMap((name) => (isRemoved(name) ? [name, successor] : name));
+  if (!isObject(value)) return value;
+  const [, entry] = Object.entries(value).find(([name]) => isRemoved(name)) ?? [];
+  return toSuccessor === true || toSuccessor?.(entry as object) ? { [successor]: entry, ...value } : value;
 }
 
 function dropName(value: unknown, isRemoved: (name: string) => boolean, heirs: readonly string[]): unknown {

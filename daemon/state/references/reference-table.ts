@@ -32,6 +32,8 @@ const drops = (names: NamedKind) => ({ names, onRemoval: "drop" }) as const;
 const ends = (names: NamedKind) => ({ names, onRemoval: "end" }) as const;
 const switchesRuleOff = (names: NamedKind) =>
   ({ names, onRemoval: "switch-off", off: { off: true } }) as const;
+const orSuccessor = <R extends object>(reference: R) => ({ ...reference, toSuccessor: true }) as const;
+const allowsSomething = (ticks: object): boolean => Object.values(ticks).includes(true);
 const reportsLeaver = { names: "user", onRemoval: "report", off: { off: true } } as const;
 
 const isKind =
@@ -71,7 +73,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     act: "queue set",
     fields: {
       name: "own-name",
-      printers: refuses("printer"),
+      printers: orSuccessor(refuses("printer")),
       driver: { printers: { name: ends("printer") } },
     },
   },
@@ -94,7 +96,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     nameOf: byName,
     keyOf: ({ name }) => keys.terminal(name),
     act: "terminal set",
-    fields: { name: "own-name", printers: drops("printer") },
+    fields: { name: "own-name", printers: orSuccessor(drops("printer")) },
   },
   "/q/screen/": {
     thing: "screen",
@@ -145,11 +147,12 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
           // A rule holds for every spelling of a department, of which a removal takes only one.
           departments: "kept",
           queues: switchesRuleOff("queue"),
+          // What a rule forbids or charges at one machine is not imposed on its successor.
           printers: switchesRuleOff("machine"),
         },
         users: reportsLeaver,
         action: {
-          printer: switchesRuleOff("printer"),
+          printer: orSuccessor(switchesRuleOff("printer")),
           activity: switchesRuleOff("activity"),
           // Without its approvers a rule goes on refusing, where switching it off would let everything print.
           approver: { name: "kept", user: reportsLeaver },
@@ -162,7 +165,11 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     nameOf: byGroup,
     act: "right set",
     // A group of printers has no record that could be removed.
-    fields: { group: ends("group"), printers: drops("machine"), printerGroups: "kept" },
+    fields: {
+      group: ends("group"),
+      printers: { ...drops("machine"), toSuccessor: allowsSomething },
+      printerGroups: "kept",
+    },
   },
   "group-quotas": {
     thing: "quota",

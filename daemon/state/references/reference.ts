@@ -26,6 +26,11 @@ export type Reference<Parent = never> = OnRemoval & {
   readonly only?: (parent: Parent) => boolean;
   /** The name that an absent field stands for. */
   readonly otherwise?: (parent: Parent) => string | undefined;
+  /**
+   * If the operator names a successor, it takes the place of the removed thing. In a map it keeps an entry of its
+   * own, and else gets the removed one's if that passes the test.
+   */
+  readonly toSuccessor?: true | ((entry: object) => boolean);
 };
 
 /**

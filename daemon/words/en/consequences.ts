@@ -7,6 +7,7 @@ export const consequences = {
   "consequences.unnamed": { one: "And {n} other", other: "And {n} others" },
   "consequences.question": "{act} “{subject}”?",
   "consequences.rename": "Rename",
+  "consequences.change": "Change",
   "consequences.history": "Its history stays in the reports and the ledger.",
   "consequences.anyway": "{act} anyway",
 
@@ -35,6 +36,9 @@ export const consequences = {
   "harm.documents.queue": "Queue: {queue}.",
   "harm.documents.fix": "See the documents",
   "harm.documents.add-printer": "Add a printer to the queue",
+  "harm.empty-queue": "The queue {queue} would have no printer left",
+  "harm.empty-queue.done": "The queue {queue} has no printer left",
+  "harm.replace": "Replace {old} with {name}",
   "harm.credit": {
     one: "{amount} would be left in a closed account",
     other: "{amount} would be left in {n} closed accounts",

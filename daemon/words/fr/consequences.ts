@@ -9,6 +9,7 @@ export const consequences: Translation<typeof english> = {
   "consequences.unnamed": { one: "Et {n} autre", other: "Et {n} autres" },
   "consequences.question": "{act} « {subject} » ?",
   "consequences.rename": "Renommer",
+  "consequences.change": "Modifier",
   "consequences.history": "Son historique reste dans les rapports et les comptes.",
   "consequences.anyway": "{act} quand même",
 
@@ -40,6 +41,9 @@ export const consequences: Translation<typeof english> = {
   "harm.documents.queue": "File : {queue}.",
   "harm.documents.fix": "Voir les documents",
   "harm.documents.add-printer": "Ajouter une imprimante à la file",
+  "harm.empty-queue": "La file {queue} n'aurait plus d'imprimante",
+  "harm.empty-queue.done": "La file {queue} n'a plus d'imprimante",
+  "harm.replace": "Remplacer {old} par {name}",
   "harm.credit": {
     one: "Il resterait {amount} sur un compte fermé",
     other: "Il resterait {amount} sur {n} comptes fermés",

@@ -27,14 +27,15 @@ const change = (user: string, fields: Command<"change-user">["change"]): Command
 });
 const moves = ["ben", "cleo"].map((user) => change(user, { department: "Art" }));
 
-test("the harms come first, with names and a remedy, and then a line for each kind of change", () => {
+test("the harms come first, with each person in one strip, and then a line for each kind of change", () => {
   const { text, harms, isSimple } = describe(moves);
   assert.deepEqual(text, [
     "! 1 person could no longer print",
     "  cleo.",
     "  No budget, credit or free pages.",
-    "! 2 people would have another payer",
-    "  ben and cleo.",
+    "  Who pays: the budget Lettres → their own credit.",
+    "! 1 person would have another payer",
+    "  ben.",
     "  Who pays: the budget Lettres → their own credit.",
     "- 2 people change department",
     "  ben: Lettres → Art · cleo: Lettres → Art",

@@ -45,6 +45,38 @@ test("a preview needs the permission of its route, and names nobody to a caller 
   assert.doesNotMatch(text, /Ann Martin/);
 });
 
+test("the preview of removing a group's payer names who would pay for themselves", async () => {
+  await using it = await startFurnishedApi();
+  await requestApi(it.web, "PATCH", "/api/v1/users/ann", { body: { groups: ["staff"] } });
+  await requestApi(it.web, "PUT", "/api/v1/payers/group/staff", { body: { pays: "establishment" } });
+  const { json } = await preview(it.web, "DELETE", "payers/group/staff");
+  assert.deepEqual(json.harms[0].details, ["Ann Martin.", "Who pays: the establishment → their own credit."]);
+});
+
+const upload = (endpoint: Endpoint, path: string, list: string) =>
+  requestApi(endpoint, "POST", `/api/v1/${path}`, {
+    headers: { ...english, "content-type": "application/octet-stream" },
+    raw: list,
+  });
+
+test("a price list's preview shows old and new prices, in one strip for the same people", async () => {
+  await using it = await startFurnishedApi();
+  const { json } = await upload(it.web, "prices/preview", "name;black;colour\ndefault;0.06;0.25\n");
+  assert.deepEqual(
+    (json.consequences as ConsequencesView).harms.map(({ details }) => details),
+    [["Ann Martin.", "A black A4 page: €0.05 → €0.06.", "A colour A4 page: €0.20 → €0.25."]],
+  );
+});
+
+test("the preview of undoing an import says whose accounts close, and leaves the import to be undone", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = (await upload(it.web, "imports", "login;name\nbob;Bob\ncleo;Cleo\n")).json;
+  assert.deepEqual(listSentences((await preview(it.web, "DELETE", `imports/${id}`)).json), [
+    "2 accounts are closed",
+  ]);
+  assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/imports/${id}`)).json.undone, 2);
+});
+
 test("a route that is not rehearsable has no preview", async () => {
   await using it = await startFurnishedApi();
   assert.equal((await preview(it.web, "DELETE", "users/ann/data")).json.code, "no-such-route");

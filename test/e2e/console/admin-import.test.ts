@@ -215,7 +215,9 @@ test("PaperCut's shared accounts are imported as billing codes with a budget, in
   ];
   await page.getByLabel("Ou collez une liste").fill(list.join("\n"));
   await page.getByRole("button", { name: "Lire la liste" }).click();
-  await page.getByText("3 comptes à ajouter · 2 personnes rattachées · 1 sans limite").waitFor();
+  const panel = page.getByRole("region", { name: "Ce que cela change" });
+  for (const line of [/3 activités/, /3 budgets/, /2 personnes changent d'activité/, /1 sans limite/])
+    await panel.getByText(line).first().waitFor();
   await page.getByText("Sans compte ici : fantome.").waitFor();
   await picture("admin-import-accounts");
   await page.setViewportSize({ width: 390, height: 844 });

@@ -128,8 +128,12 @@ test("the console prints a free, logged test page or explains why not, and finds
   await picture("admin-test-page-refused");
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name: "Retirer" }).click();
-  // must be the new refusal, not the previous action's
-  await page.getByText("sert encore (file : ").waitFor();
+  await page
+    .getByText(/n'aurait plus d'imprimante/)
+    .first()
+    .waitFor();
+  assert.equal(await page.getByText(/La page de test n'est pas sortie/).count(), 0);
+  await page.getByRole("dialog").getByRole("button", { name: "Annuler" }).click();
   assert.deepEqual(await fetchEndedJobs(box), []);
   const { lines } = await box.client.call("GET /api/v1/log", { query: { text: "test page odile" } });
   assert.deepEqual(

@@ -65,3 +65,38 @@ test("the console says what a change does, and a harmful one is made only anyway
   await page.getByRole("button", { name: "Clôturer quand même" }).click();
   await untilEqual("the department to close", isClosed, true);
 });
+
+test("a printer that is the last of its queue is replaced by another, and the undo brings it back", {
+  skip: needs("window"),
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "arts" },
+    body: { uri, title: "Arts" },
+  });
+  await box.client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "couleur" },
+    body: { mode: "pull", printers: ["arts"] },
+  });
+  const listPrinters = async () =>
+    (await box.client.call("GET /api/v1/queues", {})).queues
+      .find(({ name }) => name === "couleur")
+      ?.printers.join();
+  const { page, picture } = await consoleOn("/admin/printers/arts");
+  await page.getByRole("button", { name: "Autres actions" }).click();
+  await page.getByRole("menuitem", { name: "Retirer" }).click();
+  const panel = page.getByRole("region", { name: "Ce que cela change" });
+  await panel.getByText("La file couleur n'aurait plus d'imprimante").waitFor();
+  await picture("consequences-printer");
+  await panel.getByRole("button", { name: /^Remplacer Arts par/ }).click();
+  await panel.getByRole("button", { name: "Modifier" }).waitFor();
+  await picture("consequences-printer-replaced");
+  assert.equal(await listPrinters(), "arts");
+  await page.getByRole("button", { name: "Retirer", exact: true }).click();
+  await untilEqual("the queue to get the successor", listPrinters, "hall");
+  await page.getByText(/Arts.*retirée/).waitFor();
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await untilEqual("the queue to get its printer back", listPrinters, "arts");
+});

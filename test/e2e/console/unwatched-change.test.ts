@@ -67,8 +67,5 @@ test("a push by SCIM takes somebody off their budget, and a task names them", as
     return inbox.tasks.find((each) => each.kind === "change");
   });
   assert.match(task.cause, /cloud/);
-  assert.match(
-    task.consequences.harms.find(({ kind }) => kind === "payer")?.details.join() ?? "",
-    /nora.*Registry/s,
-  );
+  assert.match(task.consequences.harms[0]?.details.join() ?? "", /nora.*Registry/s);
 });

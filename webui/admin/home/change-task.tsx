@@ -4,15 +4,10 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Consequences } from "../parts/consequences.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { TaskButton, TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
-
-const Consequences = lazySection(
-  () => import("../parts/consequences.tsx").then((file) => file.Consequences),
-  160,
-);
 
 export function ChangeTask({ task: { id, at, cause, consequences } }: TaskOf<"change">) {
   const { say } = useWords();

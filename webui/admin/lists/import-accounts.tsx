@@ -9,6 +9,7 @@ import { ActionRow } from "#shared/buttons.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Consequences } from "../parts/consequences.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
@@ -100,23 +101,22 @@ function ImportSummary({
 }: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
   const { say } = useWords();
   const bringIn = useImport(asked, kind, close);
-  const { added, changed, members, unlimited, refused } = preview;
-  const counts = [
-    added > 0 && say("import.accounts.added", { n: added }),
-    changed > 0 && say("import.accounts.changed", { n: changed }),
-    members > 0 && say("import.accounts.members", { n: members }),
-    unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
-  ].filter((each) => each !== false);
+  const { added, changed, members, unlimited, refused, consequences } = preview;
   const hasNoChanges = added + changed + members === 0;
   return (
     <>
-      <Text fw={550} role="status">
-        {hasNoChanges && refused.length === 0 ? say("import.accounts.nothing") : counts.join(" · ")}
-      </Text>
+      <Consequences
+        view={consequences}
+        stays={unlimited > 0 ? say("import.accounts.unlimited", { n: unlimited }) : undefined}
+      />
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />
       <ApprovalNotice {...preview} />
-      <ActionRow action={bringIn} variant="filled" disabled={hasNoChanges}>
+      <ActionRow
+        action={bringIn}
+        variant={consequences.harms.length > 0 ? "default" : "filled"}
+        disabled={hasNoChanges}
+      >
         {say("import.accounts.go", { n: added + changed + preview.unchanged })}
       </ActionRow>
     </>

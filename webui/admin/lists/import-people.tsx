@@ -1,7 +1,7 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconPlus, IconTableImport, IconUsersPlus } from "@tabler/icons-react";
-import { Fragment, useState } from "react";
+import { useState } from "react";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { useAction, useToast } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -79,7 +79,7 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
 export function PastImports() {
   const { say, money } = useWords();
   const { data } = useApi("GET /api/v1/imports", { refetchInterval: 5_000 });
-  const { ask, asked, notice } = useImportUndo();
+  const { ask, isPending, notice } = useImportUndo();
   const { imports = [], pins = 0 } = data ?? {};
   if (imports.length + pins === 0) return notice;
   return (
@@ -87,26 +87,23 @@ export function PastImports() {
       <Text fw={550}>{say("import.past")}</Text>
       {pins > 0 && <Text role="status">{say("import.pins", { n: pins })}</Text>}
       {imports.map(({ id, at, added, changed, units, credit, partial }) => (
-        <Fragment key={id}>
-          <Group justify="space-between" wrap="nowrap">
-            <div>
-              <RelativeTime at={at} />
-              <Text size="sm">
-                {units === undefined
-                  ? say("import.past.counts", { added, changed })
-                  : say("import.accounts.past", { n: units })}
-                {credit !== undefined && ` · ${say("import.past.credit", { amount: money(credit) })}`}
-                {partial && ` · ${say("import.past.partial")}`}
-              </Text>
-            </div>
-            <Button variant="default" onClick={() => ask(id)}>
-              {say("page.undo")}
-            </Button>
-          </Group>
-          {asked === id && notice}
-        </Fragment>
+        <Group key={id} justify="space-between" wrap="nowrap">
+          <div>
+            <RelativeTime at={at} />
+            <Text size="sm">
+              {units === undefined
+                ? say("import.past.counts", { added, changed })
+                : say("import.accounts.past", { n: units })}
+              {credit !== undefined && ` · ${say("import.past.credit", { amount: money(credit) })}`}
+              {partial && ` · ${say("import.past.partial")}`}
+            </Text>
+          </div>
+          <Button variant="default" disabled={isPending} onClick={() => ask(id)}>
+            {say("page.undo")}
+          </Button>
+        </Group>
       ))}
-      {asked === undefined && notice}
+      {notice}
     </Stack>
   );
 }

@@ -1,10 +1,10 @@
 // The panel "What this changes" for a list of people, with the remedy of keeping people in a group.
-import { Anchor, Button } from "@mantine/core";
-import { IconArrowRight, IconCheck, IconPlus } from "@tabler/icons-react";
+import { Button } from "@mantine/core";
+import { IconArrowRight, IconPlus } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { HarmView } from "#http/schemas/consequences.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { ConsequenceLine, Consequences } from "../parts/consequences.tsx";
+import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequences.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
 
 export function ListConsequences({
@@ -38,25 +38,15 @@ export function ListConsequences({
     );
   };
   const remedies = keptGroups.map(({ name, title: group, staying, joining }) => (
-    <ConsequenceLine
+    <TakenRemedy
       key={name}
-      Icon={IconCheck}
       sentence={say(staying > 0 ? "import.keep.staying" : "import.keep.joining", {
         n: staying || joining,
         group,
       })}
       summary={staying > 0 && joining > 0 ? say("import.keep.joining", { n: joining, group }) : undefined}
-      beside={
-        <Anchor
-          component="button"
-          type="button"
-          size="sm"
-          fw={500}
-          onClick={() => keep(kept.filter((each) => each !== name))}
-        >
-          {say("import.keep.change")}
-        </Anchor>
-      }
+      label={say("import.keep.change")}
+      giveUp={() => keep(kept.filter((each) => each !== name))}
     />
   ));
   // A first PIN or an amount changes no record that the panel compares.

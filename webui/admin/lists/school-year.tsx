@@ -238,7 +238,11 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
       <Group>
         {begin.data ? (
           !undo.isDone && (
-            <Button variant="default" onClick={() => undo.ask(begin.data?.id)}>
+            <Button
+              variant="default"
+              disabled={undo.isPending}
+              onClick={() => begin.data && undo.ask(begin.data.id)}
+            >
               {say("year.undo")}
             </Button>
           )

@@ -4,6 +4,7 @@ import {
   type Icon,
   IconAlertTriangle,
   IconArrowRight,
+  IconCheck,
   IconChevronDown,
   IconEqual,
   IconMinus,
@@ -109,6 +110,22 @@ function ChangeLine({ line: { way, count, sentence, summary, named } }: { readon
       {named.length > 2 && <FirstFew items={rows} rest={unnamed} />}
     </ConsequenceLine>
   );
+}
+
+interface TakenProps extends Pick<LineProps, "sentence" | "summary"> {
+  /** The text of the link that gives the remedy up. */
+  readonly label: string;
+  readonly giveUp: () => void;
+}
+
+/** The line of a remedy that is part of the plan. */
+export function TakenRemedy({ label, giveUp, ...line }: TakenProps) {
+  const change = (
+    <Anchor component="button" type="button" size="sm" fw={500} onClick={giveUp}>
+      {label}
+    </Anchor>
+  );
+  return <ConsequenceLine Icon={IconCheck} {...line} beside={change} />;
 }
 
 interface LineProps {

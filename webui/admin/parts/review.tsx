@@ -2,12 +2,12 @@
 import { Button, Group, Modal } from "@mantine/core";
 import { createContext, type ReactNode, use, useState } from "react";
 import type { RehearsableRoute, RouteName } from "#contract.ts";
-import type { ConsequencesView } from "#http/schemas/consequences.ts";
+import type { ConsequencesView, HarmView } from "#http/schemas/consequences.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { previewRouteOf } from "#words/preview-route.ts";
-import { Consequences } from "./consequences.tsx";
+import { Consequences, TakenRemedy } from "./consequences.tsx";
 
 /** Above drawers, and below the dialog for re-authentication. */
 const zIndex = 250;
@@ -19,37 +19,55 @@ export const fetchPreview = <N extends RehearsableRoute>(route: N, input: ApiInp
 interface ReviewWords {
   /** The button's verb, such as "Remove". */
   readonly act: string;
-  /** The name of what it acts on. */
-  readonly subject: string;
+  /** The name of what it acts on. Without it, the verb alone is the title. */
+  readonly subject?: string;
   /** One sentence on what stays as it is. */
   readonly stays?: string;
+  /** For a request that cannot be undone, and is therefore always asked about: the button that gives it up. */
+  readonly keep?: string;
+  /** Is called before the dialog opens. */
+  readonly onAsk?: () => void;
 }
+
+type Remedy = HarmView["remedy"];
 
 interface Question extends ReviewWords {
   readonly view: ConsequencesView;
+  readonly taken: Remedy | undefined;
 }
 
-const AskContext = createContext<(question: Question) => Promise<boolean>>(async () => false);
+/** Whether the reader confirms, or else the remedy with which they want to see the request again. */
+type Reply = boolean | { readonly remedy: Remedy | undefined };
 
-/** Resolves to whether the request is to be sent. */
+const AskContext = createContext<(question: Question) => Promise<Reply>>(async () => false);
+
+/** Resolves to the input to send, with the remedy that the reader took. Undefined if they give it up. */
 type Review = <N extends RehearsableRoute>(
   route: N,
   input: ApiInput<N>,
   words: ReviewWords,
-) => Promise<boolean>;
+) => Promise<ApiInput<N> | undefined>;
 
 export function useReview(): Review {
   const ask = use(AskContext);
   return async (route, input, words) => {
-    let view = await fetchPreview(route, input);
-    while (!view.isSimple) {
-      if (!(await ask({ ...words, view }))) return false;
+    let planned = input;
+    let taken: Remedy | undefined;
+    let view = await fetchPreview(route, planned);
+    if (view.isSimple && !words.keep) return planned;
+    words.onAsk?.();
+    for (;;) {
+      const reply = await ask({ ...words, view, taken });
+      if (!reply) return undefined;
+      if (reply !== true) {
+        taken = reply.remedy;
+        planned = { ...input, query: { ...(input as RequestParts).query, ...taken?.query } };
+      }
       // If the site has changed while the reader was reading, they are asked again.
       const read = JSON.stringify(view);
-      view = await fetchPreview(route, input);
-      if (JSON.stringify(view) === read) break;
+      view = await fetchPreview(route, planned);
+      if (reply === true && JSON.stringify(view) === read) return planned;
     }
-    return true;
   };
 }
 
@@ -60,16 +78,18 @@ interface PlainAction {
   readonly error: unknown;
 }
 
-/** Puts the review of its request before an action. */
+/** Puts the review of its request before an action, which gets the input that the reader has confirmed. */
 export function useReviewed<N extends RehearsableRoute>(
-  action: PlainAction,
+  action: Omit<PlainAction, "mutate"> & {
+    readonly mutate: PlainAction["mutate"] | ((input: NoInfer<ApiInput<N>>) => void);
+  },
   route: N,
   input: ApiInput<N>,
   words: ReviewWords,
 ): PlainAction {
   const review = useReview();
   const asking = useAction(() => review(route, input, words), {
-    onSuccess: (isConfirmed) => isConfirmed && action.mutate(),
+    onSuccess: (confirmed) => confirmed && action.mutate(confirmed),
     refetch: false,
   });
   return {
@@ -87,12 +107,12 @@ export function useReviewed<N extends RehearsableRoute>(
 }
 
 export function ReviewProvider({ children }: { readonly children: ReactNode }) {
-  const [open, setOpen] = useState<Question & { readonly resolve: (isConfirmed: boolean) => void }>();
+  const [open, setOpen] = useState<Question & { readonly resolve: (reply: Reply) => void }>();
   const [ask] = useState(
-    () => (question: Question) => new Promise<boolean>((resolve) => setOpen({ ...question, resolve })),
+    () => (question: Question) => new Promise<Reply>((resolve) => setOpen({ ...question, resolve })),
   );
-  const answer = (isConfirmed: boolean): void => {
-    open?.resolve(isConfirmed);
+  const answer = (reply: Reply): void => {
+    open?.resolve(reply);
     setOpen(undefined);
   };
   return (
@@ -108,21 +128,36 @@ export function ReviewProvider({ children }: { readonly children: ReactNode }) {
   );
 }
 
-function ReviewBody(props: Question & { readonly answer: (isConfirmed: boolean) => void }) {
-  const { act, subject, stays, view, answer } = props;
+function ReviewBody(props: Question & { readonly answer: (reply: Reply) => void }) {
+  const { act, subject, stays, keep, view, taken, answer } = props;
   const { say } = useWords();
   const isHarmful = view.harms.length > 0;
   return (
     <>
       <Group justify="space-between" wrap="nowrap" px="md" py="sm">
         <Modal.Title fw={600} fz="lg" className="wraps">
-          {say("consequences.question", { act, subject })}
+          {subject === undefined ? act : say("consequences.question", { act, subject })}
         </Modal.Title>
         <Modal.CloseButton aria-label={say("page.close")} />
       </Group>
       {/* A remedy's link leads away, which gives up the request. */}
       <Modal.Body onClick={({ target }) => (target as Element).closest("a") && answer(false)}>
-        <Consequences view={view} stays={stays} />
+        <Consequences
+          view={view}
+          stays={stays}
+          remedyOf={({ remedy }) =>
+            remedy.query && <Button onClick={() => answer({ remedy })}>{remedy.label}</Button>
+          }
+          above={
+            taken && (
+              <TakenRemedy
+                sentence={taken.label}
+                label={say("consequences.change")}
+                giveUp={() => answer({ remedy: undefined })}
+              />
+            )
+          }
+        />
       </Modal.Body>
       <Group
         justify="flex-end"
@@ -135,7 +170,7 @@ function ReviewBody(props: Question & { readonly answer: (isConfirmed: boolean) 
         style={{ borderTop: "1px solid var(--quoin-line)" }}
       >
         <Button variant="subtle" color="gray" onClick={() => answer(false)}>
-          {say("page.cancel")}
+          {keep ?? say("page.cancel")}
         </Button>
         <Button variant={isHarmful ? "default" : "filled"} onClick={() => answer(true)}>
           {isHarmful ? say("consequences.anyway", { act }) : act}

@@ -27,6 +27,16 @@ import { AccountTaughtNames } from "./account-taught-names.tsx";
 const releaseModes = ["default", "manual", "automatic"] as const;
 const maxNameLength = maxLengthOf("PATCH /api/v1/users/{login}", "name");
 
+/** Renames, and the fields that decide rights, payer and prices. */
+const reviewedFields: readonly (keyof UserView)[] = [
+  "login",
+  "name",
+  "groups",
+  "department",
+  "site",
+  "activities",
+];
+
 interface Props {
   readonly user: UserView;
 }
@@ -43,8 +53,8 @@ function useField(user: UserView, field: keyof UserView) {
     const route = "PATCH /api/v1/users/{login}";
     const body = { [field]: typeof value === "string" ? value.trim() : value, version };
     const input = { params: { login: user.login }, body };
-    const isRename = field === "login" || field === "name";
-    if (!isRename || (await review(route, input, { act: say("consequences.rename"), subject: user.name })))
+    const act = say(field === "login" || field === "name" ? "consequences.rename" : "consequences.change");
+    if (!reviewedFields.includes(field) || (await review(route, input, { act, subject: user.name })))
       await callApi(route, input);
   };
   return <Value,>(value: Value, format: (value: Value) => string, note?: string) => {

@@ -3,7 +3,7 @@ import { ActionIcon, Button, Group, Text } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useLocation } from "wouter";
 import type { UnitDetails } from "#features/people/routes/units.ts";
-import { useAction } from "#shared/actions.ts";
+import { useAction, useToast } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton } from "#shared/forms/form.tsx";
@@ -15,8 +15,9 @@ import { useDepartmentGroup } from "../parts/class-groups.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { useReview } from "../parts/review.tsx";
 import { undoOf } from "../parts/undo.ts";
-import { saveUnit, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { saveUnit, saveUnitRoute, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 
 interface Move {
@@ -24,12 +25,12 @@ interface Move {
   readonly isInside: boolean;
 }
 
-/** Puts a group into `parent` or takes it out, and keeps its other parents. */
-async function moveGroup(parent: string, { child, isInside }: Move): Promise<object> {
+/** Returns the change that puts a group into `parent` or takes it out, and keeps its other parents. */
+async function planMove(parent: string, { child, isInside }: Move) {
   const { units } = await callApi("GET /api/v1/groups", { query: { search: child, limit: 1000 } });
   const { parents = [], version = 0 } = units.find(({ name }) => name === child) ?? {};
   const others = parents.filter((name) => foldForSearch(name) !== foldForSearch(parent));
-  return saveUnit("group", child, { parents: isInside ? [...others, parent] : others, version });
+  return { parents: isInside ? [...others, parent] : others, version };
 }
 
 export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
@@ -38,15 +39,20 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const { titleOf } = useUnitNames("group");
   const form = useFields({ typed: "" });
   const { typed } = form.values;
-  const nest = useAction((move: Move) => moveGroup(unit.name, move), {
-    onSuccess: () => form.reset(),
-    toast: (answer, { child, isInside }) => {
-      const names = { name: titleOf(child), unit: unitTitle(unit) };
-      return {
-        sentence: say(isInside ? "group.children.added" : "group.children.removed", names),
-        undo: undoOf(answer),
-      };
-    },
+  const review = useReview();
+  const showToast = useToast();
+  const nest = useAction(async (move: Move) => {
+    const { child, isInside } = move;
+    const names = { name: titleOf(child), unit: unitTitle(unit) };
+    const body = await planMove(unit.name, move);
+    const words = { act: say("consequences.change"), subject: names.name };
+    if (!(await review(saveUnitRoute("group"), { params: { name: child }, body }, words))) return;
+    const answer = await saveUnit("group", child, body);
+    form.reset();
+    showToast({
+      sentence: say(isInside ? "group.children.added" : "group.children.removed", names),
+      undo: undoOf(answer),
+    });
   });
   if (!mayChange && !unit.groups) return null;
   return (

@@ -41,8 +41,12 @@ function useSaving(unit: UnitView) {
   const review = useReview();
   const mayChange = usePermissions()("local.change");
   const save = async (body: Partial<UnitChange>): Promise<void> => {
-    const words = { act: say("consequences.rename"), subject: unitTitle(unit) };
-    if (body.title === undefined || (await review(saveUnitRoute(kind), { params: { name }, body }, words)))
+    const act = say("title" in body ? "consequences.rename" : "consequences.change");
+    const isReviewed = "title" in body || "parents" in body || "department" in body;
+    if (
+      !isReviewed ||
+      (await review(saveUnitRoute(kind), { params: { name }, body }, { act, subject: unitTitle(unit) }))
+    )
       await saveUnit(kind, name, body);
   };
   return (field: keyof UnitChange) => ({

@@ -13,6 +13,7 @@ import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { useReviewed } from "../parts/review.tsx";
 import { quotaSpans } from "./quota-form.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
@@ -52,7 +53,13 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
     { params, body: { amount: amount ?? 0, span, adds } },
     close,
   );
-  const remove = useApiAction("DELETE /api/v1/grants/{group}", { params }, close);
+  const removal = useApiAction("DELETE /api/v1/grants/{group}", { params }, close);
+  const remove = useReviewed(
+    removal,
+    "DELETE /api/v1/grants/{group}",
+    { params },
+    { act: say("grant.remove") },
+  );
   const isReady = amount !== undefined && amount > 0;
   return (
     <Form action={save} isReady={isReady} gap="sm">

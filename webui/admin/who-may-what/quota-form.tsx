@@ -9,7 +9,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { defined } from "#words/defined.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
-import { useAsOpened, WordForm } from "./cards/sentence.tsx";
+import { useAsOpened, useWordRemoval, WordForm } from "./cards/sentence.tsx";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
 
@@ -38,13 +38,14 @@ export function QuotaForm({ owner, offers, isDeferred }: FormProps) {
   });
   const { limits, sheets, span, pays, now } = form.values;
   const params = { kind: owner.kind ?? "group", name: quota?.name ?? owner.name } as const;
+  const remove = useWordRemoval("DELETE /api/v1/quotas/{kind}/{name}", { params });
   const offer = pays === "cap" ? {} : { offered: true, beyond: pays };
   const body = { ...defined(limits), sheets, span, now, ...offer, version: quota?.version ?? 0 };
   const isEmpty = Object.values(limits).every((limit) => limit === undefined);
   return (
     <WordForm
       save={isEmpty ? undefined : () => callApi("PUT /api/v1/quotas/{kind}/{name}", { params, body })}
-      remove={quota && (() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }))}
+      remove={quota && remove}
     >
       <SimpleGrid cols={2} spacing="xs">
         {(["pages", "color"] as const).map((unit) => (

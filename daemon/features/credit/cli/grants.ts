@@ -67,6 +67,7 @@ export const grantCommands = noun("grant", [
   }),
   command("remove <group>", {
     route: "DELETE /api/v1/grants/{group}",
+    rehearsable: true,
     done: "cli.grant-removed",
   }),
 ]);

@@ -92,6 +92,7 @@ export const grantRoutes = defineRoutes("people", {
     summary: { en: "Stop a group's recurring grant", fr: "Arrêter la dotation d'un groupe" },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: group,
     answer: done,
   },

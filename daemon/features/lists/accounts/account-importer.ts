@@ -20,7 +20,7 @@ import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { type Language, say } from "#words/index.ts";
 import { forEachConcurrently } from "../concurrency.ts";
 import { type CreditSums, completeSums } from "../credit/credit-sums.ts";
-import { ImportRecords } from "../undo-records.ts";
+import type { ImportRecords } from "../undo-records.ts";
 import { type AccountStep, planAccounts } from "./account-plan.ts";
 import {
   type AccountField,
@@ -77,7 +77,7 @@ export class AccountImporter {
 
   /** Returns an importer that acts with the caller's session. */
   within({ accounting, isRehearsal }: Importing): AccountImporter {
-    const records = isRehearsal ? new ImportRecords() : this.#deps.records;
+    const records = isRehearsal ? this.#deps.records.toReadOnly() : this.#deps.records;
     return new AccountImporter({ ...this.#deps, accounting, records });
   }
 

@@ -8,12 +8,14 @@ import {
   type Fields,
   flag,
   type Output,
+  previewRequest,
   text,
   usageError,
 } from "#cli/declare.ts";
 import { formatSkippedInput, readFileArgument, warnOfSkippedRows } from "#cli/list-files.ts";
 import { spans } from "#domain/calendar.ts";
 import { mentionUnaskedActivities } from "#features/people/cli.ts";
+import { listConsequences } from "#words/consequences.ts";
 import { keptPeopleSentences } from "#words/kept-people.ts";
 import { accountUnits } from "../accounts/shared-accounts.ts";
 import { creditProducts } from "../reading/import-fields.ts";
@@ -43,6 +45,11 @@ export const importCommand = command("import [file]", {
     const importsPeople = file !== undefined && kind === undefined;
     if (!importsPeople && (slips !== undefined || mailLinks)) throw usageError("cli.usage.import-slips");
     if (model !== undefined) return writeModelList(context, model);
+    if (undo !== undefined && dryRun)
+      return previewRequest(context, "DELETE /api/v1/imports/{import}", {
+        params: { import: undo },
+        query: { login },
+      });
     if (undo !== undefined) return undoImport(context, undo, login);
     if (file === undefined) return listPastImports(context);
     if (kind) return importAccounts(context, file, dryRun, { kind, span, columns: query.columns });
@@ -92,6 +99,7 @@ async function importAccounts(
   if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
     say(dryRun ? "cli.import.would" : "cli.import.done", value),
+    "consequences" in value && listConsequences(context.language, value.consequences),
     say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
     formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),

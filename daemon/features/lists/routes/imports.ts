@@ -136,6 +136,7 @@ export const accountsPreview = z
   .object({
     columns: listColumns(accountField),
     needsApproval,
+    consequences: consequencesView,
     ...accountCounts,
   })
   .meta({ id: "SharedAccountsPreview" });
@@ -166,6 +167,7 @@ export const priceListPreview = z
       .describe(
         "The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3.",
       ),
+    consequences: consequencesView,
     refused: z.array(refusedRow),
     ...unusedFields,
   })
@@ -283,6 +285,7 @@ export const importRoutes = defineRoutes("people", {
     reauthentication: "always",
     approval: "when-large",
     repeat: "runs-again",
+    rehearsable: true,
     params: z.object({ import: z.uuid() }),
     query: z.strictObject({
       login: typedLogin

@@ -77,7 +77,6 @@ export const imports = {
   "import.accounts": "Import shared accounts",
   "import.accounts.hint": "Balances become budgets, and their people become members.",
   "import.accounts.go": { one: "Import {n} account", other: "Import {n} accounts" },
-  "import.accounts.nothing": "Everything in this list is up to date.",
   "import.accounts.done": {
     one: "{added} added, {n} person joined.",
     other: "{added} added, {n} people joined.",
@@ -86,8 +85,6 @@ export const imports = {
     one: "Import undone. {n} stays: already in use.",
     other: "Import undone. {n} stay: already in use.",
   },
-  "import.accounts.added": { one: "{n} account to add", other: "{n} accounts to add" },
-  "import.accounts.changed": { one: "{n} new budget", other: "{n} new budgets" },
   "import.accounts.members": { one: "{n} person joins", other: "{n} people join" },
   "import.accounts.unlimited": { one: "{n} without a limit", other: "{n} without a limit" },
   "import.accounts.remarks": { one: "{n} row to check", other: "{n} rows to check" },
@@ -120,9 +117,8 @@ export const imports = {
   "import.row": "Row {row}",
   "import.go": { one: "Import {n} person", other: "Import {n} people" },
   "import.done": "{added} added, {changed} updated.",
-  "import.undo.ask":
-    "Undo this import? The accounts that it added close for good, except those already in use.",
   "import.undo.go": "Undo the import",
+  "import.undo.ask": "The accounts that it added close for good, except those already in use.",
   "import.undo.keep": "Keep the import",
   "import.undone": "{undone} taken back, {kept} unchanged.",
   "import.kept.closed": "Already closed, which no undo reverses: {names}.",

@@ -81,7 +81,6 @@ export const imports: Translation<typeof english> = {
   "import.accounts": "Importer des comptes partagés",
   "import.accounts.hint": "Les soldes deviennent des budgets, et leurs utilisateurs des membres.",
   "import.accounts.go": { one: "Importer {n} compte", other: "Importer {n} comptes" },
-  "import.accounts.nothing": "Tout est à jour dans cette liste.",
   "import.accounts.done": {
     one: "{added} ajoutés, {n} personne rattachée.",
     other: "{added} ajoutés, {n} personnes rattachées.",
@@ -90,8 +89,6 @@ export const imports: Translation<typeof english> = {
     one: "Import annulé. {n} reste : déjà utilisé.",
     other: "Import annulé. {n} restent : déjà utilisés.",
   },
-  "import.accounts.added": { one: "{n} compte à ajouter", other: "{n} comptes à ajouter" },
-  "import.accounts.changed": { one: "{n} nouveau budget", other: "{n} nouveaux budgets" },
   "import.accounts.members": { one: "{n} personne rattachée", other: "{n} personnes rattachées" },
   "import.accounts.unlimited": { one: "{n} sans limite", other: "{n} sans limite" },
   "import.accounts.remarks": { one: "{n} ligne à vérifier", other: "{n} lignes à vérifier" },
@@ -125,9 +122,8 @@ export const imports: Translation<typeof english> = {
   "import.row": "Ligne {row}",
   "import.go": { one: "Importer {n} personne", other: "Importer {n} personnes" },
   "import.done": "{added} ajoutées, {changed} modifiées.",
-  "import.undo.ask":
-    "Annuler cet import ? Les comptes qu'il a créés seront fermés définitivement, sauf ceux déjà utilisés.",
   "import.undo.go": "Annuler l'import",
+  "import.undo.ask": "Les comptes qu'il a ajoutés sont fermés pour de bon, sauf ceux qui servent déjà.",
   "import.undo.keep": "Garder l'import",
   "import.undone": "{undone} annulées, {kept} inchangées.",
   "import.kept.closed": "Compte déjà fermé, et qui le reste : {names}.",

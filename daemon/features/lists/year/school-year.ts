@@ -24,7 +24,7 @@ import type {
   PlannedImport,
 } from "../importer.ts";
 import { toRefusedRow } from "../reading/refused-rows.ts";
-import { ImportRecords, type YearRecord } from "../undo-records.ts";
+import type { ImportRecords, YearRecord } from "../undo-records.ts";
 import type { PersonRow } from "../user-import-plan.ts";
 
 export interface YearChoices extends ImportChoices {
@@ -63,7 +63,7 @@ export interface PlannedYear extends PlannedImport {
 
 interface SchoolYearDeps extends CreditImportDeps, Pick<Core, "scope"> {
   readonly importer: Pick<PeopleImporter, "findRecord" | "plan" | "carryOut" | "undo" | "within">;
-  readonly records: Pick<ImportRecords, "extend">;
+  readonly records: Pick<ImportRecords, "extend" | "toReadOnly">;
   readonly now: () => number;
   readonly zone: string;
 }
@@ -85,7 +85,7 @@ export class SchoolYear {
       ...this.#deps,
       accounting,
       importer: this.#deps.importer.within(caller),
-      ...defined({ scope, records: isRehearsal && new ImportRecords() }),
+      ...defined({ scope, records: isRehearsal && this.#deps.records.toReadOnly() }),
     });
   }
 

@@ -16,6 +16,7 @@ import { splitList } from "#cli/input.ts";
 import { formatSkippedInput } from "#cli/list-files.ts";
 import { defined } from "#domain/defined.ts";
 import { forEachAmount, priceAmounts } from "#domain/jobs/charges/price.ts";
+import { listConsequences } from "#words/consequences.ts";
 import { formatPercent, readPercent } from "#words/format.ts";
 import { localeOf } from "#words/languages.ts";
 import {
@@ -100,6 +101,7 @@ export const priceCommands = noun("price", [
       ]);
       const lines = [
         rows.length === 0 ? say("import.prices.none") : rows,
+        dryRun && rows.length > 0 && listConsequences(context.language, value.consequences),
         formatSkippedInput(say, value),
         !dryRun && rows.length > 0 && say("import.prices.done", { n: rows.length }),
       ];

@@ -129,6 +129,7 @@ export const printerCommands = noun("printer", [
     show: formatPrinterDetails,
   }),
   command("remove <name>", {
+    options: { successor: text("cli.option.successor") },
     route: "DELETE /api/v1/printers/{printer}",
     rehearsable: true,
     json: ({ kept: _, ...removed }) => removed,

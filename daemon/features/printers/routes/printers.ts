@@ -364,13 +364,26 @@ export const printerRoutes = defineRoutes("printers", {
   },
   "DELETE /api/v1/printers/{printer}": {
     summary: {
-      en: "Remove a printer no queue uses",
-      fr: "Retirer une imprimante dont aucune file ne se sert",
+      en: "Remove a printer that no queue uses, or take it out of its queues too",
+      fr: "Retirer une imprimante dont aucune file ne se sert, ou la sortir aussi de ses files",
     },
     permission: "printers.change",
     ...usualSafeguards,
     rehearsable: true,
     params: printer,
+    query: z.strictObject({
+      leaveQueues: z
+        .stringbool()
+        .exactOptional()
+        .describe(
+          "Takes the printer out of its queues, even if it is their last. Not for an administrator of some sites.",
+        ),
+      successor: printerName
+        .exactOptional()
+        .describe(
+          "The printer that takes its place in queues, at terminals, in the rules that send documents to it, and in rights.",
+        ),
+    }),
     answer: removalResponse,
   },
   "POST /api/v1/printers/{printer}/test-page": {

@@ -59,6 +59,7 @@ export const budgetCommands = noun("budget", [
   command("remove-member <who> <login>", {
     options: { who },
     route: "DELETE /api/v1/budgets/{kind}/{name}/members/{login}",
+    rehearsable: true,
     show: ({ say }, _, { who, login }) => say("budget.member.removed", { login, name: who.name }),
   }),
   command("set <who>", {

@@ -22,6 +22,7 @@ export const payerCommands = noun("payer", [
   command("remove <who>", {
     options: { who },
     route: "DELETE /api/v1/payers/{kind}/{name}",
+    rehearsable: true,
     show: ({ say }, _, { who }) => say("cli.payer.removed", who),
   }),
   command("list", {

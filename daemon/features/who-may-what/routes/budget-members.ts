@@ -73,6 +73,7 @@ export const budgetMemberRoutes = defineRoutes("me", {
     subject: "books",
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: memberParams,
     answer: changedMember,
   },

@@ -75,6 +75,7 @@ export const payerRoutes = defineRoutes("people", {
     },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     answer: done,
   },

@@ -127,6 +127,7 @@ export const quotaRoutes = defineRoutes("people", {
     summary: { en: "Remove a quota", fr: "Retirer un quota" },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params,
     answer: done,
   },

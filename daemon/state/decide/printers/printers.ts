@@ -20,6 +20,7 @@ import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import { findLimitedReach } from "../access/limited-reach.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
@@ -66,8 +67,18 @@ export interface PrinterCommands {
     } & PageEvidence;
     answer: Done;
   };
-  /** Only a box of the previous release reads `usedBy`, the queues that have the printer. */
-  "remove-printer": { input: { printer: PrinterName; usedBy?: readonly QueueName[] }; answer: Done };
+  "remove-printer": {
+    input: {
+      printer: PrinterName;
+      /** The queues that have the printer. Only a box of the previous release reads it. */
+      usedBy?: readonly QueueName[];
+      /** Takes it out of its queues, which otherwise refuse the removal. */
+      leavesQueues?: true;
+      /** With `leavesQueues`: the printer that takes its place, where the table of references says so. */
+      successor?: PrinterName;
+    };
+    answer: Done;
+  };
 }
 
 /**
@@ -80,7 +91,12 @@ export const printerCommands: CommandTable<PrinterCommands> = {
   "set-printer": { decide: setPrinter, ...usualRules.operator("printers.change") },
   // Any box may send this, because it observes its own printers' counters.
   "report-printer": { decide: reportPrinter, ...usualRules.anyBox("printers.change") },
-  "remove-printer": { decide: removePrinter, ...usualRules.operator("printers.change") },
+  "remove-printer": {
+    decide: removePrinter,
+    ...usualRules.operator("printers.change"),
+    // A successor gets rights and rules, which a technician may not give.
+    permission: ({ successor }) => (successor === undefined ? "printers.change" : "settings.change"),
+  },
 };
 
 type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;
@@ -230,7 +246,13 @@ function describeDevice(
 
 function removePrinter(command: Command<"remove-printer">, view: View): Done | Refusal {
   if (!view.get(keys.printer(command.printer))) return notFound("printer", command.printer);
+  const { leavesQueues, successor } = command;
+  if (leavesQueues && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  // Its queues may be those of other sites.
+  if (leavesQueues && findLimitedReach(command, "printers.change", view))
+    return refuse("account-authorization-failed");
   view.delete(keys.printer(command.printer));
+  if (successor !== undefined && !view.get(keys.printer(successor))) return notFound("printer", successor);
   endAlerts(view, { kind: "printer", name: command.printer });
   return auditChange(view, command, "printer removed", command.printer);
 }

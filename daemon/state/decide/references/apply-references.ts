@@ -2,7 +2,7 @@
 // out of all other records, so that nothing passes to a later thing of that name.
 import type { Named } from "#domain/references.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { type Removed, withoutRemoved } from "#state/references/names-in-record.ts";
+import { type Removed, refusesRemoval, withoutRemoved } from "#state/references/names-in-record.ts";
 import {
   type Holder,
   holders,
@@ -33,11 +33,11 @@ export function applyReferences(view: View, command: NamedCommand): Refusal | un
   return undefined;
 }
 
-function checkNotNeeded(view: View, removed: Named): Refusal | undefined {
+function checkNotNeeded(view: View, removed: Removed): Refusal | undefined {
   for (const holder of holders) {
     if (!holder.neededKinds.has(removed.kind)) continue;
     const needing = listNamingRecords(view, holder, removed).filter(([, record]) =>
-      listMentionsOf(removed, record, holder).some(({ reference }) => reference.onRemoval === "refuse"),
+      listMentionsOf(removed, record, holder).some(({ reference }) => refusesRemoval(reference, removed)),
     );
     if (needing.length > 0) return refuseAsInUse(view, removed, holder, needing);
   }

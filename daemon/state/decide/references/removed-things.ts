@@ -8,6 +8,7 @@ import type { Key } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader, CommandOf } from "../command-table.ts";
 import type { UnitCommands } from "../people/units.ts";
+import type { PrinterCommands } from "../printers/printers.ts";
 
 const kindsWithKeys: readonly NamedKind[] = [
   "printer",
@@ -23,6 +24,10 @@ const kindsWithKeys: readonly NamedKind[] = [
 type UnitRemoval = CommandOf<UnitCommands, "remove-unit">;
 const isUnitRemoval = (command: NamedCommand): command is UnitRemoval => command.name === "remove-unit";
 
+type PrinterRemoval = CommandOf<PrinterCommands, "remove-printer">;
+const isPrinterRemoval = (command: NamedCommand): command is PrinterRemoval =>
+  command.name === "remove-printer";
+
 export type NamedCommand = CommandHeader & { readonly name: string };
 
 export function listRemovedThings(view: View, command: NamedCommand): Removed[] {
@@ -34,7 +39,8 @@ export function listRemovedThings(view: View, command: NamedCommand): Removed[] 
     if (kind && view.getStored(key as Key) !== undefined)
       removed.push(...listNamesOf(view, { kind, name: key.slice(`/q/${kind}/`.length) }));
   }
-  return removed;
+  if (!isPrinterRemoval(command) || !command.leavesQueues) return removed;
+  return removed.map((each) => ({ ...each, isReleased: true, successor: command.successor }));
 }
 
 /** Printers and copiers are also named as machines and as devices. */

@@ -88,7 +88,8 @@ test("a script that takes people off their budget causes one task and one mail",
       consequences: {
         harms: [
           { kind: "cannot-print", people: [{ id: cleo }] },
-          { kind: "payer", before: { title: "Lettres" }, count: 2 },
+          { kind: "payer", before: { title: "Lettres" }, people: [{ id: ben }] },
+          { kind: "payer", behind: "credit", people: [{ id: cleo }] },
         ],
         lines: [{ field: "department", count: 2, named: [{ name: "ben", before: "Lettres", after: "Art" }] }],
       },

@@ -26,7 +26,13 @@ test("people who leave a department lose its budget, and those with credit are n
   const { harms, lines } = foretell(createFurnishedSite(), moves);
   assert.partialDeepStrictEqual(harms, [
     { kind: "cannot-print", obstacle: "credit", count: 1, people: [{ id: cleo }], leftGroups: ["staff"] },
-    { kind: "payer", before: { pays: "budget", title: "Lettres" }, after: { pays: "credit" }, count: 2 },
+    {
+      kind: "payer",
+      before: { pays: "budget", title: "Lettres" },
+      after: { pays: "credit" },
+      people: [{ id: ben }],
+    },
+    { kind: "payer", behind: "credit", people: [{ id: cleo }] },
   ]);
   assert.partialDeepStrictEqual(lines, [
     { record: "user", way: "changed", field: "groups", count: 2 },

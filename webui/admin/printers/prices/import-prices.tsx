@@ -1,15 +1,19 @@
 // Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
-import { Button, Group, Stack, Table, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
+import { Consequences } from "#admin/parts/consequences.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "#admin/parts/lists/list-upload.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
+import type { ChangeLineView } from "#http/schemas/consequences.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { summarizeLine } from "#words/consequences.ts";
 import { defined } from "#words/defined.ts";
+import { priceTitle } from "#words/money/price-names.ts";
 import { formatSizePrices } from "#words/money/size-prices.ts";
 
 const fields = [
@@ -71,7 +75,7 @@ export function PriceImport({ close }: { readonly close: () => void }) {
 }
 
 function ImportSummary({
-  preview: { prices, refused },
+  preview: { prices, refused, consequences },
   close,
 }: {
   readonly preview: PriceListPreview;
@@ -79,27 +83,34 @@ function ImportSummary({
 }) {
   const { say, money, language } = useWords();
   const { error, isPending, mutate } = useSetPrices(close);
+  const describe = (title: string): { name: string; after?: string } => {
+    const price = prices.find(({ name }) => priceTitle(language, name) === title);
+    if (!price) return { name: title };
+    const { name: _name, mono, color, ...others } = price;
+    const amounts = [money(mono), money(color), formatSizePrices({ language, money }, others)];
+    return { name: title, after: amounts.filter(Boolean).join(", ") };
+  };
+  // The line of added records only names them, which would hide a column that was read wrongly.
+  const withNewPrices = (line: ChangeLineView): ChangeLineView => {
+    if (line.way !== "added") return line;
+    const named = line.named.map(({ name }) => describe(name));
+    return { ...line, named, summary: summarizeLine(language, named, line.count) };
+  };
   return (
     <>
       {prices.length === 0 && <Text role="status">{say("import.prices.none")}</Text>}
       {prices.length > 0 && (
-        <Table>
-          <Table.Tbody>
-            {prices.map(({ name, mono, color, ...others }) => (
-              <Table.Tr key={name}>
-                <Table.Td fw={550}>{name}</Table.Td>
-                <Table.Td className="figures">{money(mono)}</Table.Td>
-                <Table.Td className="figures">{money(color)}</Table.Td>
-                <Table.Td className="figures">{formatSizePrices({ language, money }, others)}</Table.Td>
-              </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
+        <Consequences view={{ ...consequences, lines: consequences.lines.map(withNewPrices) }} />
       )}
       <RefusedRows rows={refused} />
       <ProblemNotice error={error} />
       <Group>
-        <Button disabled={prices.length === 0} loading={isPending} onClick={() => mutate(prices)}>
+        <Button
+          variant={consequences.harms.length > 0 ? "default" : "filled"}
+          disabled={prices.length === 0}
+          loading={isPending}
+          onClick={() => mutate(prices)}
+        >
           {say("import.prices.go", { n: prices.length })}
         </Button>
       </Group>

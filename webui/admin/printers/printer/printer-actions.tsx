@@ -11,7 +11,7 @@ import { useReviewed } from "#admin/parts/review.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type ApiInput, callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PrinterCalibration, useCalibrating } from "./printer-calibration.tsx";
@@ -33,7 +33,7 @@ export function usePrinterActions(printer: PrinterView) {
   const testPage = useApiAction("POST /api/v1/printers/{printer}/test-page", { params });
   const removal = useApiAction(
     "DELETE /api/v1/printers/{printer}",
-    { params },
+    (confirmed: ApiInput<"DELETE /api/v1/printers/{printer}">) => confirmed,
     {
       onSuccess: () => navigate("/admin/printers"),
       toast: (answer) => ({
@@ -45,7 +45,7 @@ export function usePrinterActions(printer: PrinterView) {
   const remove = useReviewed(
     removal,
     "DELETE /api/v1/printers/{printer}",
-    { params },
+    { params, query: { leaveQueues: "true" } },
     { act: say("admin.remove"), subject: title || name, stays: say("consequences.history") },
   );
   /** Clear the previous action's result, so that it is not mistaken for this one's. */

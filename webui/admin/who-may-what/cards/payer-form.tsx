@@ -26,7 +26,7 @@ import {
   useOverview,
 } from "./overview.ts";
 import { type Recurring, saveBudgets, saveGift } from "./payer-requests.ts";
-import { useAsOpened, WordForm } from "./sentence.tsx";
+import { useAsOpened, useWordRemoval, WordForm } from "./sentence.tsx";
 
 const generalPayers = ["credit", "department", "establishment"] as const;
 
@@ -79,6 +79,7 @@ export function PayerWordForm({ owner, card, wantsBudget }: Props) {
   const all = cardOf(everybody);
   const others = card && all ? countBudgetUsers(all, paying) - countBudgetUsers(card, paying) : 0;
   const params = { kind: owner.kind ?? "group", name: stored?.name ?? owner.name } as const;
+  const remove = useWordRemoval("DELETE /api/v1/payers/{kind}/{name}", { params });
   const save = async (): Promise<void> => {
     const isSame = pays === shown.pays && allowsCredit === shown.allowsCredit;
     const body = { pays, allowsCredit: allowsCredit || pays === "credit", version: stored?.version ?? 0 };
@@ -96,7 +97,7 @@ export function PayerWordForm({ owner, card, wantsBudget }: Props) {
   return (
     <WordForm
       save={plan && save}
-      remove={stored && (() => callApi("DELETE /api/v1/payers/{kind}/{name}", { params }))}
+      remove={stored && remove}
       label={say("may.apply")}
       note={card && say("may.payer.touches", { n: card.people + (share ? others : 0) })}
     >

@@ -12,7 +12,10 @@ import {
   useState,
 } from "react";
 import { type Permission, usePermissions } from "#admin/parts/permissions.tsx";
+import { useReview } from "#admin/parts/review.tsx";
+import type { RehearsableRoute } from "#contract.ts";
 import { useAction } from "#shared/actions.ts";
+import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import type { Key, Values } from "#words/index.ts";
@@ -136,6 +139,20 @@ export function Word({ needs = "prices.change", ...props }: EditProps & { readon
       {props.label}
     </b>
   );
+}
+
+/** Returns a `remove` for {@link WordForm} that says first what it changes. */
+export function useWordRemoval<N extends RehearsableRoute>(
+  route: N,
+  input: ApiInput<N>,
+): () => Promise<void> {
+  const { say } = useWords();
+  const review = useReview();
+  // The form would cover the dialog.
+  const words = { act: say("may.remove"), onAsk: useClose() };
+  return async () => {
+    if (await review(route, input, words)) await sendRequest<RehearsableRoute>(route, input as RequestParts);
+  };
 }
 
 interface WordFormProps {
