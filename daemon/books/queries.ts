@@ -41,8 +41,12 @@ export interface StatementOptions {
   readonly to?: number;
   /** Only rows older than this one. */
   readonly before?: RowId;
+  /** The users whose accounts were joined to this one, and whose rows are listed too. */
+  readonly joined?: readonly UserId[] | undefined;
   readonly limit: number;
 }
+
+const toPlaceholders = (values: readonly string[]): string => values.map(() => "?").join(", ");
 
 /** SQL for the `seq` of the row with a given id. An unknown id sorts after all rows. */
 export const seqOfRowId = "coalesce((SELECT seq FROM row WHERE id = ?), 9e15)";
@@ -175,16 +179,17 @@ export function readChainHash(books: BooksFile, seq: number): string | undefined
 export function readStatement(
   books: BooksFile,
   account: AccountId,
-  { from = 0, to = Number.MAX_SAFE_INTEGER, before = "" as RowId, limit }: StatementOptions,
+  { from = 0, to = Number.MAX_SAFE_INTEGER, before = "" as RowId, joined = [], limit }: StatementOptions,
 ): MoneyRow[] {
+  const accounts = [account, ...joined.map(userAccount)];
   const found = books.guard(() =>
     books.database
       .prepare(
         `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
-         WHERE account = ? AND currency = 'money' AND at BETWEEN ? AND ? AND leg.seq < ${seqOfRowId}
+         WHERE account IN (${toPlaceholders(accounts)}) AND currency = 'money' AND at BETWEEN ? AND ? AND leg.seq < ${seqOfRowId}
          GROUP BY leg.seq ORDER BY leg.seq DESC LIMIT ?`,
       )
-      .all(account, from, to, before, limit),
+      .all(...accounts, from, to, before, limit),
   );
   return found.map(({ json }) => books.row(json) as MoneyRow);
 }
@@ -234,6 +239,8 @@ const userInListSql = "json_extract(json, '$.user') IN (SELECT value FROM json_e
 
 export interface EndedJobsQuery {
   readonly user?: UserId;
+  /** The users whose accounts were joined to that of `user`, and whose jobs are listed too. */
+  readonly joined?: readonly UserId[] | undefined;
   /** Only jobs of these people. */
   readonly users?: readonly UserId[];
   /** Only jobs that match all of these values of group, department, activity, format and source. */
@@ -326,7 +333,9 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
     where.push(condition);
     values.push(...parameters);
   };
-  if (user !== undefined) addCondition("json_extract(json, '$.user') = ?", user);
+  const owners = user === undefined ? [] : [user, ...(query.joined ?? [])];
+  if (owners.length > 0)
+    addCondition(`json_extract(json, '$.user') IN (${toPlaceholders(owners)})`, ...owners);
   if (users) addCondition(userInListSql, JSON.stringify(users));
   const reportCondition = buildReportCondition(query);
   if (reportCondition) addCondition(...reportCondition);
@@ -370,14 +379,22 @@ export interface UserUsage extends Pick<ReportSums, "jobs" | "mono" | "color" | 
 }
 
 /** Sums a user's jobs, pages and what they paid themselves, from `since` (ms since 1970) onwards. */
-export function sumUserUsage(books: BooksFile, user: UserId, since: number): UserUsage {
-  const found = books.guard(() =>
-    books.database
-      .prepare(
-        `SELECT service, count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color, sum(sheets) AS sheets
+export function sumUserUsage(
+  books: BooksFile,
+  owner: UserId,
+  since: number,
+  joined: readonly UserId[] = [],
+): UserUsage {
+  const users = [owner, ...joined];
+  const found = users.flatMap((user) =>
+    books.guard(() =>
+      books.database
+        .prepare(
+          `SELECT service, count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color, sum(sheets) AS sheets
          FROM ${buildPagesSql("at >= :since AND json_extract(json, '$.user') = :user")} GROUP BY service`,
-      )
-      .all({ since, user }),
+        )
+        .all({ since, user }),
+    ),
   );
   const sumColumn = (name: string, rows = found): number => sumBy(rows, (row) => Number(row[name]));
   const sumImpressions = (service: Service): number =>
@@ -396,10 +413,12 @@ export function sumUserUsage(books: BooksFile, user: UserId, since: number): Use
       fax: sumImpressions("fax"),
     },
     sheets: sumColumn("sheets"),
-    charged: sumCharges(books, {
-      where: `${isOnAccountSql} AND +at >= :since`,
-      values: { account: userAccount(user), since },
-    }),
+    charged: sumBy(users, (user) =>
+      sumCharges(books, {
+        where: `${isOnAccountSql} AND +at >= :since`,
+        values: { account: userAccount(user), since },
+      }),
+    ),
   };
 }
 

@@ -62,6 +62,9 @@ export interface ChangedRecord {
 /** The `field` of the line for people's credit, whose values are amounts. */
 export const creditField = "credit";
 
+/** The `field` of the line for accounts that are joined, whose values are the two logins. */
+export const joinedField = "joinedTo";
+
 export interface ChangeLine {
   /** The kind of record, as its audit acts begin: "printer", "user", "department". */
   readonly record: string;

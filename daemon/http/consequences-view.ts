@@ -1,5 +1,11 @@
 // Turns what the query `consequences` found into the view that the panel, a mail and the command line show.
-import { type ChangedRecord, type ChangeLine, type Consequences, creditField } from "#domain/consequences.ts";
+import {
+  type ChangedRecord,
+  type ChangeLine,
+  type Consequences,
+  creditField,
+  joinedField,
+} from "#domain/consequences.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName } from "#domain/ids.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
@@ -148,6 +154,7 @@ function showRecord(
 ): ChangeLineView["named"][number] {
   const name = record === "price" ? priceTitle(reader.language, stored) : stored;
   if (field === undefined || (record === "user" && field === "closed")) return { name };
+  if (field === joinedField) return { name, before: String(change.before), after: String(change.after) };
   if (record === "user" && field === creditField) {
     const format = (amount: AuditValue | undefined): string =>
       formatValue(reader, { audit: "money" }, amount);

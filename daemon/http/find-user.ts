@@ -28,17 +28,20 @@ function findActiveUser({ accounting }: Core, login: string): User | undefined {
 
 /**
  * Like `withUser`, but also finds users whose account is closed, by id or by an unambiguous login. Of
- * several who had the login, it means the only one who still has money here.
+ * several who had the login, it means the only one who still has money here. An account that was joined
+ * means the one that stayed.
  */
 export function withActiveOrClosedUser<A>(core: Core, login: string, act: (user: User) => A): A | Refusal {
   const present =
     findActiveUser(core, login) ?? core.accounting.query({ name: "user", id: login.toLowerCase() as UserId });
-  if (present) return act(present);
+  const actOnKept = (user: User): A =>
+    act((user.joinedTo && core.accounting.query({ name: "user", id: user.joinedTo })) ?? user);
+  if (present) return actOnKept(present);
   const closedUsers = core.accounting.query({ name: "closed-users", login });
   const owed = core.accounting.query({ name: "closed-users", login, owed: true });
   const [closedUser, another] = owed.length > 0 ? owed : closedUsers;
   if (another) return badInput("login", "several-left");
-  return closedUser ? act(closedUser) : noSuchUser(login);
+  return closedUser ? actOnKept(closedUser) : noSuchUser(login);
 }
 
 /**

@@ -6,6 +6,8 @@ import type { BooksFile } from "../ledger-database.ts";
 
 export interface TimelineQuery {
   readonly user: UserId;
+  /** The users whose accounts were joined to that one, and whose rows are listed too. */
+  readonly joined?: readonly UserId[] | undefined;
   /** Start of the period in ms since 1970, inclusive; `to` is exclusive. */
   readonly from?: number;
   readonly to?: number;
@@ -69,6 +71,13 @@ const allMoneyKindsSql = `(kind IN ('top-up', 'refund', 'adjustment') OR ${isSta
  * are merged.
  */
 export function readTimeline(books: BooksFile, query: TimelineQuery): TimelineRow[] {
+  return [query.user, ...(query.joined ?? [])]
+    .flatMap((user) => readRowsOfUser(books, { ...query, user }))
+    .sort((a, b) => b.seq - a.seq)
+    .slice(0, query.limit);
+}
+
+function readRowsOfUser(books: BooksFile, query: TimelineQuery): TimelineRow[] {
   const {
     user,
     from = 0,
@@ -109,5 +118,5 @@ export function readTimeline(books: BooksFile, query: TimelineQuery): TimelineRo
       from,
       to,
     );
-  return found.sort((a, b) => b.seq - a.seq).slice(0, limit);
+  return found;
 }

@@ -1,5 +1,5 @@
 // A user, their secrets, sessions and locks.
-import type { PrinterName, SourceName, UserId } from "../ids.ts";
+import { type AccountId, type PrinterName, type SourceName, type UserId, userAccount } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import type { NoticeChoices, NoticeEvent } from "../reports/user-notification.ts";
 import type { PersonProfile } from "./person-fields.ts";
@@ -230,6 +230,14 @@ export interface User extends PersonProfile {
   readonly joinedFrom?: readonly UserId[];
   readonly version?: number;
 }
+
+/** Lists the ids under which the ledger knows a person: their own, and those of accounts that were joined to theirs. */
+export const listOwnIds = ({ id, joinedFrom = [] }: Pick<User, "id" | "joinedFrom">): UserId[] => [
+  id,
+  ...joinedFrom,
+];
+
+export const listOwnAccounts = (user: User): AccountId[] => listOwnIds(user).map(userAccount);
 
 /** Whether a user is a full administrator, as opposed to one limited by a scope. */
 export const isAdministrator = (user: User): boolean =>

@@ -2,11 +2,11 @@
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { type RowId, userAccount } from "#domain/ids.ts";
+import type { RowId } from "#domain/ids.ts";
 import { chargeIdOf } from "#domain/money/refund-amount.ts";
 import { suspendedAmountOf } from "#domain/money/suspense.ts";
 import { listVat, mergeVat } from "#domain/money/vat.ts";
-import type { User } from "#domain/people/user.ts";
+import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import { notFound, type Refusal } from "#domain/refusal.ts";
 import { byNameOf } from "#http/person-names.ts";
 import { refundRowOf } from "./job-refund-lookup.ts";
@@ -16,7 +16,7 @@ import { jobDetailsOf, listPriceLines } from "./statement-view.ts";
 /** Returns the receipt for a ledger row. Refuses if that row does not concern the user's own account. */
 export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refusal {
   const found = core.books.entry(id);
-  const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));
+  const own = found?.row.legs.find(({ account }) => listOwnAccounts(me).includes(account));
   if (!found || !own || (found.row.kind !== "charge" && found.row.kind !== "top-up"))
     return notFound("receipt", id);
   const { at, by, title, reason = title, login, legs, box, job } = found.row;

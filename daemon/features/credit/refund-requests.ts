@@ -7,6 +7,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { orderOfCharge, priceOfPages } from "#domain/money/refund-amount.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { listOwnIds } from "#domain/people/user.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { chargesOfJob, type JobCharge, withCurrentPayer } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";
@@ -85,7 +86,8 @@ export async function requestRefund(
   by: Actor,
 ): Promise<RefundRequest | Refusal> {
   const job = core.books.endedJob(input.job);
-  const charges = (job ? chargesOfJob(core, job) : []).filter(({ whole }) => whole.user === user);
+  const own = listOwnIds(core.accounting.query({ name: "user", id: user }) ?? { id: user });
+  const charges = (job ? chargesOfJob(core, job) : []).filter(({ whole }) => own.includes(whole.user));
   if (!job || charges.length === 0)
     return refuse("job-not-possible", { uncharged: job?.user === user ? job.number : input.job });
   const charge = charges.find(({ id }) => !core.books.isLookedAt(job.job, id));

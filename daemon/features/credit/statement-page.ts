@@ -1,7 +1,7 @@
 // Reads one page of a user's statement, for an operator.
 import type { Core } from "#core.ts";
 import { type RowId, userAccount } from "#domain/ids.ts";
-import type { User } from "#domain/people/user.ts";
+import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
 import type { ledgerRoutes, StatementRow } from "./routes/ledger.ts";
@@ -19,10 +19,10 @@ export function readStatementPage(
   const { after, limit } = query;
   const before = after === undefined ? {} : { before: after as RowId };
   // the extra row shows whether there is a next page
-  const rows = core.books.statement(account, { limit: limit + 1, ...before });
+  const rows = core.books.statement(account, { limit: limit + 1, joined: user.joinedFrom, ...before });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
-  const displayRows = toStatementRows(core, language, page, account).map((row) => ({
+  const displayRows = toStatementRows(core, language, page, ...listOwnAccounts(user)).map((row) => ({
     ...row,
     by: actorName(core, row.by),
     ...jobDetailsOf(core, row),

@@ -13,16 +13,16 @@ import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { StatementRow } from "./routes/ledger.ts";
 import { transferArrow } from "./transfers.ts";
 
-/** Extracts one account's movements from ledger rows. */
+/** Extracts the movements of an account, or of a person's joined accounts, from ledger rows. */
 export const toStatementRows = (
   core: Pick<Core, "accounting">,
   language: Language,
   rows: readonly MoneyRow[],
-  account: AccountId,
+  ...accounts: readonly AccountId[]
 ): StatementRow[] =>
   rows.flatMap((row) =>
     row.legs
-      .filter((leg) => leg.account === account && leg.currency === "money")
+      .filter((leg) => accounts.includes(leg.account) && leg.currency === "money")
       .map((leg) => ({
         id: row.id,
         at: row.at,

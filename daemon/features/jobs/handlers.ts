@@ -5,6 +5,7 @@ import { defined } from "#domain/defined.ts";
 import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
 import { defaultDeletionReason, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
+import { listOwnAccounts } from "#domain/people/user.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
   jobDetailsOf,
@@ -278,6 +279,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     const lastSeenJob = before === undefined ? undefined : core.books.endedJob(before);
     const { jobs, total } = await core.books.endedJobs({
       user: me.id,
+      joined: me.joinedFrom,
       ...filter,
       ...(lastSeenJob ? { before: lastSeenJob.id } : {}),
     });
@@ -294,10 +296,10 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   },
 
   "GET /api/v1/me/statement": (core, { me, query, language }) => {
-    const rows = core.books.statement(userAccount(me.id), query);
+    const rows = core.books.statement(userAccount(me.id), { ...query, joined: me.joinedFrom });
     const rowsById = new Map(rows.map((row) => [row.id as string, row]));
     return {
-      rows: toStatementRows(core, language, rows, userAccount(me.id)).map((row) => ({
+      rows: toStatementRows(core, language, rows, ...listOwnAccounts(me)).map((row) => ({
         ...row,
         lines: listPriceLines(core, rowsById.get(row.id)),
         ...jobDetailsOf(core, row),
@@ -305,7 +307,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     };
   },
 
-  "GET /api/v1/me/use": (core, { me, query }) => summarizeUse(core, me.id, query.period),
+  "GET /api/v1/me/use": (core, { me, query }) => summarizeUse(core, me, query.period),
 
   // Users list, change, release, delete and upload their own jobs in the portal.
 

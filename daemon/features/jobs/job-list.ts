@@ -26,7 +26,12 @@ export async function listJobs(context: JobsContext, query: JobsQuery, language:
   if (waitsFor && (ended || review || state)) return { jobs: [], total: 0 };
   const ownerFilter = owner ? { user: owner.id } : {};
   if (ended || review || state)
-    return listEndedJobs(context, query, { ...ownerFilter, review: review ?? false }, language);
+    return listEndedJobs(
+      context,
+      query,
+      { ...ownerFilter, joined: owner?.joinedFrom, review: review ?? false },
+      language,
+    );
   const found = context.accounting
     .query({
       name: "jobs",
@@ -68,7 +73,7 @@ function liveColumns(core: Core): ListSource<Job, JobColumn> {
 async function listEndedJobs(
   core: Core,
   { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
-  ownerFilter: Pick<EndedJobsQuery, "user" | "review">,
+  ownerFilter: Pick<EndedJobsQuery, "user" | "joined" | "review">,
   language: Language,
 ) {
   if (sort !== "since") return badInput("sort", "ended");

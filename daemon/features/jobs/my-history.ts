@@ -5,6 +5,7 @@ import { addDays, dateAt, firstDayOfSpan } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { JobRow, Service } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
 import { toPercentages } from "#domain/reports/percentages.ts";
 import { chargesOfJob, listPriceLines } from "#features/credit/index.ts";
 import { beginningOf } from "#runtime/days.ts";
@@ -61,9 +62,9 @@ function startOfPeriod(period: "month" | "days" | "year", { clock, zone }: Core)
 }
 
 /** Sums what a user printed, copied, scanned and faxed in a period, and the paper that it took. */
-export async function summarizeUse(core: Core, user: UserId, period: "month" | "days" | "year") {
+export async function summarizeUse(core: Core, user: User, period: "month" | "days" | "year") {
   const since = startOfPeriod(period, core);
-  const { services: used, ...use } = await core.books.use(user, since);
+  const { services: used, ...use } = await core.books.use(user.id, since, user.joinedFrom);
   const percents = toPercentages(services.map((service) => used[service]));
   const share = (service: Service) => ({
     impressions: used[service],

@@ -327,6 +327,13 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
       : noSuchUser(params.login);
   },
 
+  "POST /api/v1/users/{login}/join": (context, { params, body, by }) =>
+    withActiveOrClosedUser(context, params.login, ({ id: from }) =>
+      withActiveOrClosedUser(context, body.into, async ({ id: into }) =>
+        toViewOrRefusal(context, await context.accounting.execute({ name: "join-users", by, from, into })),
+      ),
+    ),
+
   "POST /api/v1/users/{login}/cards": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) =>
       toViewOrRefusal(context, await addCard(context, user, by, body)),

@@ -94,7 +94,13 @@ export function startPrivacyUpkeep(
 ): ScheduledTask {
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
-  const run = () => (parts.isDataOlder ? undefined : upkeep.run());
+  const run = async (): Promise<void> => {
+    // A pass misses an erasure that comes while it runs, such as that of a person's second account.
+    for (let seen: number | undefined; !parts.isDataOlder && seen !== known; ) {
+      seen = known;
+      await upkeep.run();
+    }
+  };
   const task = runEvery(runIntervalMs, "delete personal data", run, { clock, log });
   // Run at once when any box erases a user, so that each box deletes its own copies.
   const lastErasure = (): number => findLastErasure(parts);

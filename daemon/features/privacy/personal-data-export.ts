@@ -2,7 +2,6 @@
 
 import type { Passkey } from "#domain/access/passkey.ts";
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
-import { userAccount } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { CloudAccess } from "#domain/jobs/scans/cloud.ts";
 import type { ScanPreferences } from "#domain/jobs/scans/scan-preferences.ts";
@@ -23,7 +22,7 @@ import type { Payment } from "#domain/money/payment.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
 import type { PersonFieldName } from "#domain/people/person-fields.ts";
 import { maxExportedRows } from "#domain/people/personal-data-retention.ts";
-import type { User, UserCard } from "#domain/people/user.ts";
+import { listOwnAccounts, type User, type UserCard } from "#domain/people/user.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
 import { writeLongJson } from "#runtime/formats/long-json.ts";
@@ -41,6 +40,8 @@ import { describeStoredReason } from "#words/stored-reason.ts";
 
 export interface PersonData {
   readonly user: User;
+  /** The accounts that were joined to theirs. */
+  readonly joined?: readonly User[];
   readonly cards: readonly UserCard[];
   readonly devices: readonly QueueToken[];
   readonly browsers: readonly BrowserSession[];
@@ -345,7 +346,7 @@ function ledgerTables(
     .filter(isMoneyRow)
     .flatMap((row): Cells[] =>
       row.legs
-        .filter(({ account }) => account === userAccount(user.id))
+        .filter(({ account }) => listOwnAccounts(user).includes(account))
         .map(({ amount, balance = 0 }) => [
           date(row.at),
           say(language, labelOf(row)),

@@ -7,6 +7,7 @@ import type { Actor, AuditRow, Row } from "#domain/money/ledger.ts";
 import { daysAfter } from "#domain/people/personal-data-retention.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { closeForErasure } from "#features/people/index.ts";
 import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
 import { printerTitles } from "#http/printer-titles.ts";
 import type { Clock } from "#runtime/clock.ts";
@@ -58,7 +59,7 @@ export class Privacy {
   }
 
   /**
-   * Erases a user. `caller` executes the commands, so that the caller's permissions apply. The state is read
+   * Erases a user and the accounts that were joined to theirs. `caller` executes the commands, so that the caller's permissions apply. The state is read
    * whole, because a former login may now belong to somebody outside the caller's scope.
    */
   async erase(
@@ -66,30 +67,42 @@ export class Privacy {
     by: Actor,
     caller: Pick<Accounting, "execute">,
   ): Promise<{ readonly backupsEnd: number } | Refusal> {
-    const { box, data, clock } = this.#parts;
+    const { data, clock } = this.#parts;
     const accounting: Pick<Accounting, "query" | "execute"> = {
       query: (query) => this.#parts.accounting.query(query),
       execute: (command, token) => caller.execute(command, token),
     };
-    const rows = await this.#rowsOf(user);
-    const formerLogins = [
-      ...new Set(rows.flatMap((row) => ("login" in row && row.login !== undefined ? [row.login] : []))),
-    ];
-    const sentNames = rows.flatMap((row) => (row.kind === "job" && row.user === user.id ? row.named : []));
-    const erased = await eraseUser(accounting, {
-      user,
-      by,
-      formerLogins,
-      sentNames,
-      salt: box,
-      now: clock.now(),
-    });
-    if (isRefusal(erased)) return erased;
+    const joined = this.#listJoined(user);
+    // The account that leads to the others goes last, so that a refused erasure can be repeated. Its money is
+    // checked first.
+    const payments = accounting.query({ name: "payments", user: user.id });
+    const open = joined[0] && (await closeForErasure(accounting, user, by, payments, clock.now()));
+    if (open) return open;
+    for (const each of [...joined, joined[0] ? { ...user, closed: true } : user]) {
+      const erased = await this.#eraseAccount(accounting, each, by);
+      if (isRefusal(erased)) return erased;
+    }
     // Save the list of erased users now, because a backup could be restored before the background task does
     // it.
     await saveErasedList(data, accounting.query({ name: "erasures" }));
     this.applySoon();
     return { backupsEnd: this.backupsEnd() };
+  }
+
+  async #eraseAccount(accounting: Pick<Accounting, "query" | "execute">, user: User, by: Actor) {
+    const { box, clock } = this.#parts;
+    const rows = await this.#rowsOf(user);
+    const formerLogins = [
+      ...new Set(rows.flatMap((row) => ("login" in row && row.login !== undefined ? [row.login] : []))),
+    ];
+    const sentNames = rows.flatMap((row) => (row.kind === "job" && row.user === user.id ? row.named : []));
+    return eraseUser(accounting, { user, by, formerLogins, sentNames, salt: box, now: clock.now() });
+  }
+
+  #listJoined({ joinedFrom = [] }: User): User[] {
+    return joinedFrom
+      .flatMap((id) => this.#parts.accounting.query({ name: "user", id }) ?? [])
+      .filter(({ joinedTo }) => joinedTo !== undefined);
   }
 
   /**
@@ -106,8 +119,12 @@ export class Privacy {
   async fileOf(user: User, language: Language, hasTitles = true): Promise<Buffer> {
     const { accounting, clock, currency, zone } = this.#parts;
     const { id } = user;
+    const joined = this.#listJoined(user);
+    const all = [...joined, user];
+    const rows = (await Promise.all(all.map((each) => this.#rowsOf(each)))).flat();
     const data = {
       user,
+      ...(joined.length > 0 && { joined }),
       cards: accounting.query({ name: "cards", user: id }),
       devices: accounting.query({ name: "queue-tokens", user: id }),
       browsers: accounting.query({ name: "sessions", user: id }),
@@ -116,14 +133,17 @@ export class Privacy {
       pushed: this.#parts.pushedAbout(user),
       messages: accounting.query({ name: "messages", user: id }),
       waiting: accounting.query({ name: "jobs", user: id }),
-      refunds: refundRequestsOf(accounting, id),
-      payments: accounting.query({ name: "payments", user: id }),
+      refunds: all.flatMap((each) => refundRequestsOf(accounting, each.id)),
+      payments: all.flatMap((each) => accounting.query({ name: "payments", user: each.id })),
       paying: accounting.query({ name: "paying-facts", user: id }),
       taughtNames: accounting.query({ name: "taught-names", user: id }),
       scanPreferences: accounting.query({ name: "scan-preferences", user: id }),
       scannerSignIns: this.#parts.scannerSignInsOf(id),
       scans: await this.#parts.scansOf(id),
-      rows: await this.#rowsOf(user),
+      rows:
+        joined.length > 0
+          ? [...new Map(rows.map((row) => [row.id, row])).values()].sort((a, b) => a.at - b.at)
+          : rows,
     };
     const page = renderPersonalDataPage(hasTitles ? data : await finishInTurns(withoutTitles(data)), {
       language,

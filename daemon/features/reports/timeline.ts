@@ -5,7 +5,7 @@ import type { TimelineQuery, TimelineRow } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { type JobId, userAccount } from "#domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
 import { phaseOf, phaseOfView } from "#domain/jobs/job-phase.ts";
 import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
@@ -20,7 +20,7 @@ import {
   stopperOf,
 } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
-import type { User } from "#domain/people/user.ts";
+import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
 import { describeMovementReason, summarizeJobMoney } from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
@@ -45,7 +45,12 @@ export async function readTimeline(
 ) {
   const { limit, live: maxLive, ...ledgerQuery } = query;
   // the extra row shows whether there is a next page
-  const rows = await context.books.timeline({ ...ledgerQuery, user: user.id, limit: limit + 1 });
+  const rows = await context.books.timeline({
+    ...ledgerQuery,
+    user: user.id,
+    joined: user.joinedFrom,
+    limit: limit + 1,
+  });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
   const jobs = query.before === undefined ? listLiveJobs(context, user, query) : [];
@@ -183,7 +188,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
     title,
     ...(by ? buildActorFields(core, user, by, at) : {}),
     ...defined({ printer, service: service === "print" ? undefined : service }),
-    ...toPartsField(core, user.id, row, language),
+    ...toPartsField(core, row.user ?? user.id, row, language),
     ...(hasPrinted ? { impressions, price: charged } : {}),
     ...(explanation === "" ? {} : { sentence: explanation }),
     ...(summarizeJobMoney(core, row).refundablePages === undefined ? {} : { remedy: "refund" }),
@@ -234,7 +239,7 @@ function buildAttemptEntry(
 
 function buildMoneyEntry(core: Core, user: User, row: MoneyRow, language: Language): TimelineEntry {
   const { id, at, kind, legs, by, job } = row;
-  const amount = legs.find(({ account }) => account === userAccount(user.id))?.amount ?? 0;
+  const amount = legs.find(({ account }) => listOwnAccounts(user).includes(account))?.amount ?? 0;
   return {
     id,
     at,

@@ -1,6 +1,6 @@
 // Sums up the records that differ between two states, in one line for each kind of record and of change. The tables
 // of fields say what is compared, as they do for the audit log.
-import { type ChangedRecord, type ChangeLine, maxNamed } from "#domain/consequences.ts";
+import { type ChangedRecord, type ChangeLine, joinedField, maxNamed } from "#domain/consequences.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
@@ -17,6 +17,7 @@ interface Nameable {
   readonly login?: string;
   readonly owner?: { readonly name: string };
   readonly kind?: string;
+  readonly joinedTo?: UserId;
 }
 
 type Heading = Omit<ChangeLine, "count" | "named">;
@@ -57,6 +58,8 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
           name: title || owner?.name || name || login || change.name || "",
           ...(act === "user changed" && { user: id as UserId }),
         };
+        // An account that is joined has a line of its own.
+        if (now?.joinedTo) continue;
         // The record of all rules is stored with the first of them.
         if (!old !== !now && record !== "rules") add({ record, way: now ? "added" : "removed", act }, named);
         else
@@ -65,7 +68,24 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
       }
     }
   }
-  return [...lines.values(), ...listEndedAddresses({ before, after, changed })];
+  const states = { before, after, changed };
+  return [...listJoinings(states, people), ...lines.values(), ...listEndedAddresses(states)];
+}
+
+/** Lists the accounts that are joined to another, and counts the documents that go with them. */
+function listJoinings({ before, after }: ComparedStates, people: readonly string[]): ChangeLine[] {
+  const named = people.flatMap((key) => {
+    const user = after.get(key as `/q/user/${string}`);
+    const kept =
+      user?.joinedTo && !before.get(keys.user(user.id))?.joinedTo && after.get(keys.user(user.joinedTo));
+    return kept ? { name: user.name, user: user.id, before: user.login, after: kept.login } : [];
+  });
+  const documents = named.flatMap(({ user }) => [...before.jobs.jobsOf(user)]).length;
+  const heading = { way: "changed", field: joinedField, act: "user changed" } as const;
+  return [
+    { ...heading, record: "user", count: named.length, named: named.slice(0, maxNamed) },
+    { ...heading, record: "document", count: documents, named: [] },
+  ].filter(({ count }) => count > 0);
 }
 
 /** Personal addresses have no table of fields. Those that end with their queue are counted. */

@@ -20,8 +20,11 @@ export function* listCreditLines({ before, after, changed }: ComparedStates): Lo
     const [old = 0, now = 0] = [before, after].map(
       (state) => state.get(keys.account(userAccount(user.id)))?.balance,
     );
+    // Two accounts of one person have one name.
+    const { joinedTo, joinedFrom } = after.get(keys.user(user.id)) ?? {};
+    const isJoining = joinedTo !== user.joinedTo || joinedFrom?.length !== user.joinedFrom?.length;
     if (old !== now && ++count <= maxNamed)
-      named.push({ name: user.name || user.login, before: old, after: now });
+      named.push({ name: (!isJoining && user.name) || user.login, before: old, after: now });
   }
   return count === 0
     ? []

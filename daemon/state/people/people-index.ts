@@ -101,6 +101,7 @@ class Person implements Record<PeopleColumn, string | number> {
   mailbox = "";
   indexedNames = "";
   closed = false;
+  joined = false;
   owed = false;
   guest = false;
   activityUnasked = false;
@@ -162,7 +163,8 @@ export class PeopleIndex {
   put(user: User, account: Account | undefined): void {
     this.debtors.put(user, account);
     for (const { login } of user.pastLogins ?? []) this.byPastLogin.add(login, user.id);
-    if (user.closed && account && ownBalance(account) > 0) this.#leaversWithCredit.add(user.id);
+    if (user.closed && !user.joinedTo && account && ownBalance(account) > 0)
+      this.#leaversWithCredit.add(user.id);
     else this.#leaversWithCredit.delete(user.id);
     if (account && (ownBalance(account) > 0 || (account.limited && ownBalance(account) < 0)))
       this.withOwnMoney.add(user.id);
@@ -345,6 +347,7 @@ export class PeopleIndex {
         : this.#people.values()) {
       if (
         person.closed !== closed ||
+        person.joined ||
         (!person.owed && (owed || person.login === "")) ||
         (person.guest ? withoutGuests : guests) ||
         (activityUnasked && !person.activityUnasked) ||
@@ -415,6 +418,7 @@ export class PeopleIndex {
     const mailbox = takenMailboxOf(user);
     return {
       closed: user.closed,
+      joined: user.joinedTo !== undefined,
       guest: user.kind === "guest",
       activityUnasked: isActivityUnasked(user),
       owed: account !== undefined && ownBalance(account) !== 0,

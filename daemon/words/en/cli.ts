@@ -103,6 +103,7 @@ export const cli = {
   "cli.help.user.change": "Change a person",
   "cli.help.user.show": "Show a person and their credit",
   "cli.help.user.list": "List people",
+  "cli.help.user.join": "Join an account to another one of the same person, which stays",
   "cli.help.user.remove": "Close an account; its credit is kept",
   "cli.help.card": "Cards",
   "cli.help.card.add": "Add a card",
@@ -161,6 +162,7 @@ export const cli = {
 
   "cli.user-added": "{login} is added.",
   "cli.user-changed": "{login} is changed.",
+  "cli.user-joined": "The accounts are joined. Balance of {login}: {balance}.",
   "cli.user-removed": "Account {login} is closed. Credit to pay back: {balance}.",
   "cli.card-added": "Card added for {login}.",
   "cli.card-removed": "Card removed from {login}.",

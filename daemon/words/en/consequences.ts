@@ -74,6 +74,14 @@ export const consequences = {
   "change-line.queue.default": "The default queue changes",
   "change-line.user.added": { one: "{n} person arrives", other: "{n} people arrive" },
   "change-line.user.closed": { one: "{n} account is closed", other: "{n} accounts are closed" },
+  "change-line.user.joinedTo": {
+    one: "{n} account is joined to another",
+    other: "{n} accounts are joined to others",
+  },
+  "change-line.document.joinedTo": {
+    one: "{n} waiting document goes with it",
+    other: "{n} waiting documents go with it",
+  },
   "change-line.user.credit": { one: "{n} person's credit changes", other: "{n} people's credit changes" },
   "change-line.user.groups": { one: "{n} person changes groups", other: "{n} people change groups" },
   "change-line.user.department": {

@@ -108,6 +108,7 @@ export const cli: Translation<typeof english> = {
   "cli.help.user.change": "Modifier une personne",
   "cli.help.user.show": "Montrer une personne et son crédit",
   "cli.help.user.list": "Lister les personnes",
+  "cli.help.user.join": "Fusionner un compte avec un autre de la même personne, qui est gardé",
   "cli.help.user.remove": "Fermer un compte ; son crédit est conservé",
   "cli.help.card": "Cartes",
   "cli.help.card.add": "Ajouter une carte",
@@ -166,6 +167,7 @@ export const cli: Translation<typeof english> = {
 
   "cli.user-added": "{login} est ajouté.",
   "cli.user-changed": "{login} est modifié.",
+  "cli.user-joined": "Comptes fusionnés. Solde de {login} : {balance}.",
   "cli.user-removed": "Compte {login} fermé. Crédit à rembourser : {balance}.",
   "cli.card-added": "Carte ajoutée pour {login}.",
   "cli.card-removed": "Carte retirée à {login}.",

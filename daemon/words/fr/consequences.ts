@@ -82,6 +82,14 @@ export const consequences: Translation<typeof english> = {
   "change-line.queue.default": "La file par défaut change",
   "change-line.user.added": { one: "{n} personne arrive", other: "{n} personnes arrivent" },
   "change-line.user.closed": { one: "{n} compte est fermé", other: "{n} comptes sont fermés" },
+  "change-line.user.joinedTo": {
+    one: "{n} compte est fusionné avec un autre",
+    other: "{n} comptes sont fusionnés avec d'autres",
+  },
+  "change-line.document.joinedTo": {
+    one: "{n} document en attente le suit",
+    other: "{n} documents en attente le suivent",
+  },
   "change-line.user.credit": {
     one: "Le crédit de {n} personne change",
     other: "Le crédit de {n} personnes change",

@@ -31,6 +31,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "DELETE /api/v1/users/{login}/delegations/{to}": "mltsP",
   "PATCH /api/v1/users/{login}": "mltsP",
   "DELETE /api/v1/users/{login}": "mltsP",
+  "POST /api/v1/users/{login}/join": "mltsP",
   "POST /api/v1/users/{login}/cards": "mlotsP",
   "POST /api/v1/users/{login}/confirmation": "mlotsP",
   "POST /api/v1/users/{login}/cards/remove": "mlotsP",

@@ -15,6 +15,7 @@ import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { useRights } from "../who-may-what/user-rights.tsx";
 import { CloseAccountForm } from "./account-close.tsx";
+import { JoinAside, JoinMenuItem } from "./account-join.tsx";
 
 interface Props {
   readonly user: UserView;
@@ -35,6 +36,12 @@ export function AccountActs({ user, changeCredit }: Props) {
             {say("visitors.refund")}
           </LinkButton>
         )}
+        <Allowed to="people.change">
+          <MoreMenu>
+            <JoinMenuItem />
+          </MoreMenu>
+          <JoinAside user={user} />
+        </Allowed>
       </Allowed>
     );
   return (
@@ -122,6 +129,7 @@ function RareActs({ user, changeCredit }: Props) {
             {say("factor.remove")}
           </Menu.Item>
         )}
+        {mayClose && <JoinMenuItem />}
         {mayClose && (
           <Menu.Item c="var(--quoin-danger)" onClick={() => setClosing(true)}>
             {say("admin.close")}
@@ -129,6 +137,7 @@ function RareActs({ user, changeCredit }: Props) {
         )}
       </MoreMenu>
       <ProblemNotice error={error} />
+      {mayClose && <JoinAside user={user} />}
       <Aside title={say("admin.close")} opened={isClosing && mayClose} close={() => setClosing(false)}>
         <CloseAccountForm user={user} />
       </Aside>

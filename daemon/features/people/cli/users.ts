@@ -128,6 +128,11 @@ export const userCommands = noun({ name: "user", alias: "users" }, [
       return { value: { users }, lines };
     },
   }),
+  command("join <login> <into>", {
+    route: "POST /api/v1/users/{login}/join",
+    rehearsable: true,
+    show: ({ say, money }, { login, balance }) => say("cli.user-joined", { login, balance: money(balance) }),
+  }),
   command("remove <login>", {
     options: { reason: reasonOption },
     route: "DELETE /api/v1/users/{login}",

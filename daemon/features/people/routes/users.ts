@@ -245,6 +245,18 @@ export const userRoutes = defineRoutes("people", {
     query: z.strictObject({ reason: text.exactOptional() }),
     answer: userView,
   },
+  "POST /api/v1/users/{login}/join": {
+    summary: {
+      en: "Join an account to another one of the same person, which gets its money, cards, documents and history",
+      fr: "Fusionner un compte avec un autre de la même personne, qui reçoit son argent, ses cartes, ses documents et son historique",
+    },
+    permission: "people.change",
+    ...usualSafeguards,
+    rehearsable: true,
+    params,
+    body: z.strictObject({ into: typedLogin.describe("The account that stays.") }),
+    answer: userView,
+  },
   "POST /api/v1/users/{login}/cards": {
     summary: { en: "Assign a card to a user", fr: "Attribuer une carte à une personne" },
     permission: "cards.change",

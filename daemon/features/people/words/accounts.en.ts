@@ -87,6 +87,11 @@ export const accounts = {
   "admin.secrets.code": "Code instead of the card",
   "admin.secrets.pin": "PIN asked after the card or code",
 
+  "admin.join": "Join to another account",
+  "admin.join.hint": "For one person with two accounts. “{login}” ends, and this can't be undone.",
+  "admin.join.into": "Account to keep",
+  "admin.join.stays": "“{login}” keeps its groups and password, and shows both histories.",
+  "admin.join.act": "Join the accounts",
   "admin.close": "Close this account",
   "admin.close.cards": "Cards, code, PIN and password will stop working.",
   "admin.close.reason": "Reason (optional)",

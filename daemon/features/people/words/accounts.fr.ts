@@ -90,6 +90,11 @@ export const accounts: Translation<typeof english> = {
   "admin.secrets.code": "Code à la place de la carte",
   "admin.secrets.pin": "PIN demandé après la carte ou le code",
 
+  "admin.join": "Fusionner avec un autre compte",
+  "admin.join.hint": "Pour une personne qui a deux comptes. « {login} » disparaît, sans retour possible.",
+  "admin.join.into": "Compte à garder",
+  "admin.join.stays": "« {login} » garde ses groupes et son mot de passe, et montre les deux historiques.",
+  "admin.join.act": "Fusionner les comptes",
   "admin.close": "Fermer ce compte",
   "admin.close.cards": "Cartes, code, PIN et mot de passe ne marcheront plus.",
   "admin.close.reason": "Motif (facultatif)",

@@ -107,7 +107,9 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
   const refundable = refundableOf(rows);
   if (!refundable || id !== refundCommandId(reservation)) return refuse("job-not-possible");
   const pages = refundedPages(refundable, command);
-  const isOwner = command.user === refundable.user;
+  const payer = refundable.user;
+  const isOwner =
+    payer !== undefined && (command.user === payer || view.get(keys.user(payer))?.joinedTo === command.user);
   const refused = checkRefundSize(isOwner ? refundable : { ...refundable, paid: zero }, amount, pages);
   if (refused) return refused;
   if (!isOwner) return refuse("job-not-possible");
@@ -121,7 +123,7 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
   });
   const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
   const fields = { ...pages, ...toOfferedField(offered), ...(quotas.length > 0 ? { quotas } : {}) };
-  return bookRefund(command, view, { rows, paid: refundable.paid, fields });
+  return bookRefund({ ...command, user: payer }, view, { rows, paid: refundable.paid, fields });
 }
 
 interface Refund {

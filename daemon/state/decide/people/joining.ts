@@ -5,6 +5,7 @@ import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -121,7 +122,7 @@ function isPrinting(view: View, { id }: User): boolean {
   if (account && (account.reserved > 0 || listSlices(account, view.at).length > 0)) return true;
   return listKeysThatMayName(view, { kind: "user", name: id }, "/q/job/").some((key) => {
     const job = view.peek(key as Key) as Job | undefined;
-    return job?.sender.user === id && (!isHeld(job) || job.order !== undefined);
+    return job?.sender.user === id && !rulesOf(job).mayChange;
   });
 }
 
@@ -191,11 +192,23 @@ export function followJoinedUsers(view: View): void {
       const job = record as Job;
       const heir = isHeld(job) ? findHeir(findJoined(job.sender.user)) : undefined;
       if (heir) view.put(keys.job(job.id), { ...job, sender: { ...job.sender, user: heir.id } });
+    } else if (key.startsWith("/q/user/")) {
+      alignJoined(view, record as User);
     } else if (key.startsWith(userAccountPrefix)) {
       const from = findJoined(key.slice(userAccountPrefix.length) as UserId);
       const heir = findHeir(from);
       if (from && heir) handOverMoney(view, { kind: "box", name: view.box }, from, heir);
     }
+  }
+}
+
+/** Whoever is responsible for a person's site or department is so for all of their history. */
+function alignJoined(view: View, { joinedFrom = [], site, department }: User): void {
+  for (const id of joinedFrom) {
+    const joined = view.get(keys.user(id));
+    if (!joined?.joinedTo || (joined.site === site && joined.department === department)) continue;
+    const { site: _site, department: _department, ...rest } = joined;
+    view.put(keys.user(id), { ...rest, ...defined({ site, department }) });
   }
 }
 

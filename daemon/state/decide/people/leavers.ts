@@ -49,6 +49,8 @@ function removeUser(
   const days = closedUserRetentionDays({ ...defaultRetention, ...view.get(keys.retention) });
   // Keep erased users, so that they are recognised if a restored backup brings their data back.
   if (view.at < daysAfter(user.closedAt, days) || view.get(keys.erased(id))) return { removed: false };
+  // A joined account stays as long as the one to which it leads.
+  if (user.joinedTo && view.get(keys.user(user.joinedTo))) return { removed: false };
   const open = checkLeaverSettled(view, user);
   if (open) return open;
   view.deleteExisting(

@@ -66,9 +66,9 @@ const maxNamesakes = 50;
 /** Finds the active user whom a computer names as the sender of a job. */
 export function matchSentName(state: StateReader, sent: string): NameMatch {
   const candidates = sent.length > maxLookupNameLength ? [] : listCandidates(state, sent.trim());
-  const among = [...new Set(candidates.map(({ user }) => user.id))];
+  const among = [...new Set(candidates.map(({ user }) => user.joinedTo ?? user.id))];
   if (among.length > 1) return { fits: "several", among };
-  const { user, by } = candidates.find((each) => each.by) ?? {};
+  const { user, by } = candidates.find((each) => each.by && !each.user.joinedTo) ?? {};
   if (!user || !by || !isUserActive(user, state.at)) return { fits: "nobody" };
   const isBare = by === "without-domain" ? (state.domains ?? "any") === "any" : !/[\\@]/.test(sent);
   return by === "without-domain" && mayBeAnothersAccount(state, sent, user)

@@ -100,6 +100,10 @@ export const peopleRecipes: Recipes = {
   "DELETE /users/{login}": newPerson,
   "DELETE /users/{login}/data": async (campus, trial) =>
     after("DELETE /users/{login}", newPerson)(campus, trial),
+  "POST /users/{login}/join": async (campus) => ({
+    params: await addPerson(campus),
+    body: { into: (await addPerson(campus)).login },
+  }),
   "POST /users/{login}/cards": async (campus) => ({
     params: await addPerson(campus),
     body: { number: newCard(campus) },

@@ -36,6 +36,10 @@ const peopleTrials: Trials = {
   ...all(["POST /users/{login}/cards", "POST /users/{login}/cards/remove"], ({ digits }) => ({
     body: { number: `FE${digits}` },
   })),
+  "POST /users/{login}/join": async ({ asAdministrator, login, site, department }) => {
+    await asAdministrator("POST users", { login: `${login}-twin`, site, department });
+    return { params: { login: `${login}-twin` }, body: { into: login } };
+  },
   "GET /users/{login}/cards": plain,
   "DELETE /users/{login}/cards/{card}": (side) => ({
     params: { card: side.answerOf("GET /users/{login}/cards").cards[0].id },
