@@ -23,8 +23,11 @@ import type { SamplePrints } from "../release/sample-prints.ts";
 import { SampleSite } from "../release/sample-site.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
+import { findAffectedPeople } from "./affected-people.ts";
 import type { ComparedStates } from "./compared-states.ts";
 import type { HarmList } from "./harm-list.ts";
+
+const manyPeople = 1_000;
 
 const pageKinds = [
   { service: "print", isColor: false },
@@ -42,7 +45,8 @@ interface Terms {
 
 interface Standing extends Pick<Terms, "payer" | "prices"> {
   readonly user: User;
-  readonly obstacle: Obstacle | undefined;
+  /** Reads the person's credit and quotas, which takes longest. */
+  readonly findObstacle: () => Obstacle | undefined;
 }
 
 function readTerms(state: StateReader, samples: SamplePrints): Terms {
@@ -88,6 +92,10 @@ class Side {
     );
   }
 
+  prepareForMany(): LongWork<void> {
+    return this.#obstacles.prepareForMany();
+  }
+
   /** `indexed` is today's entry of the index, which holds for both states unless the person's record differs. */
   judge(id: UserId, indexed: IndexedPerson | undefined): Standing | undefined {
     const user = this.state.get(keys.user(id));
@@ -99,7 +107,7 @@ class Side {
         user,
         payer: terms.payer,
         prices: terms.prices,
-        obstacle: this.#hasQueue ? this.#obstacles.find(person) : "right",
+        findObstacle: () => (this.#hasQueue ? this.#obstacles.find(person) : "right"),
       }
     );
   }
@@ -144,7 +152,11 @@ function markFollowers(found: readonly HarmFacts[]): readonly HarmFacts[] {
 
 /** Somebody who comes or leaves is in the lines of the change, and is not harmed here. */
 export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: HarmList): LongWork<void> {
+  const affected = findAffectedPeople(states);
   const [before, after] = [new Side(states.before), new Side(states.after)];
+  // The scan of all quota accounts reads today's, so it holds only if none of them differs.
+  const isScanTrue = !states.changed.values().some((key) => key.startsWith("/q/account/quota."));
+  if (isScanTrue && (affected === "everybody" || affected.size > manyPeople)) yield* after.prepareForMany();
   const compared = new Map<object, Map<object, readonly HarmFacts[]>>();
   const listPriceHarms = ({ prices: old }: Standing, { prices: now }: Standing): readonly HarmFacts[] => {
     const known = compared.get(old) ?? new Map<object, readonly HarmFacts[]>();
@@ -154,13 +166,16 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
   };
   for (const person of states.after.people.listActive({ words: [], within }, readNesting(states.after))) {
     yield;
+    if (affected !== "everybody" && !affected.has(person.id)) continue;
     const indexed = states.changed.has(keys.user(person.id)) ? undefined : person;
     const [old, now] = [before.judge(person.id, indexed), after.judge(person.id, indexed)];
     if (!old || !now) continue;
     const found: HarmFacts[] = [];
+    const obstacle = now.findObstacle();
+    const earlier = obstacle && old.findObstacle();
     // To lack credit is usual, and must not hide that more stands in the way afterwards.
-    if (now.obstacle && now.obstacle !== old.obstacle && (!old.obstacle || old.obstacle === "credit"))
-      found.push({ kind: "cannot-print", obstacle: now.obstacle });
+    if (obstacle && obstacle !== earlier && (!earlier || earlier === "credit"))
+      found.push({ kind: "cannot-print", obstacle });
     if (old.prices[0]?.size && now.prices[0]?.size) {
       if (old.payer !== now.payer)
         found.push({ kind: "payer", before: before.describePayer(old), after: after.describePayer(now) });
@@ -186,6 +201,6 @@ export function createHarmTest(state: StateReader): (harm: HarmFacts, id: UserId
     if (harm.kind === "payer") return JSON.stringify(today.describePayer(now)) === JSON.stringify(harm.after);
     if (harm.kind === "price") return listPrices(harm.service, harm.isColor).includes(harm.after);
     if (harm.kind !== "cannot-print") return false;
-    return harm.isColor ? listPrices("print", true).length === 0 : now.obstacle === harm.obstacle;
+    return harm.isColor ? listPrices("print", true).length === 0 : now.findObstacle() === harm.obstacle;
   };
 }

@@ -7,26 +7,14 @@ import type { User } from "#domain/people/user.ts";
 import type { ChangeCause } from "#domain/reports/noticed-change.ts";
 import type { Command } from "../commands.ts";
 import { userFields } from "../fields/people.ts";
-import { keys, type Prefix } from "../storage/keys.ts";
+import { keys } from "../storage/keys.ts";
 import { parseStored } from "../storage/long-records.ts";
+import { isTerm } from "./affected-people.ts";
 import type { EarlierRecords } from "./compared-states.ts";
 
 type ReadKey = (key: string) => { readonly value: string } | undefined;
 
 const userPrefix = "/q/user/";
-
-/** With people's records, these say who prints where, at what price, and who pays. No print or top-up changes them. */
-const termPrefixes: readonly Prefix[] = [
-  ...(["/q/printer/", "/q/queue/", "/q/default/queue", "/q/copier/", "/q/price/", "/q/unit/"] as const),
-  ...(["/q/budget/", "/q/budget-member/", "/q/payer/", "/q/quota/", "/q/quotas/group"] as const),
-  ...(["/q/grant-plans", "/q/rights", "/q/page/right-cells/", "/q/rules", "/q/rule-part/"] as const),
-  "/q/calendar",
-];
-const termTables = /^\/q\/(table|page)\/(group-|department-groups|grant-plans|rights)/;
-
-const isTerm = (key: string): boolean =>
-  termTables.test(key) ||
-  termPrefixes.some((prefix) => (prefix.endsWith("/") ? key.startsWith(prefix) : key === prefix));
 
 /** A print notes `lastActivity`, which only proposes the next one's. */
 const termsOfUser = (Object.keys(userFields) as (keyof User)[]).filter(

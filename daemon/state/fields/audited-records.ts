@@ -7,7 +7,7 @@ import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import { type AuditChange, fitIntoRow } from "#domain/reports/audit-changes.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { listChanges } from "../decide/changed-records.ts";
-import { listGroupsWithRights, readRightsRow } from "../limits/rights.ts";
+import { listGroupsWithOtherRights, readRightsRow } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import type { Prefix, Records } from "../storage/keys.ts";
 import { extraRecords } from "../storage/record-list.ts";
@@ -51,10 +51,10 @@ const entriesOf =
 const readBy =
   <R>(
     read: (view: KeyReader, subject: string) => R | undefined,
-    listSubjects: (view: KeyReader) => readonly string[] = () => [""],
+    listSubjects: (before: KeyReader, after: KeyReader) => readonly string[] = () => [""],
   ): Finder<R> =>
   (view, subject) => {
-    const names = subject === undefined ? [view.earlier, view].flatMap(listSubjects) : [subject];
+    const names = subject === undefined ? listSubjects(view.earlier, view) : [subject];
     return Array.from(new Set(names), (name) => ({
       name,
       before: read(view.earlier, name),
@@ -65,10 +65,7 @@ const readBy =
 const ofGroup = <N extends TableName>(table: N): Finder<Tables[N]> =>
   readBy(
     (view, group) => readTable(view, table).get(foldForSearch(group)),
-    (view) =>
-      readTable(view, table)
-        .entries()
-        .map(([group]) => group),
+    (...views) => views.flatMap((view) => readTable(view, table).entries()).map(([group]) => group),
   );
 
 /** Makes a stored value that has no fields the only field of a record. */
@@ -137,7 +134,7 @@ export const auditedRecords = [
   audit(["budget set", "budget removed"], under("/q/budget/"), limits.budgetFields),
   audit(payerActs, under("/q/payer/"), limits.payerFields),
   audit(payerActs, ofGroup("group-payers"), limits.payerFields),
-  audit(["right set"], readBy(readRightsRow, listGroupsWithRights), limits.rightsFields),
+  audit(["right set"], readBy(readRightsRow, listGroupsWithOtherRights), limits.rightsFields),
   audit(["rules changed"], readBy(readRuleBook), limits.ruleBookFields),
 
   // A new user has no credit limit to compare with.

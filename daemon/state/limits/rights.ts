@@ -162,6 +162,15 @@ export const judgeStoredRight = (
 const listSpellings = (view: KeyReader, group: string): readonly RightsRow[] =>
   readTable(view, "rights").get(foldForSearch(group)) ?? [];
 
+/** Lists the groups whose rights may differ between two states. A row notes each change of its cells. */
+export function listGroupsWithOtherRights(before: KeyReader, after: KeyReader): string[] {
+  const describe = (view: KeyReader, group: string): string =>
+    JSON.stringify([listSpellings(view, group), entryOf(view.get(keys.rights), group)]);
+  return [before, after]
+    .flatMap(listGroupsWithRights)
+    .filter((group) => describe(before, group) !== describe(after, group));
+}
+
 /** Reads the row of the group that is spelled exactly so. */
 export function readRightsRow(view: KeyReader, group: string): GroupRights | undefined {
   const row = listSpellings(view, group).find((each) => each.group === group);
