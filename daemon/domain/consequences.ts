@@ -15,6 +15,8 @@ export interface NamedPerson {
 export type HarmFacts =
   /** They could print a page before, or lacked only credit. With `isColor`, black pages still print. */
   | { readonly kind: "cannot-print"; readonly obstacle: Obstacle; readonly isColor?: true }
+  /** The directory that checked their password is gone, and they have no other. */
+  | { readonly kind: "password" }
   /** Documents that wait could no longer be printed. The people are their owners. Also a queue that loses its last printer. */
   | { readonly kind: "documents"; readonly queue: QueueName }
   /** Money could no longer be spent: that of people who leave, or that of the `budget` with this title. */
@@ -37,7 +39,7 @@ export type HarmFacts =
     };
 
 /** Worst first. */
-export const harmKinds = ["cannot-print", "documents", "money", "payer", "price"] as const;
+export const harmKinds = ["cannot-print", "password", "documents", "money", "payer", "price"] as const;
 
 export type Harm = HarmFacts & {
   /** The number of people, of whom `people` names the first. */

@@ -297,6 +297,7 @@ export interface RefusalFacts extends ExtraFacts {
   // A print rule suggests printer `name`, which is cheaper by `saved`. The job prints at `until`.
   "rule-suggests": Named & { saved: Money; printer?: PrinterName; until?: number };
   "rule-redirects": Named & { saved?: Money }; // a print rule redirects the job to that printer
+  "source-unread": Named; // the user source could not be read for a preview
   "run-over": Named; // this synchronisation of the user source has ended or was replaced by a newer one
   "run-under-way": Named; // the user source is already being synchronised
   "setting-local": { setting: string }; // it can be changed only at its own box

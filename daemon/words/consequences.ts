@@ -90,6 +90,12 @@ function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): 
         details: harm.isColor ? [] : [`${toUpperStart(say(language, `home.blocked.${harm.obstacle}`))}.`],
         remedy: lift(harm.obstacle),
       };
+    case "password":
+      return {
+        sentence: say(language, `harm.password${tense}`, { n }),
+        details: [say(language, "harm.password.why")],
+        remedy: { label: say(language, "harm.password.fix"), path: "/admin/accounts" },
+      };
     case "documents":
       return {
         sentence:

@@ -69,19 +69,38 @@ export interface SourceRun {
   readonly detail?: string;
   /** Number of users whose removal awaits an administrator's confirmation. */
   readonly awaits?: number;
-  /** The units that seem renamed. Their people stay in them until an operator answers. */
-  readonly doubts?: readonly DoubtedUnit[];
+  /** The units that seem renamed and the entries that seem made again, until an operator answers. */
+  readonly doubts?: readonly SourceDoubt[];
   /** The directory server's change marker, from which the next incremental synchronisation continues. */
   readonly marker?: string;
   /** How many users left in recent days, for the safeguard against mass removals. */
   readonly left?: readonly Leavers[];
 }
 
-export const doubtedKinds = ["department", "group"] as const;
+export const doubtedUnitKinds = ["department", "group"] as const;
+export const doubtedKinds = [...doubtedUnitKinds, "person"] as const;
+
+/** An operator can answer only so many questions of a kind, and a run's record has to hold them. */
+export const maxDoubts = 50;
+
+export type SourceDoubt = DoubtedUnit | DoubtedEntry;
+
+/** What a new entry can have in common with one that has vanished, the weightiest first. */
+export const sharedTraits = ["login", "email", "card"] as const;
+
+/** A person's entry has vanished from a source, and one that resembles it has appeared. */
+export interface DoubtedEntry {
+  readonly kind: "person";
+  /** The account of the entry that has vanished. */
+  readonly name: UserId;
+  /** The id that is derived from the new entry. It may have no account yet. */
+  readonly now: UserId;
+  readonly shares: (typeof sharedTraits)[number];
+}
 
 /** A unit that has vanished from a source, while most of its `people` are `now` in one that is new. */
 export interface DoubtedUnit {
-  readonly kind: (typeof doubtedKinds)[number];
+  readonly kind: (typeof doubtedUnitKinds)[number];
   readonly name: string;
   readonly now: string;
   readonly people: number;

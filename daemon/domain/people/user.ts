@@ -41,6 +41,8 @@ export interface PersonSource {
   readonly cards?: readonly string[];
   /** The further names and addresses that the source supplied. They are among the user's `logins`, unless somebody else has them. */
   readonly aliases?: readonly string[];
+  /** Set while the user's entry has vanished, and nobody has said whether this new one is theirs. */
+  readonly successor?: { readonly id: string; readonly login: string; readonly name: string };
 }
 
 /**
@@ -254,9 +256,12 @@ export const isClosedByHand = (user: User, source: SourceName): boolean =>
   (user.endsAt === undefined || user.endsAt > (user.closedAt ?? user.endsAt)) &&
   user.sources?.some(({ name }) => name === source) === true;
 
+/** Whether a new entry of a directory, which may be a stranger's, seems to have replaced the user's. */
+export const hasSuccessor = ({ sources = [] }: User): boolean => sources.some(({ successor }) => successor);
+
 /** Returns where mail reaches a user. A leaver's address may be somebody else's by now. */
 export const currentAddressOf = (user: User | undefined, now: number): string | undefined =>
-  user?.email && isUserActive(user, now) ? user.email : undefined;
+  user?.email && isUserActive(user, now) && !hasSuccessor(user) ? user.email : undefined;
 
 /**
  * A code that a user types instead of tapping a card. Holds the code's store key in the unique index of

@@ -11,6 +11,7 @@ import {
   upload,
 } from "#cli/declare.ts";
 import { warnOfSkippedRows } from "#cli/list-files.ts";
+import { previewRequest } from "#cli/previews.ts";
 import { creditOrigins } from "#domain/money/credit-origin.ts";
 import { readingOptions } from "#features/lists/cli.ts";
 import { mentionUnaskedActivities } from "#features/people/cli.ts";
@@ -58,14 +59,17 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
     options: {
       "dry-run": dryRunOption,
       leavers: text("cli.option.leavers").parse(Number),
-      same: text("cli.option.same-unit"),
-      other: text("cli.option.other-unit"),
+      same: text("cli.option.is-same"),
+      other: text("cli.option.is-other"),
     },
     async run(context, { name, dryRun, same, other, ...body }) {
-      if (dryRun) return preview(context, name);
-      const unit = await findDoubt(context, name, same ?? other);
-      const answer = unit && { unit: { ...unit, isSame: same !== undefined } };
+      const doubt = await findDoubt(context, name, same ?? other);
+      const answer = doubt && { answer: { ...doubt, isSame: same !== undefined } };
       const request = { params: { source: name }, body: { ...body, ...answer } };
+      if (dryRun)
+        return answer
+          ? previewRequest(context, "POST /api/v1/sources/{source}/runs", request)
+          : preview(context, name);
       return waitForRun(context, await context.client.call("POST /api/v1/sources/{source}/runs", request));
     },
   }),
@@ -77,11 +81,12 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
   }),
 ]);
 
-/** Finds the kind of a unit in doubt. The box refuses one that it has not asked about. */
+/** Finds a doubt by a unit's name or a person's login. The box refuses one that it has not asked about. */
 async function findDoubt({ client }: Context, source: string, name: string | undefined) {
   if (name === undefined) return undefined;
   const { run } = (await client.call("GET /api/v1/sources/{source}", { params: { source } })).source;
-  return { kind: run?.doubts?.find((each) => each.name === name)?.kind ?? "department", name } as const;
+  const doubt = run?.doubts?.find((each) => each.name === name || each.entry?.login === name);
+  return { kind: doubt?.kind ?? "department", name: doubt?.name ?? name } as const;
 }
 
 async function preview({ client, say }: Context, name: string): Promise<Output> {
@@ -121,7 +126,11 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     const lines = [
       say("cli.source.done", { read, added, changed, left }),
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
-      run.doubts?.map(({ name: unit, now }) => say("cli.source.doubt", { unit, now })),
+      run.doubts?.map(({ name: unit, title, now, entry }) =>
+        entry
+          ? say("cli.source.doubt.person", { title, now, login: entry.login, newLogin: entry.newLogin })
+          : say("cli.source.doubt", { unit, now }),
+      ),
       run.unused,
       ...rows,
       await mentionUnaskedActivities(context),

@@ -4,6 +4,7 @@ import { isSecretElsewhere } from "#access/record-secrets.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
 import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
+import type { Importing } from "#http/previews.ts";
 import type { routes } from "./routes.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { saveSource, tryDirectory } from "./source-setup.ts";
@@ -82,14 +83,17 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
       : view;
   },
 
-  "POST /api/v1/sources/{source}/runs": async (context, { params, body, by, language }) => {
-    const started = await context.sources.run(params.source, { by, ...body });
-    const source = context.accounting.query({ name: "source", source: params.source });
-    return isRefusal(started)
-      ? started
-      : source
-        ? buildSourceView(context, source, language)
-        : notFound("source", params.source);
+  "POST /api/v1/sources/{source}/runs": async (context: DirectoriesContext & Importing, call) => {
+    const { params, body, by, language } = call;
+    const { accounting, sources, isRehearsal } = context;
+    const source = accounting.query({ name: "source", source: params.source });
+    if (!source) return notFound("source", params.source);
+    if (isRehearsal && isSecretElsewhere(context, source)) return refuse("box-observes");
+    const request = { by, ...body };
+    const run = await (isRehearsal
+      ? sources.rehearse(accounting, source, request)
+      : sources.run(source.name, request));
+    return isRefusal(run) ? run : buildSourceView(context, source, language);
   },
 
   "POST /api/v1/sources/{source}/file": {

@@ -25,6 +25,7 @@ export {
   scimOptions,
   windowsUserName,
 } from "./sources/scim-settings.ts";
+export { listOpenDoubts } from "./sources/source-doubts.ts";
 export { type CheckedPerson, checkPerson, type FoundPerson } from "./sources/source-person.ts";
 export type { SourceProblem } from "./sources/source-problem.ts";
 export type { KnownPerson } from "./sources/sync-plan.ts";

@@ -14,6 +14,7 @@ export interface DirectoriesService extends Pick<NetworkService, "certificates" 
     SourceRuns,
     | "run"
     | "runDue"
+    | "rehearse"
     | "preview"
     | "try"
     | "keepFile"

@@ -3,19 +3,21 @@
 
 import { hasSecret } from "#access/record-secrets.ts";
 import { defined } from "#domain/defined.ts";
-import type { Source, SourceRun } from "#domain/people/user-source.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { Source, SourceDoubt, SourceRun } from "#domain/people/user-source.ts";
 import { completeView } from "#http/complete-view.ts";
 import { describeOtherSheets, describeUnused } from "#http/refused-rows.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { type Language, say } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
-import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
+import type { DoubtView, SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { affiliationTitle, isSupann } from "./sources/affiliations.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
 import { directoryOptions } from "./sources/ldap-settings.ts";
 import { listOptions } from "./sources/list-options.ts";
+import { listOpenDoubts } from "./sources/source-doubts.ts";
 import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
 import {
   isSourceProblem,
@@ -56,10 +58,9 @@ function buildRunView(
   const { endedAt, counts, problem, awaits } = run;
   const progress = endedAt === undefined ? context.sources.progress(run.source) : undefined;
   const code = codeOf(problem);
-  const doubts = run.doubts?.map((doubt) => {
-    const found = context.accounting.query({ name: "unit", kind: doubt.kind, unit: doubt.name });
-    return { ...doubt, title: found?.unit.title ?? doubt.name };
-  });
+  const doubts = listOpenDoubts(context.accounting, run.source).map((doubt) =>
+    toDoubtView(context, run.source, doubt),
+  );
   return {
     run: run.run,
     full: run.full,
@@ -70,9 +71,29 @@ function buildRunView(
     ...(code
       ? { problem: toProblemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
       : {}),
-    ...defined({ awaits, doubts }),
+    ...defined({ awaits }),
+    ...(doubts.length > 0 ? { doubts } : {}),
     ...(endedAt === undefined ? {} : describeListParts(language, context.sources.unused(run.source))),
   };
+}
+
+function toDoubtView({ accounting }: DirectoriesContext, source: SourceName, doubt: SourceDoubt): DoubtView {
+  if (doubt.kind !== "person") {
+    const found = accounting.query({ name: "unit", kind: doubt.kind, unit: doubt.name });
+    return { ...doubt, title: found?.unit.title ?? doubt.name };
+  }
+  const { kind, name, shares } = doubt;
+  const {
+    login = "",
+    name: title = "",
+    sources = [],
+    leavingSince,
+  } = accounting.query({ name: "user", id: name }) ?? {};
+  const successor =
+    accounting.query({ name: "person-of-source", user: doubt.now }) ??
+    sources.find((entry) => entry.name === source)?.successor;
+  const entry = { login, newLogin: successor?.login ?? "", shares, hasLeft: leavingSince !== undefined };
+  return { kind, name, title, now: successor?.name ?? "", people: 1, entry };
 }
 
 function describeListParts(

@@ -120,7 +120,9 @@ export class ScimUpkeep {
     if (type !== "User") return false;
     const user = this.#parts.accounting.query({ name: "person-of-source", user: deriveUserId(source, id) });
     if (user?.erasedAt !== undefined) return true;
-    const isPresent = user?.leavingSince === undefined && user?.sources?.some(({ name }) => name === source);
+    const isPresent =
+      user?.leavingSince === undefined &&
+      user?.sources?.some((entry) => entry.name === source && entry.id === id);
     return sealed === undefined && isSettled && !isPresent;
   }
 }

@@ -1,7 +1,8 @@
 // Says who has no way to sign in, on the pages or at a printer.
 import type { Core } from "#core.ts";
+import { hasPassword, listPasswordSources } from "#domain/people/password-sources.ts";
 import { patronOf } from "#domain/people/patron.ts";
-import { hasValidSlip, hasWorkingCode } from "#domain/people/slip.ts";
+import { hasWorkingCode } from "#domain/people/slip.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import type { SessionService } from "./service.ts";
 import { listOfferedProviders } from "./sign-in-services.ts";
@@ -10,13 +11,8 @@ import { listOfferedProviders } from "./sign-in-services.ts";
 export const hasWorkingProvider = (context: Core & SessionService): boolean =>
   listOfferedProviders(context).some((provider) => !context.providers.health.findProblem(provider));
 
-/** Lists the sources that check passwords. Only LDAP does. */
 const listDirectories = ({ accounting }: Core): readonly string[] =>
-  accounting.query({ name: "sources" }).flatMap(({ kind, name }) => (kind === "directory" ? name : []));
-
-const hasPassword = (user: User, directories: readonly string[], now: number): boolean =>
-  (user.slip ? hasValidSlip(user, now) : user.password !== undefined) ||
-  (user.sources ?? []).some(({ name }) => directories.includes(name));
+  listPasswordSources(accounting.query({ name: "sources" }));
 
 /** Returns the test of whether a person can get in only through a sign-in service. */
 export function createServiceNeedCheck(core: Core): (user: User) => boolean {

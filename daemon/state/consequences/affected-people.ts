@@ -2,12 +2,12 @@
 import type { Key, Prefix } from "../storage/keys.ts";
 import type { ComparedStates } from "./compared-states.ts";
 
-/** With people's records, these say who prints where, at what price, and who pays. No print or top-up changes them. */
+/** With people's records, these say who signs in, who prints where, at what price, and who pays. No print or top-up changes them. */
 const termPrefixes: readonly Prefix[] = [
   ...(["/q/printer/", "/q/queue/", "/q/default/queue", "/q/copier/", "/q/price/", "/q/unit/"] as const),
   ...(["/q/budget/", "/q/budget-member/", "/q/payer/", "/q/quota/", "/q/quotas/group"] as const),
   ...(["/q/grant-plans", "/q/rights", "/q/page/right-cells/", "/q/rules", "/q/rule-part/"] as const),
-  ...(["/q/calendar", "/q/establishment"] as const),
+  ...(["/q/calendar", "/q/establishment", "/q/source/"] as const),
 ];
 const termTables = /^\/q\/(table|page)\/(group-|department-groups|grant-plans|rights)/;
 

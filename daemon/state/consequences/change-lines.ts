@@ -4,7 +4,9 @@ import { type ChangedRecord, type ChangeLine, joinedField, maxNamed } from "#dom
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
 import { auditedRecords } from "../fields/audited-records.ts";
+import { findUnit } from "../people/units.ts";
 import { type Key, keys } from "../storage/keys.ts";
 import { toTrialStamp, View } from "../storage/transaction-view.ts";
 import type { ComparedStates } from "./compared-states.ts";
@@ -27,7 +29,8 @@ const peoplePerStep = 200;
 /** Keys that a list writes for each person, and whose records have no table of fields. */
 const isLookup = /^\/q\/(account|login|card|linked)\//;
 
-export function* listChangeLines({ before, after, changed }: ComparedStates): LongWork<ChangeLine[]> {
+export function* listChangeLines(states: ComparedStates): LongWork<ChangeLine[]> {
+  const { before, after, changed } = states;
   const lines = new Map<string, Heading & { count: number; readonly named: ChangedRecord[] }>();
   const add = (heading: Heading, record: ChangedRecord): void => {
     const key = `${heading.record} ${heading.way} ${heading.field}`;
@@ -50,9 +53,10 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
       if (act === "user added" || (act === "user changed") === (step === steps[0])) continue;
       yield;
       for (const change of audited.find(view)) {
-        const [old, now] = [change.before, change.after] as (Nameable | undefined)[];
-        const { id, title, name, login, owner, kind } = { ...old, ...now };
+        const [stored, now] = [change.before, change.after] as (Nameable | undefined)[];
+        const { id, title, name, login, owner, kind } = { ...stored, ...now };
         const isUnit = audited.acts.some((each) => each === `${kind} removed`);
+        const old = stored ?? (isUnit ? findUnitWithoutRecord(states, now as Unit) : undefined);
         const record = isUnit && kind ? kind : act.replace(/ \w+$/, "");
         const named = {
           name: title || owner?.name || name || login || change.name || "",
@@ -68,7 +72,6 @@ export function* listChangeLines({ before, after, changed }: ComparedStates): Lo
       }
     }
   }
-  const states = { before, after, changed };
   return [...listJoinings(states, people), ...lines.values(), ...listEndedAddresses(states)];
 }
 
@@ -88,6 +91,12 @@ function listJoinings({ before, after }: ComparedStates, people: readonly string
   ].filter(({ count }) => count > 0);
 }
 
+/** A unit that only its members named is not new when it gets a record. Members are counted in today's state. */
+const findUnitWithoutRecord = (
+  { before, isPast }: ComparedStates,
+  { kind, name, closed }: Unit,
+): Unit | undefined => (closed || (!isPast && findUnit(before, kind, name)) ? { kind, name } : undefined);
+
 /** Personal addresses have no table of fields. Those that end with their queue are counted. */
 function listEndedAddresses({ before, after, changed }: ComparedStates): ChangeLine[] {
   const { length: count } = [...changed].filter((key) => {
@@ -99,5 +108,8 @@ function listEndedAddresses({ before, after, changed }: ComparedStates): ChangeL
 }
 
 /** The audit log hides a person's name and login, because it lasts. Whoever changes them has to see them. */
-const toShown = (field: string, old?: Nameable, now?: Nameable): Omit<ChangedRecord, "name"> =>
-  field === "name" || field === "login" ? defined({ before: old?.[field], after: now?.[field] }) : {};
+function toShown(field: string, old?: Nameable, now?: Nameable): Omit<ChangedRecord, "name"> {
+  if (field === "name" || field === "login") return defined({ before: old?.[field], after: now?.[field] });
+  // What has no title is shown by its name.
+  return field === "title" ? defined({ before: old?.name, after: now?.name }) : {};
+}

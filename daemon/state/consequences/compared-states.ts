@@ -13,6 +13,8 @@ export interface ComparedStates {
   readonly after: StateReader;
   /** The keys whose records may differ. */
   readonly changed: ReadonlySet<string>;
+  /** Set if `after` is today's state. Otherwise `before` is. */
+  readonly isPast?: true;
 }
 
 /** Both states are read at today's box, so the indexes of people and jobs are today's in both. */
@@ -60,7 +62,7 @@ export function compareWithEarlier(
   at?: number,
 ): ComparedStates {
   const records = toOtherRecords(earlier);
-  return { before: withRecords(state, records, at), after: state, changed: records.keys };
+  return { before: withRecords(state, records, at), after: state, changed: records.keys, isPast: true };
 }
 
 const toOtherRecords = (records: EarlierRecords): OtherRecords => ({

@@ -26,6 +26,7 @@ import type { StateReader } from "../storage/reader.ts";
 import { findAffectedPeople } from "./affected-people.ts";
 import type { ComparedStates } from "./compared-states.ts";
 import type { HarmList } from "./harm-list.ts";
+import { lacksPassword } from "./lost-passwords.ts";
 
 const manyPeople = 1_000;
 
@@ -192,6 +193,7 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
 export function createHarmTest(state: StateReader): (harm: HarmFacts, id: UserId) => boolean {
   const today = new Side(state);
   return (harm, id) => {
+    if (harm.kind === "password") return lacksPassword(state, id);
     const now = today.judge(id, undefined);
     const listPrices = (service: string, isColor: boolean): Money[] => {
       const n = pageKinds.findIndex((page) => page.service === service && page.isColor === isColor);

@@ -25,6 +25,16 @@ export const consequences = {
     one: "{n} person can no longer print in colour",
     other: "{n} people can no longer print in colour",
   },
+  "harm.password": {
+    one: "{n} person could no longer sign in with their password",
+    other: "{n} people could no longer sign in with their password",
+  },
+  "harm.password.done": {
+    one: "{n} person can no longer sign in with their password",
+    other: "{n} people can no longer sign in with their password",
+  },
+  "harm.password.why": "Only the directory can check it. Cards and codes keep working.",
+  "harm.password.fix": "See the people",
   "harm.documents": {
     one: "{n} waiting document could no longer be printed",
     other: "{n} waiting documents could no longer be printed",
@@ -72,6 +82,11 @@ export const consequences = {
   "change-line.gains": "with {names}",
   "change-line.loses": "without {names}",
   "change-line.queue.default": "The default queue changes",
+  "change-line.department.title": {
+    one: "{n} department changes name",
+    other: "{n} departments change name",
+  },
+  "change-line.group.title": { one: "{n} group changes name", other: "{n} groups change name" },
   "change-line.user.added": { one: "{n} person arrives", other: "{n} people arrive" },
   "change-line.user.closed": { one: "{n} account is closed", other: "{n} accounts are closed" },
   "change-line.user.joinedTo": {

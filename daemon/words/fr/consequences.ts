@@ -30,6 +30,16 @@ export const consequences: Translation<typeof english> = {
     one: "{n} personne ne peut plus imprimer en couleur",
     other: "{n} personnes ne peuvent plus imprimer en couleur",
   },
+  "harm.password": {
+    one: "{n} personne ne pourrait plus se connecter avec son mot de passe",
+    other: "{n} personnes ne pourraient plus se connecter avec leur mot de passe",
+  },
+  "harm.password.done": {
+    one: "{n} personne ne peut plus se connecter avec son mot de passe",
+    other: "{n} personnes ne peuvent plus se connecter avec leur mot de passe",
+  },
+  "harm.password.why": "Seul l'annuaire peut le vérifier. Cartes et codes restent valables.",
+  "harm.password.fix": "Voir les personnes",
   "harm.documents": {
     one: "{n} document en attente ne sortirait plus",
     other: "{n} documents en attente ne sortiraient plus",
@@ -80,6 +90,11 @@ export const consequences: Translation<typeof english> = {
   "change-line.gains": "avec {names}",
   "change-line.loses": "sans {names}",
   "change-line.queue.default": "La file par défaut change",
+  "change-line.department.title": {
+    one: "{n} département change de nom",
+    other: "{n} départements changent de nom",
+  },
+  "change-line.group.title": { one: "{n} groupe change de nom", other: "{n} groupes changent de nom" },
   "change-line.user.added": { one: "{n} personne arrive", other: "{n} personnes arrivent" },
   "change-line.user.closed": { one: "{n} compte est fermé", other: "{n} comptes sont fermés" },
   "change-line.user.joinedTo": {

@@ -496,6 +496,7 @@ export const refusalRules = {
   "job-sent-twice": conflict,
   "job-waited-too-long": { ...conflict, more: { named: ["name"] } },
   "rule-redirects": { ...conflict, more: { named: ["name"] } },
+  "source-unread": conflict,
   "run-over": conflict,
   "run-under-way": conflict,
   "shuts-you-out": conflict,

@@ -35,6 +35,16 @@ test("the preview of a rename is simple, and that of a refused request is the sa
   assert.deepEqual((await preview(it.web, "PATCH", "users/ann", body)).json, real.json);
 });
 
+test("a department that only its members name is renamed, not added, when it gets a title", async () => {
+  await using it = await startFurnishedApi();
+  await requestApi(it.web, "PATCH", "/api/v1/users/ann", { body: { department: "Art" } });
+  const { json } = await preview(it.web, "PUT", "departments/Art", { title: "Fine arts" });
+  assert.deepEqual(listSentences(json), ["1 department changes name"]);
+  assert.equal(json.lines[0].summary, "Art → Fine arts");
+  const added = await preview(it.web, "PUT", "departments/Music", { title: "Choir" });
+  assert.deepEqual(listSentences(added.json), ["1 department is added"]);
+});
+
 test("a preview needs the permission of its route, and names nobody to a caller who may not see people", async () => {
   await using it = await startFurnishedApi();
   const technician = await signInBrowser(it, "tom", ["technician"]);

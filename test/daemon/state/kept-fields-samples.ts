@@ -297,6 +297,19 @@ export const samples: Samples<CommandName> = {
     run: runNow(world),
     user: n % 2 ? amelie : (`u-${n % 3}` as UserId),
   }),
+  "doubt-entry": (world, n) => ({
+    by,
+    source: directory,
+    run: runNow(world),
+    user: n % 2 ? amelie : (`u-${n % 3}` as UserId),
+    successor: { id: `new ${n}`, login: "amelie", name: `${n}` },
+  }),
+  "confirm-entry": (_, n) => ({
+    by,
+    source: directory,
+    user: n % 2 ? amelie : (`u-${n % 3}` as UserId),
+    entry: `u-new-${n}` as UserId,
+  }),
   "set-scim-token": (_, n) => ({ by, source: pushedGroup.source, ...(n % 3 ? { hash: `${n}` } : {}) }),
   "put-scim-resource": (world, n) => ({
     by,

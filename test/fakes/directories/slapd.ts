@@ -66,6 +66,8 @@ export const domainOf = (realm: string): string => `ou=domain,${baseOf(realm)}`;
 export const readerOf = (realm: string): string => `cn=reader,${baseOf(realm)}`;
 /** DN of an ordinary account, whose searches return at most ten entries. */
 export const limitedReaderOf = (realm: string): string => `cn=ordinary,${baseOf(realm)}`;
+/** DN of the account that can change all entries. It has the readers' password. */
+export const managerOf = (realm: string): string => `cn=manager,${baseOf(realm)}`;
 export const readerPassword = "read only";
 
 const schema = `
@@ -180,6 +182,8 @@ const settingsOf = (directory: string, realms: readonly string[], options: Slapd
       "database mdb",
       `suffix "${baseOf(realm)}"`,
       `directory ${directory}/${realm}`,
+      `rootdn "${managerOf(realm)}"`,
+      `rootpw "${readerPassword}"`,
       "maxsize 268435456",
       "dbnosync",
       "index objectClass,uid,entryUUID,member,modifyTimestamp eq",

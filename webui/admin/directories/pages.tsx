@@ -16,6 +16,7 @@ export const directoryPages: readonly ConsolePage[] = [
         codes: [
           "source-awaits",
           "source-doubt",
+          "source-entry-doubt",
           "source-problem",
           "source-secret-ends",
           "source-certificate-ends",

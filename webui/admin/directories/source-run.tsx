@@ -1,7 +1,7 @@
 // Shows the last sync of a user source, such as an LDAP directory: its result and the rejected users. If the
 // sync would close many user accounts, it also asks for confirmation.
 import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
-import { IconListSearch, IconRefresh } from "@tabler/icons-react";
+import { IconHelpCircle, IconListSearch, IconRefresh } from "@tabler/icons-react";
 import type { SourcePreview, SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
@@ -13,7 +13,6 @@ import { RelativeTime } from "#shared/relative-time.tsx";
 import { collatorOf } from "#shared/tables/table-view.ts";
 import { RowProblems, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
-import { DoubtedUnit } from "./doubted-unit.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is
@@ -38,8 +37,8 @@ export function describeSourceState({ say }: Words, { paused, run }: SourceView)
   return say(paused ? "source.state.paused" : "source.state.ready");
 }
 
-/** Shows a source's last sync, with buttons to sync now or preview a sync. */
-export function SourceLastRun({ source }: { readonly source: SourceView }) {
+/** Shows a source's last sync, with buttons to sync now or preview a sync. `ask` shows its questions. */
+export function SourceLastRun({ source, ask }: { readonly source: SourceView; readonly ask: () => void }) {
   const words = useWords();
   const { say } = words;
   const { run } = source;
@@ -67,10 +66,11 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
         </ErrorAlert>
       )}
       {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
-      {!isRunning &&
-        run?.doubts?.map((doubt) => (
-          <DoubtedUnit key={`${doubt.kind} ${doubt.name}`} source={source.name} doubt={doubt} />
-        ))}
+      {!isRunning && run?.doubts && (
+        <Alert color="yellow" icon={<IconHelpCircle aria-hidden />} title={say("source.doubt")}>
+          <Button onClick={ask}>{say("source.doubt.open", { n: run.doubts.length })}</Button>
+        </Alert>
+      )}
       <LastRunRejections source={source} />
       <Group gap="xs">
         <Button

@@ -2,7 +2,8 @@
 // drawer.
 import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { SourceView } from "#features/directories/routes/sources.ts";
+import { useState } from "react";
+import type { DoubtView, SourceView } from "#features/directories/routes/sources.ts";
 import { AddButton } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { StatusBadge } from "#shared/layout/states.tsx";
@@ -18,6 +19,7 @@ import { topicUrls, useHiddenTabs } from "../parts/frame/tab-topics.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
+import { SourceQuestion } from "./source-question.tsx";
 import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.tsx";
 
 export function SourcesPage() {
@@ -49,17 +51,52 @@ export function SourcesPage() {
       <Aside title={say("source.add")} opened={aside.adding} close={aside.close} size={640}>
         <SourceForm done={(name) => (name === undefined ? aside.close() : aside.show(name))} />
       </Aside>
-      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close} size={640}>
-        {selected && (
-          <>
-            <SourceLastRun source={selected} />
-            <ReloadableForm key={selected.name}>
-              <SourceForm source={selected} done={aside.close} />
-            </ReloadableForm>
-          </>
-        )}
-      </Aside>
+      <SourceAside source={selected} close={aside.close} />
     </>
+  );
+}
+
+const keyOf = ({ kind, name }: DoubtView): string => `${kind} ${name}`;
+
+/** Shows the source's questions one after the other, and then the source. */
+function SourceAside({
+  source,
+  close,
+}: {
+  readonly source: SourceView | undefined;
+  readonly close: () => void;
+}) {
+  const { say } = useWords();
+  const [postponed, setPostponed] = useState<readonly string[]>([]);
+  const { endedAt, doubts = [] } = source?.run ?? {};
+  const doubt = endedAt === undefined ? undefined : doubts.find((each) => !postponed.includes(keyOf(each)));
+  const askAgain = (): void => setPostponed([]);
+  const leave = (): void => {
+    askAgain();
+    close();
+  };
+  if (source && doubt)
+    return (
+      <Aside title={say("source.doubt.title")} close={leave}>
+        <SourceQuestion
+          key={keyOf(doubt)}
+          source={source}
+          doubt={doubt}
+          postpone={() => setPostponed([...postponed, keyOf(doubt)])}
+        />
+      </Aside>
+    );
+  return (
+    <Aside title={source?.title ?? source?.name ?? ""} close={leave} size={640}>
+      {source && (
+        <>
+          <SourceLastRun source={source} ask={askAgain} />
+          <ReloadableForm key={source.name}>
+            <SourceForm source={source} done={leave} />
+          </ReloadableForm>
+        </>
+      )}
+    </Aside>
   );
 }
 

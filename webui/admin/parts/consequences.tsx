@@ -23,7 +23,9 @@ interface Props {
   readonly view: ConsequencesView;
   /** The caller's own button for a harm. Without one, the remedy is a link to the page of the cause. */
   readonly remedyOf?: ((harm: HarmView) => ReactNode) | undefined;
-  /** Stands between the strips and the lines, such as a question or a remedy that was taken. */
+  /** Stands first: a question on whose answer the rest depends. */
+  readonly question?: ReactNode;
+  /** Stands between the strips and the lines, such as a remedy that was taken. */
   readonly above?: ReactNode;
   /** More {@link ConsequenceLine}s, such as the rows of a list that are skipped. */
   readonly children?: ReactNode;
@@ -31,16 +33,17 @@ interface Props {
   readonly stays?: string | undefined;
 }
 
-export function Consequences({ view: { harms, lines }, remedyOf, above, children, stays }: Props) {
+export function Consequences({ view: { harms, lines }, remedyOf, question, above, children, stays }: Props) {
   const { say } = useWords();
   const id = useId();
-  const closing = harms.length + lines.length === 0 ? say("consequences.none") : stays;
+  const closing = harms.length + lines.length === 0 && !question ? say("consequences.none") : stays;
   const strips = harms.map((harm) => (
     <HarmStrip key={[harm.sentence, ...harm.details].join()} harm={harm} remedy={remedyOf?.(harm)} />
   ));
   return (
     <section className={classes.panel} aria-labelledby={id}>
       <h3 id={id}>{say("consequences.title")}</h3>
+      {question}
       <FirstFew items={strips} />
       {above}
       {lines.map((line) => (

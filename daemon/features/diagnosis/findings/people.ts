@@ -8,7 +8,7 @@ import { newCodeDigits, requiredCodeDigits } from "#domain/access/sign-in-code-l
 import { dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
-import { describeSourceProblem, listEndingSecrets } from "#features/directories/index.ts";
+import { describeSourceProblem, listEndingSecrets, listOpenDoubts } from "#features/directories/index.ts";
 import { createServiceNeedCheck, describeAdvice, listOfferedProviders } from "#features/sign-in/index.ts";
 import { findNameByLogin } from "#http/person-names.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
@@ -124,8 +124,12 @@ export function* checkUserSources(
     yield { level: isUrgent ? "needs" : "advice", code, subject: source, facts };
   }
   for (const { name: subject, title: name = subject, paused } of accounting.query({ name: "sources" })) {
-    const { awaits, doubts = [], problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
-    for (const { kind, name: unit, now } of doubts.slice(0, 1)) {
+    const { awaits, problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
+    const doubts = listOpenDoubts(accounting, subject);
+    const units = doubts.filter((doubt) => doubt.kind !== "person");
+    const n = doubts.length - units.length;
+    if (n > 0) yield { level: "needs", code: "source-entry-doubt", subject, facts: { name, subject, n } };
+    for (const { kind, name: unit, now } of units.slice(0, 1)) {
       const before = accounting.query({ name: "unit", kind, unit })?.unit.title ?? unit;
       yield { level: "needs", code: "source-doubt", subject, facts: { name, subject, before, now } };
     }

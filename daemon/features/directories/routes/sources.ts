@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
-import { doubtedKinds, type RunCounts } from "#domain/people/user-source.ts";
+import { doubtedKinds, type RunCounts, sharedTraits } from "#domain/people/user-source.ts";
 import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
@@ -60,6 +60,23 @@ const counts = z.object({
   refused: z.int(),
 } satisfies ShapeOf<RunCounts>);
 
+const doubt = z.object({
+  kind: z.enum(doubtedKinds),
+  name: z.string().describe("The unit's name, or the id of the person's account."),
+  title: z.string(),
+  now: z.string(),
+  people: z.int(),
+  entry: z
+    .object({
+      login: z.string(),
+      newLogin: z.string(),
+      shares: z.enum(sharedTraits),
+      hasLeft: z.boolean().describe("The old account was closed before the new entry came."),
+    })
+    .exactOptional(),
+});
+export type DoubtView = z.output<typeof doubt>;
+
 const run = z
   .object({
     run: z.int(),
@@ -76,19 +93,9 @@ const run = z
       .exactOptional()
       .describe("Users missing from the source, kept until an administrator confirms."),
     doubts: z
-      .array(
-        z.object({
-          kind: z.enum(doubtedKinds),
-          name: z.string(),
-          title: z.string(),
-          now: z.string(),
-          people: z.int(),
-        }),
-      )
+      .array(doubt)
       .exactOptional()
-      .describe(
-        "The units that seem to be called `now`. Their people stay in them until a run has the answer.",
-      ),
+      .describe("The units that seem renamed, and the people whose entry seems to have been made again."),
   })
   .meta({ id: "SourceRun" });
 
@@ -310,6 +317,7 @@ export const sourceRoutes = defineRoutes("people", {
     reauthentication: "always",
     approval: "as-scheduled",
     repeat: "runs-again",
+    rehearsable: true,
     params,
     body: z.strictObject({
       full: z.boolean().default(true).describe("A full synchronisation, not an incremental one."),
@@ -318,11 +326,11 @@ export const sourceRoutes = defineRoutes("people", {
         .min(1)
         .exactOptional()
         .describe("The number of departures that the administrator confirms."),
-      unit: z
+      answer: z
         .strictObject({ kind: z.enum(doubtedKinds), name: z.string().max(1_000), isSame: z.boolean() })
         .exactOptional()
         .describe(
-          "Answers one of the last run's `doubts`. The same unit is renamed, and keeps its settings.",
+          "Answers one of the last run's `doubts`. The same unit is renamed; the same person keeps one account.",
         ),
     }),
     answer: sourceView,

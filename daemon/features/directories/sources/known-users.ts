@@ -20,17 +20,21 @@ const usersPerYield = 200;
 
 /**
  * Collects the users previously imported from a directory or list file, keyed by the id that this source
- * has for them. Also collects the groups, departments and activities that the source put them in.
+ * has for them. Also collects the groups, departments and activities that the source put them in. The users of `reread`
+ * are read by themselves, because a rehearsal's lists lack what it has changed.
  */
 export async function loadKnownUsers(
   { accounting }: { readonly accounting: Pick<Accounting, "query"> },
   source: SourceName,
+  reread: readonly UserId[] = [],
 ): Promise<KnownUsers> {
   const known = new Map<string, KnownPerson>();
   const units = new SourceUnits();
   for (let after: UserId | undefined; ; ) {
     const users = accounting.query({ name: "users-after", limit: usersPerYield, ...defined({ after }) });
-    for (const user of users) {
+    for (const listed of users) {
+      const user =
+        (reread.includes(listed.id) && accounting.query({ name: "user", id: listed.id })) || listed;
       const { id, login, name, sources, closed, leavingSince } = user;
       const link = sources?.find((each) => each.name === source);
       const isLeaving = !closed && leavingSince !== undefined;

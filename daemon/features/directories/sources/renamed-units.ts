@@ -3,7 +3,7 @@
 // title and as `knownAs`, by which the source's people then find it.
 import type { Accounting } from "#accounting.ts";
 import type { LongWork } from "#domain/long-work.ts";
-import { type DoubtedUnit, doubtedKinds } from "#domain/people/user-source.ts";
+import { type DoubtedUnit, doubtedUnitKinds, maxDoubts } from "#domain/people/user-source.ts";
 import type { FoundPerson } from "./source-person.ts";
 import type { ChangedPerson, KnownPerson } from "./sync-plan.ts";
 
@@ -14,9 +14,6 @@ type Belonging = Pick<FoundPerson["fields"], "department" | "groups">;
 /** For each kind of unit, the stored name that stands for a name in the source. */
 export type UnitNames = Readonly<Record<Kind, ReadonlyMap<string, string>>>;
 
-/** An operator can answer only so many questions, and a run's record has to hold them. */
-const maxDoubts = 50;
-
 const listUnits = ({ department, groups = [] }: Belonging, kind: Kind): readonly string[] =>
   kind === "group" ? groups : department ? [department] : [];
 
@@ -25,11 +22,13 @@ const toUnitNames = (list: (kind: Kind) => (readonly [string, string])[]): UnitN
   group: new Map(list("group")),
 });
 
-export const readUnitNames = (accounting: Queries): UnitNames =>
+/** A unit that was `answered` for is read by itself, because a rehearsal's lists lack what it has changed. */
+export const readUnitNames = (accounting: Queries, answered?: DoubtedUnit): UnitNames =>
   toUnitNames((kind) =>
-    accounting
-      .query({ name: "units", kind })
-      .flatMap(({ unit: { name, knownAs } }) => (knownAs === undefined ? [] : [[knownAs, name] as const])),
+    [
+      ...accounting.query({ name: "units", kind }),
+      answered?.kind === kind ? accounting.query({ name: "unit", kind, unit: answered.name }) : undefined,
+    ].flatMap((found) => (found?.unit.knownAs ? [[found.unit.knownAs, found.unit.name] as const] : [])),
   );
 
 /** Returns the very same person if none of their units has another name. */
@@ -37,7 +36,7 @@ export function withUnitNames(person: FoundPerson, names: UnitNames): FoundPerso
   const { department, groups } = person.fields;
   const hasOther = (kind: Kind): boolean =>
     listUnits(person.fields, kind).some((name) => names[kind].has(name));
-  if (!doubtedKinds.some(hasOther)) return person;
+  if (!doubtedUnitKinds.some(hasOther)) return person;
   const fields = {
     ...person.fields,
     ...(department && { department: names.department.get(department) ?? department }),
@@ -62,7 +61,7 @@ function* countDepartures(
     const id = known.get(person.id)?.user;
     const user = id && accounting.query({ name: "user", id });
     if (!user || user.closed) continue;
-    for (const kind of doubtedKinds) {
+    for (const kind of doubtedUnitKinds) {
       const [before, now] = [listUnits(user, kind), listUnits({ ...user, ...person.fields }, kind)];
       const gained = now.filter((name) => !before.includes(name));
       for (const lost of before.filter((name) => !now.includes(name))) {
@@ -89,7 +88,7 @@ export function* findDoubtedUnits(
 ): LongWork<DoubtedUnit[]> {
   const departures = yield* countDepartures(accounting, changed, known);
   const doubts = open.filter(({ kind, name, now }) => departures[kind].get(name)?.to.has(now));
-  for (const kind of doubtedKinds) {
+  for (const kind of doubtedUnitKinds) {
     const find = (unit: string) => accounting.query({ name: "unit", kind, unit });
     const candidates = [...departures[kind]].flatMap(([name, { people, to }]) => {
       const isAsked = doubts.some((doubt) => doubt.kind === kind && doubt.name === name);

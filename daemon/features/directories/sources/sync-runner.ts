@@ -1,67 +1,42 @@
-// Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
-// written in small batches, so that printing and web requests are not held up.
+// Synchronises users from directories and list files: on schedule, on request, or as a preview. This file starts and
+// ends the runs. `run-comparison.ts` reads, `run-plan.ts` chooses, and `run-changes.ts` writes.
 
 import type { ErasedPeople } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
-import { defined } from "#domain/defined.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
-import { isRenaming } from "#domain/people/person-names.ts";
-import {
-  type DoubtedUnit,
-  listsEverybody,
-  type RunCounts,
-  readsChanges,
-  type Source,
-  type SourceRun,
-} from "#domain/people/user-source.ts";
+import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  creditTermsOf,
-  forEachConcurrently,
-  lacksRight,
-  rememberSender,
-  rowProblemOf,
-  type TermsChange,
-} from "#features/lists/index.ts";
-import { closeUser } from "#features/people/index.ts";
-import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
+import { lacksRight, rememberSender, type TermsChange } from "#features/lists/index.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
-import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
-import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
+import { loadKnownUsers } from "./known-users.ts";
 import type { DirectorySample } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
 import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
-import { findDoubtedUnits, holdBack, readUnitNames, withUnitNames } from "./renamed-units.ts";
-import { keepRunAlive } from "./run-heartbeat.ts";
 import {
-  loadCloudReader,
-  loadDirectoryReader,
-  type OpeningDeps,
-  type OpenSource,
-  openList,
-  openSource,
-} from "./source-opening.ts";
+  applyComparison,
+  type ChangeRequest,
+  noChanges,
+  noCounts,
+  type RunChanges,
+  type RunResult,
+} from "./run-changes.ts";
+import { compareSource, type RunParts } from "./run-comparison.ts";
+import { keepRunAlive } from "./run-heartbeat.ts";
+import type { OperatorChoices } from "./run-plan.ts";
+import { answerDoubt, type DoubtAnswer } from "./source-doubts.ts";
+import { loadCloudReader, loadDirectoryReader, type OpeningDeps, openList } from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
-import {
-  countPresent,
-  displayNameOf,
-  hasTooManyLeavers,
-  type KnownPerson,
-  type RunProgress,
-  type SameGroups,
-  SourceComparison,
-  withoutReplacements,
-} from "./sync-plan.ts";
+import type { RunProgress, SameGroups } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
-import { creditId, listUnbookedCredit, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
+import { creditId } from "./sync-writes.ts";
 
 export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
   readonly accounting: Pick<Core["accounting"], "query" | "execute" | "rehearse">;
@@ -71,14 +46,6 @@ export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
   readonly mayRead: boolean;
 }
 
-/** The names of the people whom a run adds, changes, renames and removes. */
-interface RunChanges extends Record<"added" | "changed" | "renamed" | "left", string[]> {
-  /** True if so many users leave that an administrator must confirm. */
-  asks: boolean;
-}
-
-const noChanges = (): RunChanges => ({ added: [], changed: [], renamed: [], left: [], asks: false });
-
 /** What a synchronisation run would do. */
 export interface RunPreview extends RunChanges {
   readonly read: number;
@@ -87,21 +54,17 @@ export interface RunPreview extends RunChanges {
   readonly unused: UnusedParts | undefined;
 }
 
-interface RunRequest {
+interface RunRequest extends Pick<OperatorChoices, "leavers"> {
   readonly by: Actor;
   readonly full: boolean;
-  /** The number of departing users whose removal an administrator has confirmed. */
-  readonly leavers?: number;
   readonly same?: RowAnswers | undefined;
-  /** The answer to whether a unit that seems renamed is the same. */
-  readonly unit?: Pick<DoubtedUnit, "kind" | "name"> & { readonly isSame: boolean };
+  readonly answer?: DoubtAnswer;
 }
 
-/** How many users are written at once, in one batch. A larger batch would delay the release of print jobs. */
-const concurrency = 16;
+/** A request whose answer has been carried out. */
+type AnsweredRequest = RunRequest & OperatorChoices;
+
 const checkIntervalMs = 60_000;
-/** The most problems with individual users that are kept from one synchronisation. */
-const maxProblems = 1_000;
 
 export class SourceRuns {
   readonly #deps: SourceRunsDeps;
@@ -153,57 +116,70 @@ export class SourceRuns {
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
     const source = this.#deps.accounting.query({ name: "source", source: name });
     if (!source) return notFound("source", name);
-    const started = (await this.#renameUnit(name, request)) ?? (await this.#begin(source, request));
+    const { by, answer } = request;
+    const answered = answer && (await answerDoubt(this.#deps.accounting, name, by, answer));
+    const started = isRefusal(answered) ? answered : await this.#begin(source, { ...request, answered });
     return isRefusal(started) ? started : started.run;
   }
 
-  /** Gives a unit the name that its source has for it now, if the request says that they are the same. */
-  async #renameUnit(source: SourceName, { by, unit }: RunRequest): Promise<Refusal | undefined> {
-    const { accounting } = this.#deps;
-    if (!unit) return undefined;
-    const { kind, name, isSame } = unit;
-    const { doubts = [] } = accounting.query({ name: "run", source }) ?? {};
-    const title = doubts.find((each) => each.kind === kind && each.name === name)?.now;
-    if (title === undefined) return notFound(kind, name);
-    const renamed =
-      isSame &&
-      (await accounting.execute({ name: "set-unit", by, unit: { kind, name, title, knownAs: title } }));
-    return isRefusal(renamed) ? renamed : undefined;
-  }
-
-  /** Lists the units that seem renamed, except one that the request says is another. */
-  async #findDoubts(
-    { comparison, known }: RunComparison,
-    open: SourceRun["doubts"],
-    answered: RunRequest["unit"],
-  ): Promise<DoubtedUnit[]> {
-    const { accounting } = this.#deps;
-    if (!accounting.query({ name: "every-box-updated" })) return [];
-    const doubts = await finishInTurns(findDoubtedUnits(accounting, comparison.changed, known, open));
-    return doubts.filter(({ kind, name }) => kind !== answered?.kind || name !== answered.name);
+  /** Carries out a whole run on a rehearsal's `accounting`. Returns why that failed, if it did. */
+  async rehearse(
+    accounting: RunParts["accounting"],
+    source: Source,
+    request: RunRequest,
+  ): Promise<Refusal | undefined> {
+    const { by, answer } = request;
+    const answered = answer && (await answerDoubt(accounting, source.name, by, answer));
+    if (isRefusal(answered)) return answered;
+    const emptied = answer?.isSame ? undefined : answered;
+    const tried = await this.#rehearseRun(accounting, source, { ...request, answered, emptied });
+    return isSourceProblem(tried)
+      ? refuse("source-unread", { name: source.title ?? source.name })
+      : undefined;
   }
 
   /** Reads the whole user source, and rehearses its synchronisation with all leavers confirmed. */
-  async preview(source: Source, by: Actor = this.#by): Promise<RunPreview | SourceProblem> {
-    const compared = await this.#compare(source, true).finally(() => this.#progress.delete(source.name));
-    if (isSourceProblem(compared)) return compared;
-    const { comparison, unused } = compared;
-    const accounting = this.#deps.accounting.rehearse();
+  preview(source: Source, by: Actor = this.#by): Promise<RunPreview | SourceProblem> {
+    const request = { by, full: true, leavers: Number.POSITIVE_INFINITY };
+    return this.#rehearseRun(this.#deps.accounting.rehearse(), source, request);
+  }
+
+  async #rehearseRun(
+    accounting: RunParts["accounting"],
+    source: Source,
+    request: AnsweredRequest & ChangeRequest,
+  ): Promise<RunPreview | SourceProblem> {
+    let problems: readonly PersonProblem[] = [];
+    const parts: RunParts = {
+      ...this.#toParts(source.name),
+      accounting,
+      pins: { add: () => undefined },
+      showProgress: () => undefined,
+      showProblems: (found) => {
+        problems = found;
+      },
+    };
     const before = accounting.query({ name: "run", source: source.name });
+    const compared = await compareSource(parts, source, { ...request, since: before?.marker });
+    if (isSourceProblem(compared)) return compared;
     const next = { source: source.name, run: (before?.run ?? 0) + 1, box: this.#deps.box, full: true };
     await accounting.execute({ name: "begin-run", by: this.#by, ...next });
     const run = accounting.query({ name: "run", source: source.name }) ?? next;
-    const rehearsal = new SourceRuns({ ...this.#deps, accounting, pins: { add: () => undefined } });
     const done = noChanges();
-    await rehearsal.#apply(
-      source,
-      run,
-      { by, full: true, leavers: Number.POSITIVE_INFINITY },
-      compared,
-      done,
-    );
+    await applyComparison(parts, source, run, request, compared, done);
+    const { comparison, unused } = compared;
     const memberships = [...comparison.memberships.values()];
-    return { ...done, read: comparison.read, memberships, problems: rehearsal.problems(source.name), unused };
+    return { ...done, read: comparison.read, memberships, problems, unused };
+  }
+
+  #toParts(source: SourceName): RunParts {
+    return {
+      ...this.#deps,
+      files: this.#files,
+      signal: this.#stopping.signal,
+      showProgress: (progress) => this.#progress.set(source, progress),
+      showProblems: (problems) => this.#problems.set(source, problems),
+    };
   }
 
   /** Tests unsaved options of a directory or a cloud by reading ten users. */
@@ -312,7 +288,7 @@ export class SourceRuns {
 
   async #begin(
     source: Source,
-    request: RunRequest,
+    request: AnsweredRequest,
   ): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
     const { accounting, box } = this.#deps;
     const before = accounting.query({ name: "run", source: source.name });
@@ -337,7 +313,7 @@ export class SourceRuns {
   }
 
   /** Carries out one synchronisation. Never rejects; a failure is stored in the synchronisation's record. */
-  async #execute(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
+  async #execute(source: Source, run: SourceRun, request: AnsweredRequest): Promise<void> {
     const { accounting, log } = this.#deps;
     const end = async (result: RunResult): Promise<void> => {
       const command = { name: "end-run", source: source.name, run: run.run, ...result } as const;
@@ -358,178 +334,12 @@ export class SourceRuns {
     }
   }
 
-  async #synchronize(source: Source, run: SourceRun, request: RunRequest): Promise<RunResult> {
-    const compared = await this.#compare(source, request.full, run.marker, request.same);
+  async #synchronize(source: Source, run: SourceRun, request: AnsweredRequest): Promise<RunResult> {
+    const parts = this.#toParts(source.name);
+    const compared = await compareSource(parts, source, { ...request, since: run.marker });
     this.#unused.set(source.name, isSourceProblem(compared) ? undefined : compared.unused);
     return isSourceProblem(compared)
       ? { counts: noCounts, ...compared }
-      : this.#apply(source, run, request, compared);
-  }
-
-  async #apply(
-    source: Source,
-    run: Pick<SourceRun, "run" | "left" | "marker" | "doubts">,
-    { by: requester, full, leavers = 0, unit }: RunRequest,
-    compared: RunComparison,
-    done = noChanges(),
-  ): Promise<RunResult> {
-    const { comparison, known, units, titles, sender: by = requester } = compared;
-    const problems = comparison.problems.slice(0, maxProblems);
-    this.#problems.set(source.name, problems);
-    const isWhole = (full || compared.isWhole) && listsEverybody(source);
-    const dropped = await finishInTurns(comparison.leavers(isWhole));
-    const leaving = dropped.filter(({ isClosedByHand }) => !isClosedByHand);
-    done.asks = hasTooManyLeavers(leaving.length, countPresent(known), run.left);
-    const needsConfirmation = done.asks && leaving.length > leavers;
-    const changed = needsConfirmation ? withoutReplacements(comparison.changed, leaving) : comparison.changed;
-    const counts = { ...noCounts, read: comparison.read, refused: comparison.problems.length };
-    const count = (counter: "added" | "changed" | "left", name: string): void => {
-      done[counter].push(name);
-      counts[counter] += 1;
-      this.#progress.set(source.name, {
-        read: counts.read,
-        done: counts.added + counts.changed + counts.left,
-        total,
-      });
-    };
-    const total = changed.length + (needsConfirmation ? 0 : leaving.length);
-    let isRightMissing = false;
-    const report = (problem: PersonProblem): void => {
-      counts.refused += 1;
-      isRightMissing ||= problem.why.startsWith("no-right");
-      if (problems.length < maxProblems) problems.push(problem);
-    };
-    const terms = creditTermsOf(this.#deps, source);
-    const context = { by, source: source.name, run: run.run, report, terms };
-    // Process leavers first, so that their logins and cards are free for new users.
-    if (!needsConfirmation)
-      await forEachInBatches(
-        dropped,
-        async (person) => void ((await this.#leave(context, person)) && count("left", person.name)),
-      );
-    const returningIds = new Set(changed.map(({ person }) => person.id));
-    const before = known
-      .entries()
-      .filter(([id, person]) => person.isLeaving && !returningIds.has(id))
-      .map(([, person]) => person);
-    await this.#closeLeavers(by, [...before, ...leaving]);
-    const doubts = await this.#findDoubts(compared, run.doubts, unit);
-    await forEachInBatches(holdBack(changed, doubts), async (person) => {
-      const { id, login } = person.person;
-      const former = known.get(id) ?? this.#deps.accounting.query({ name: "user-by-login", login });
-      const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
-      if (change) count(change, displayNameOf(person));
-      const { name } = person.person.fields;
-      if (change === "changed" && former && name && isRenaming(former, name))
-        done.renamed.push(`${former.name} → ${name}`);
-    });
-    if (this.#isStopped) return { counts, problem: "broken-off" };
-    await units.update(this.#deps.accounting, by, source.name);
-    if (isSupann(source)) await setUnitTitles(this.#deps, by, source.name, titles);
-    // What a directory changed and this requester may not apply is read again by the box's next run.
-    const marker = isRightMissing && readsChanges(source) ? run.marker : compared.marker;
-    return {
-      counts,
-      // A run of changes would miss nobody, and so drop the question about the leavers or the units.
-      ...defined({ marker: (needsConfirmation || doubts.length > 0) && readsChanges(source) ? "" : marker }),
-      ...(doubts.length > 0 ? { doubts } : {}),
-      ...(needsConfirmation ? { awaits: leaving.length } : {}),
-      ...(leavers > 0 && !needsConfirmation ? { confirmed: true } : {}),
-    };
-  }
-
-  async #compare(
-    source: Source,
-    full: boolean,
-    since?: string,
-    same?: RowAnswers,
-  ): Promise<RunComparison | SourceProblem> {
-    const { known, units } = await loadKnownUsers(this.#deps, source.name);
-    const comparison = new SourceComparison(known, (person) => digestPerson(this.#deps.secrets, person));
-    const names = readUnitNames(this.#deps.accounting);
-    const opened =
-      source.kind === "list"
-        ? await openList(this.#deps, this.#files, {
-            source: source.name,
-            options: listOptions.parse(source.options),
-            known,
-            same,
-          })
-        : await openSource(
-            { ...this.#deps, signal: this.#stopping.signal },
-            source,
-            known,
-            full ? undefined : since,
-          );
-    if (isSourceProblem(opened)) return opened;
-    const { pages, sender } = opened;
-    for (;;) {
-      const { done, value } = await pages.next();
-      if (done) {
-        if (isSourceProblem(value)) return value;
-        // Treat an empty result as an error (a broken filter, an empty file, a server being restored), never
-        // as a site without users.
-        if (full && comparison.read === 0 && listsEverybody(source)) {
-          this.#problems.set(source.name, comparison.problems.slice(0, maxProblems));
-          return {
-            problem: "nobody-found",
-            ...(source.kind === "list" ? defined({ marker: value.marker }) : {}),
-          };
-        }
-        const { marker, titles = new Map(), isWhole = false, unused } = value;
-        return { comparison, known, units, sender, marker, titles, isWhole, unused };
-      }
-      for await (const checked of inTurns(value)) {
-        const person = checked.person && withUnitNames(checked.person, names);
-        comparison.add(person ? { ...checked, person } : checked);
-        const user = person && known.get(person.id)?.user;
-        if (user) comparison.problems.push(...listUnbookedCredit(this.#deps, source.name, person, user));
-      }
-      this.#progress.set(source.name, { read: comparison.read, done: 0 });
-      if (this.#isStopped) return { problem: "broken-off" };
-    }
-  }
-
-  async #leave(
-    { report, terms: _terms, ...context }: RunContext,
-    { user, login, isClosedByHand }: KnownPerson,
-  ): Promise<boolean> {
-    if (this.#isStopped) return false;
-    const left = await this.#deps.accounting.execute({ name: "leave-source", ...context, user });
-    if (isClosedByHand) return false; // The account is closed already, so there is nothing to count or report.
-    if (!isRefusal(left)) return left.leavingSince !== undefined;
-    report({ row: login, why: rowProblemOf(left, "not-now"), what: login });
-    return false;
-  }
-
-  /**
-   * Closes the accounts of users who left, unless a job of theirs is printing. Their remaining credit is kept
-   * and listed.
-   */
-  async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
-    const { accounting } = this.#deps;
-    await forEachInBatches(leavers, async ({ user: id }) => {
-      const user = accounting.query({ name: "user", id });
-      if (this.#isStopped || user?.leavingSince === undefined || user.closed) return;
-      await closeUser(accounting, user, by, "left");
-    });
+      : applyComparison(parts, source, run, request, compared);
   }
 }
-
-interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
-  readonly comparison: SourceComparison;
-  readonly marker: string | undefined;
-  readonly titles: ReadonlyMap<string, string>;
-  readonly isWhole: boolean;
-  readonly unused: UnusedParts | undefined;
-}
-
-interface RunResult extends Pick<SourceRun, "problem" | "detail" | "awaits" | "doubts" | "marker"> {
-  readonly counts: RunCounts;
-  readonly confirmed?: boolean;
-}
-
-const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
-
-const forEachInBatches = <T>(items: readonly T[], action: (item: T) => Promise<void>): Promise<void> =>
-  forEachConcurrently(items, action, concurrency);

@@ -7,6 +7,7 @@ export const auditActs = {
   "audit.act.user changed": "{by} changed the account of {subject}.",
   "audit.act.users joined": "{by} joined the account of {subject} to that of {other}.",
   "audit.act.user closed": "{by} closed the account of {subject}.",
+  "audit.act.entry confirmed": "{by} gave the account {subject} to its new directory entry.",
   "audit.act.user left": "{by} recorded that {subject} has left.",
   "audit.act.user removed": "{by} removed a closed account.",
   "audit.act.card added": "{by} added a card for {subject}.",

@@ -7,6 +7,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.user changed": "{by} a modifié le compte de {subject}.",
   "audit.act.users joined": "{by} a fusionné le compte de {subject} avec celui de {other}.",
   "audit.act.user closed": "{by} a fermé le compte de {subject}.",
+  "audit.act.entry confirmed": "{by} a rattaché le compte {subject} à sa nouvelle fiche d'annuaire.",
   "audit.act.user left": "{by} a noté le départ de {subject}.",
   "audit.act.user removed": "{by} a supprimé un compte fermé.",
   "audit.act.card added": "{by} a ajouté une carte à {subject}.",

@@ -80,6 +80,7 @@ export const overview = {
   "home.why.books-unpaid": "Correcting entries are needed.",
   "home.why.books-vat": "Correcting entries are needed.",
   "home.why.archive-receipts": "Correcting entries are needed.",
+  "home.why.source-entry-doubt": "Until you answer, the new entry doesn't get the old account.",
   "home.why.source-doubt": "Until you answer, its people print as before.",
   "home.why.source-awaits": "No account is closed until you agree.",
   "home.why.source-problem": "Joiners and leavers are not being picked up.",

@@ -90,6 +90,7 @@ export const overview: Translation<typeof english> = {
   "home.why.books-unpaid": "Des écritures de correction sont à ajouter.",
   "home.why.books-vat": "Des écritures de correction sont à ajouter.",
   "home.why.archive-receipts": "Des écritures de correction sont à ajouter.",
+  "home.why.source-entry-doubt": "D'ici votre réponse, la nouvelle fiche n'a pas l'ancien compte.",
   "home.why.source-doubt": "D'ici votre réponse, ses membres impriment comme avant.",
   "home.why.source-awaits": "Aucun compte n'est fermé sans votre accord.",
   "home.why.source-problem": "Les arrivées et les départs ne sont plus repris.",

@@ -14,7 +14,7 @@ import type { BrowserSession } from "#domain/access/session-lifetime.ts";
 import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
 import { defined } from "#domain/defined.ts";
 import type { ProviderName, UserId } from "#domain/ids.ts";
-import { isUserActive, type User } from "#domain/people/user.ts";
+import { hasSuccessor, isUserActive, type User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { ProviderMemberships } from "#state/people/service-groups.ts";
@@ -316,7 +316,9 @@ export class ProviderSignIn {
     const mayAdd = provider.addsPeople && !isTrial;
     const user = found ?? (mayAdd ? await addUser(this.#parts, provider, named, person.facts) : undefined);
     if (isRefusal(user)) return user;
-    const isActive = user !== undefined && !isOutsider && isUserActive(user, clock.now());
+    // The service may have checked the password of a stranger who was given this user's login or address.
+    const isActive =
+      user !== undefined && !isOutsider && isUserActive(user, clock.now()) && !hasSuccessor(user);
     const { brought, unusable } = readMemberships(provider, person.facts);
     if (unusable.length > 0)
       log.warn("a sign-in service sent groups whose names cannot be used", {

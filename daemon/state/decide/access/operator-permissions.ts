@@ -148,6 +148,7 @@ const judgedByEffect: ReadonlySet<Command["name"]> = new Set<Command["name"]>([
   "close-user",
   "sync-person",
   "leave-source",
+  "doubt-entry",
 ]);
 
 /** Refuses a command that names a user who has more rights than the operator. */

@@ -92,6 +92,13 @@ export interface DirectoryCommands {
    * A user who was closed by hand is only marked as having left, so that they can return.
    */
   "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
+  /** Keeps a user whose entry has vanished, because a new one resembles it. `sync-person` and `leave-source` end that. */
+  "doubt-entry": {
+    input: { source: SourceName; run: number; user: UserId } & Required<Pick<PersonSource, "successor">>;
+    answer: User;
+  };
+  /** Ties a user to the entry that succeeds theirs, and has no account. `entry` is the id that is derived from it. */
+  "confirm-entry": { input: { source: SourceName; user: UserId; entry: UserId }; answer: User };
 }
 
 export interface SyncAnswer {
@@ -120,6 +127,8 @@ export const directoryCommands: CommandTable<DirectoryCommands> = {
   "end-run": { decide: endRun, ...usualRules.voter("people.import") },
   "sync-person": { decide: syncPerson, ...usualRules.voter("people.import") },
   "leave-source": { decide: leaveSource, ...usualRules.voter("people.import") },
+  "doubt-entry": { decide: doubtEntry, isNew: true, ...usualRules.voter("people.import") },
+  "confirm-entry": { decide: confirmEntry, isNew: true, ...usualRules.voter("people.import") },
 };
 
 type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
@@ -301,7 +310,7 @@ function leaveSource(command: Command<"leave-source">, view: View): User | Refus
   const stored = view.get(keys.user(command.user));
   const hasOtherSource = stored?.sources?.some(({ name }) => name !== source && view.get(keys.source(name)));
   if (stored && isClosedByHand(stored, source) && !hasOtherSource) {
-    const user = { ...stored, leavingSince: view.at };
+    const user = { ...withoutSuccessor(stored), leavingSince: view.at };
     view.put(keys.user(user.id), user);
     return user;
   }
@@ -314,13 +323,45 @@ function leaveSource(command: Command<"leave-source">, view: View): User | Refus
   }
   for (const card of before.cards) view.delete(keys.card(card));
   if (before.code !== undefined) view.delete(keys.code(before.code));
-  const { code: _code, pin: _pin, ...rest } = { ...before, cards: [] };
+  const { code: _code, pin: _pin, ...rest } = { ...withoutSuccessor(before), cards: [] };
   const { password: _password, ...shutOut } = rest;
   const user = isAdministrator(before)
     ? keepAdministrator(view, rest, source)
     : { ...shutOut, leavingSince: view.at };
   view.put(keys.user(user.id), user);
   appendAuditRow(view, command, "user left", user.login, source);
+  return user;
+}
+
+const withoutSuccessor = (user: User): User => ({
+  ...user,
+  ...defined({ sources: user.sources?.map(({ successor: _stranger, ...entry }) => entry) }),
+});
+
+function doubtEntry(command: Command<"doubt-entry">, view: View): User | Refusal {
+  const run = findActiveRun(view, command);
+  if ("refused" in run) return run;
+  const before = findOpenUser(view, command.user);
+  if ("refused" in before) return before;
+  const entry = before.sources?.find(({ name }) => name === command.source);
+  if (!entry) return notFound("user", command.user);
+  // Without a digest, the old entry is applied again if it comes back.
+  const sources = withSource(before, { ...entry, digest: "", successor: command.successor });
+  const user = { ...before, sources };
+  view.put(keys.user(user.id), user);
+  return user;
+}
+
+function confirmEntry(command: Command<"confirm-entry">, view: View): User | Refusal {
+  const before = findOpenUser(view, command.user);
+  if ("refused" in before) return before;
+  const found = before.sources?.find(({ name }) => name === command.source);
+  if (!found?.successor) return notFound("user", command.user);
+  const { successor, ...entry } = found;
+  const user = { ...before, sources: withSource(before, { ...entry, id: successor.id }) };
+  view.put(keys.user(user.id), user);
+  view.put(keys.linked(command.entry), user.id);
+  appendAuditRow(view, command, "entry confirmed", user.login, command.source);
   return user;
 }
 
@@ -341,10 +382,12 @@ function keepAdministrator(view: View, before: User, source: SourceName): User {
  */
 function findSyncedUser(
   view: View,
-  { user: id, adopts }: Command<"sync-person">,
+  { user: id, adopts, source, personId }: Command<"sync-person">,
   login: string,
 ): User | undefined {
   const known = view.get(keys.user(view.get(keys.linked(id)) ?? id));
+  // An old entry that is restored has no claim to the account that has gone to its successor.
+  if (known?.sources?.some((entry) => entry.name === source && entry.id !== personId)) return undefined;
   if (known || !adopts) return known;
   const localUser = userOfLogin(view, login);
   if (
@@ -363,10 +406,10 @@ function findSyncedUser(
 
 /**
  * A person who was removed earlier gets a new id and a new account, because reusing the old account would
- * restart the numbering of its ledger rows at 1.
+ * restart the numbering of its ledger rows at 1. So does an entry whose account has gone to another.
  */
 function createSyncedUser(view: View, { user, returning }: Command<"sync-person">, login: string): User {
-  const isBack = wasRemoved(view, user);
+  const isBack = wasRemoved(view, user) || view.get(keys.linked(user)) || view.get(keys.user(user));
   if (isBack) view.put(keys.linked(user), returning);
   const id = isBack ? returning : user;
   const account = userAccount(id);

@@ -10,6 +10,7 @@ import {
 import { listCreditLines } from "#state/consequences/credit-line.ts";
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
+import { findLostPasswords } from "#state/consequences/lost-passwords.ts";
 import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
 import { PersonKinds } from "#state/people/person-kinds.ts";
 import { SampleSite } from "#state/release/sample-site.ts";
@@ -66,6 +67,7 @@ function* findConsequences(
   const harms = new HarmList();
   const inScope = scope?.includesUser ?? (() => true);
   yield* findHarmedPeople(states, scope?.reach ?? "everywhere", harms);
+  yield* findLostPasswords(states, scope?.reach ?? "everywhere", harms);
   yield* findStrandedDocuments(states, inScope, harms);
   yield* findStrandedMoney(states, inScope, harms);
   return {

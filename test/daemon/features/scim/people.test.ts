@@ -5,6 +5,7 @@ import { addRecentLeavers } from "#domain/people/user-source.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { until } from "#test/runner/deadline.ts";
 import { enterprise, source, startScim } from "./scim-fixture.ts";
 
 const setActive = (value: string) => ({ op: "Replace", path: "active", value });
@@ -40,7 +41,7 @@ test("a user pushed by SCIM gets an account with their name, mail address, depar
   assert.equal((await site.apply()).source.run.run, after.run.run, "nothing is due without a push");
 });
 
-test("a user disabled by SCIM returns with their credit, but a new user of the same name gets none", async () => {
+test("a user disabled by SCIM returns with their credit, but a new user of the same name who is another gets none", async () => {
   await using site = await startScim();
   const ann = await site.addUser("ann");
   const { id } = site.person("ann") ?? {};
@@ -56,8 +57,30 @@ test("a user disabled by SCIM returns with their credit, but a new user of the s
   await site.push(`DELETE /Users/${ann}`);
   await site.tidy();
   await site.addUser("ann");
-  await site.apply();
+  const [{ kind, name }] = (await site.apply()).source.run.doubts;
+  await must(site.boss, `POST /sources/${source}/runs`, { answer: { kind, name, isSame: false } });
+  await until(
+    "the run's end",
+    async () => (await must(site.boss, `GET /sources/${source}`)).source.run.endedAt,
+  );
   assert.equal((await must(site.boss, "GET /users/ann")).balance, 0);
+});
+
+test("a user whom SCIM deletes and creates again keeps the account once an operator says that they are the same", async (t) => {
+  const { it, addUser, push, apply, person } = await startScim();
+  t.after(() => it[Symbol.asyncDispose]());
+  const old = await addUser("nora");
+  await apply();
+  const id = person("nora")?.id;
+  await push(`DELETE /Users/${old}`);
+  await addUser("nora");
+  assert.partialDeepStrictEqual((await apply()).source.run.doubts, [{ kind: "person", name: id }]);
+  await must(it.socket, "POST /sources/cloud/runs", { answer: { kind: "person", name: id, isSame: true } });
+  const { doubts } = await until("the run's end", async () => {
+    const { run } = (await must(it.socket, "GET /sources/cloud")).source;
+    return run.endedAt ? run : undefined;
+  });
+  assert.deepEqual([doubts, person("nora")?.id], [undefined, id]);
 });
 
 test("mass deactivation by SCIM closes no account until an administrator confirms", async () => {

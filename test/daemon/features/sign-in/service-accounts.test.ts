@@ -1,8 +1,11 @@
 // Tests whom a sign-in service may sign in: one account for each person, and operators only if it is trusted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import { keys } from "#state/storage/keys.ts";
 import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { operator as by } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
 import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
@@ -45,6 +48,21 @@ test("a first sign-in makes no second account beside a local one, until an admin
   await must(socket, "PATCH /users/amelie", { logins: [email] });
   assert.equal(await (await signIn("1")).status("/me"), 200);
   assert.equal((await must(socket, `GET /users/${email}`)).login, "amelie");
+});
+
+test("a service signs nobody in to an account whose directory entry may have gone to a stranger", async (t) => {
+  const { it, signIn } = await startWithService(t);
+  const { world } = it.box;
+  const [source, user] = ["school" as SourceName, "u-entry" as UserId];
+  const run = { by, source, run: 1 };
+  world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
+  world.must({ name: "begin-run", ...run, box, full: true });
+  const entry = { user, returning: user, personId: "old", digest: "d", login: "amelie", fields: {} };
+  const { id } = world.must({ name: "sync-person", ...run, ...entry, adopts: true }).user;
+  world.must({ name: "doubt-entry", ...run, user: id, successor: { id: "new", login: "amelie", name: "A" } });
+  assert.equal(await (await signIn("1")).status("/me"), 401);
+  world.must({ name: "confirm-entry", by, source, user: id, entry: "u-new" as UserId });
+  assert.equal(await (await signIn("1")).status("/me"), 200);
 });
 
 test("erasure removes a person's links to single sign-on accounts", async (t) => {

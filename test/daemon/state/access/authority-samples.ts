@@ -225,6 +225,11 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     },
   ],
   "leave-source": ["nobody there", { source: directory, run: 1, user: amelie }],
+  "doubt-entry": [
+    "nobody there",
+    { source: directory, run: 1, user: amelie, successor: { id: "2", login: "amelie", name: "Amélie" } },
+  ],
+  "confirm-entry": ["nobody there", { source: directory, user: amelie, entry: "u-new" as UserId }],
   "set-scim-token": ["an administrator", { source: directory, hash: "h" }],
   "put-scim-resource": [
     "nobody there",

@@ -70,6 +70,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "begin-run",
     "continue-run",
     "sync-person",
+    "doubt-entry",
     "set-notices",
     "record-zone",
   ],

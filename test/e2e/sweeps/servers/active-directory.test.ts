@@ -10,6 +10,11 @@ import type { Contract } from "#contract.ts";
 import type { ClientInput } from "#http/route.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { type TestBox, until } from "#test/e2e/support/box-process.ts";
+import {
+  checkRemadeEntries,
+  checkRenamedUnits,
+  type EditedDirectory,
+} from "#test/e2e/support/directory-doubts.ts";
 import { fetchUser, startHall, waitForPricedJobs } from "#test/e2e/support/hall.ts";
 import { startCupsd } from "#test/fakes/cupsd.ts";
 import {
@@ -39,12 +44,13 @@ const addPerson = (
   client: Client,
   login: string,
   more: Record<string, string | string[]> = {},
+  password = domainPassword,
 ): Promise<void> =>
   client.add(dnOf(login), [
     ...Object.entries({ objectClass: "user", sAMAccountName: login, userAccountControl: "512", ...more }).map(
       ([type, values]) => new Attribute({ type, values: [values].flat() }),
     ),
-    new Attribute({ type: "unicodePwd", values: [Buffer.from(`"${domainPassword}"`, "utf16le")] }),
+    new Attribute({ type: "unicodePwd", values: [Buffer.from(`"${password}"`, "utf16le")] }),
   ]);
 
 async function fillDomain(client: Client): Promise<void> {
@@ -228,5 +234,16 @@ test("users synced from a Samba Active Directory get their groups and sign in wi
       assert.equal(await signIn(box, "late"), "in");
     },
   );
+  const edited: EditedDirectory = {
+    client,
+    personDn: dnOf,
+    groupDn,
+    departmentAttribute: "department",
+    addPerson: (login, password, more) => addPerson(client, login, more, password),
+    addGroup: (name, member) =>
+      client.add(groupDn(name), { objectClass: "group", sAMAccountName: name, member }),
+  };
+  await checkRenamedUnits(t, box, edited);
+  await checkRemadeEntries(t, box, edited);
   await client.unbind();
 });

@@ -462,7 +462,7 @@ async function setUpDepartments(t: TestContext) {
   const owner = { kind: "department", name: "Registry" } as const;
   await site.accounting.execute({ name: "set-budget", by, owner, change: { pays: true } });
   const answer = async (isSame: boolean) => {
-    const begun = await site.runs.run(school, { by, full: true, unit: { ...owner, isSame } });
+    const begun = await site.runs.run(school, { by, full: true, answer: { ...owner, isSame } });
     return isRefusal(begun) ? assert.fail(begun.refused) : site.ended(begun);
   };
   return { ...site, list, answer };
@@ -495,5 +495,5 @@ test("people move once the new department is said to be another, and at once if 
   assert.equal((await answer(false)).doubts, undefined);
   assert.equal(named("b")?.department, "Admissions");
   const unit = { kind: "department", name: "Registry", isSame: true } as const;
-  assert.ok(isRefusal(await runs.run(school, { by, full: true, unit })), "nothing is asked any more");
+  assert.ok(isRefusal(await runs.run(school, { by, full: true, answer: unit })), "nothing is asked any more");
 });

@@ -157,7 +157,7 @@ for (const preset of cloudPresets) {
     assert.deepEqual([(await read(true, 51)).counts?.left, logins()], [51, ["admin"]]);
   });
 
-  test(`${preset}: the same name in two domains gives two users, and a reused address a new user`, {
+  test(`${preset}: the same name in two domains gives two users, and a reused address a question, then a new user`, {
     skip,
   }, async (t) => {
     const { tenant, read, named, logins } = await setUp(t, preset);
@@ -168,7 +168,10 @@ for (const preset of cloudPresets) {
     const pupil = tenant.add("nora@pupils.school.example");
     tenant.directory.remove(omar);
     tenant.add("omar");
-    assert.deepEqual((await read()).counts, { read: 4, added: 2, changed: 0, left: 1, refused: 0 });
+    const doubt = { kind: "person", name: before.omar ?? "" } as const;
+    assert.partialDeepStrictEqual(await read(), { counts: { added: 1, left: 0 }, doubts: [doubt] });
+    const { counts: answered } = await read(true, undefined, { ...doubt, isSame: false });
+    assert.deepEqual(answered, { read: 4, added: 1, changed: 0, left: 1, refused: 0 });
     assert.deepEqual(logins(), ["admin", "nora", "nora@pupils.school.example", "omar"]);
     assert.equal(named("nora@school.example")?.id, before.nora);
     assert.equal(named("nora"), undefined, "a computer may send this name for both");

@@ -11,6 +11,7 @@ import type { BoxId, SourceName } from "#domain/ids.ts";
 import type { SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { type CloudPreset, cloudOptions } from "#features/directories/sources/clouds/cloud-settings.ts";
+import type { DoubtAnswer } from "#features/directories/sources/source-doubts.ts";
 import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
 import { type Clock, systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -153,8 +154,8 @@ export async function setUp(t: TestContext, preset: CloudPreset) {
     return saved;
   };
   await configure();
-  const read = async (full = true, leavers?: number): Promise<SourceRun> => {
-    const begun = await runs.run(source, { by, full, ...defined({ leavers }) });
+  const read = async (full = true, leavers?: number, answer?: DoubtAnswer): Promise<SourceRun> => {
+    const begun = await runs.run(source, { by, full, ...defined({ leavers, answer }) });
     assert.ok(!isRefusal(begun), JSON.stringify(begun));
     for (; ; await systemClock.sleep(5)) {
       const run = accounting.query({ name: "run", source });

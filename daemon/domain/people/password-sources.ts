@@ -1,0 +1,12 @@
+// Says who has a password that the box can check: their own, or that of a directory.
+import { hasValidSlip } from "./slip.ts";
+import type { User } from "./user.ts";
+import type { Source } from "./user-source.ts";
+
+/** Names the sources that check passwords. Only LDAP does. */
+export const listPasswordSources = (sources: Iterable<Source>): readonly string[] =>
+  [...sources].flatMap(({ kind, name }) => (kind === "directory" ? name : []));
+
+export const hasPassword = (user: User, directories: readonly string[], now: number): boolean =>
+  (user.slip ? hasValidSlip(user, now) : user.password !== undefined) ||
+  (user.sources ?? []).some(({ name }) => directories.includes(name));
