@@ -153,8 +153,13 @@ function markFollowers(found: readonly HarmFacts[]): readonly HarmFacts[] {
 
 /** Somebody who comes or leaves is in the lines of the change, and is not harmed here. */
 export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: HarmList): LongWork<void> {
+  // At a large site each of these three takes most of a turn.
+  yield;
   const affected = findAffectedPeople(states);
-  const [before, after] = [new Side(states.before), new Side(states.after)];
+  yield;
+  const before = new Side(states.before);
+  yield;
+  const after = new Side(states.after);
   // The scan of all quota accounts reads today's, so it holds only if none of them differs.
   const isScanTrue = !states.changed.values().some((key) => key.startsWith("/q/account/quota."));
   if (isScanTrue && (affected === "everybody" || affected.size > manyPeople)) yield* after.prepareForMany();
