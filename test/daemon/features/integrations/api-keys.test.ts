@@ -30,7 +30,8 @@ async function createKeyEndpoint(
  */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 
-test("every API route refuses an API key whose scopes do not allow it", async () => {
+// Every scope at every route takes about a minute of processor time, and four times as long on a busy machine.
+test("every API route refuses an API key whose scopes do not allow it", { timeout: 480_000 }, async () => {
   await using it = await startFurnishedApi();
   const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {
