@@ -17,8 +17,11 @@ export type HarmFacts =
   | { readonly kind: "cannot-print"; readonly obstacle: Obstacle; readonly isColor?: true }
   /** The directory that checked their password is gone, and they have no other. */
   | { readonly kind: "password" }
-  /** Documents that wait could no longer be printed. The people are their owners. Also a queue that loses its last printer. */
-  | { readonly kind: "documents"; readonly queue: QueueName }
+  /**
+   * Documents that wait could no longer be printed. The people are their owners. Also a queue that loses its last
+   * printer or, with `lacksCleared`, a confidential one that keeps only printers which are not cleared.
+   */
+  | { readonly kind: "documents"; readonly queue: QueueName; readonly lacksCleared?: true }
   /** Money could no longer be spent: that of people who leave, or that of the `budget` with this title. */
   | { readonly kind: "money"; readonly budget?: string }
   /** With `behind`, these people are also in the harm `cannot-print` with this obstacle. */

@@ -1,8 +1,10 @@
 // What the box keeps of an operator's request, an *act*, so that the operator can undo it.
-import { minuteMs } from "./time-units.ts";
+import { hourMs, minuteMs } from "./time-units.ts";
 
 /** How long an act can be undone. What was kept is personal data, so this is short. */
 export const undoWithinMs = 15 * minuteMs;
+/** How long an undo that was interrupted can be finished. A box may be without power for a night. */
+export const finishUndoWithinMs = 24 * hourMs;
 
 /** Tells a command which act it is part of. */
 export interface ActMark {
@@ -40,5 +42,7 @@ export interface KeptStep {
 }
 
 /** A time far in the future counts too, since the clock must have been set back. */
-export const isTooOldToUndo = ({ at }: { readonly at: number }, now: number): boolean =>
-  Math.abs(now - at) >= undoWithinMs;
+export const isTooOldToUndo = (
+  { at, undoneSteps }: Pick<KeptAct, "at" | "undoneSteps">,
+  now: number,
+): boolean => Math.abs(now - at) >= (undoneSteps ? finishUndoWithinMs : undoWithinMs);

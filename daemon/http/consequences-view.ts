@@ -40,7 +40,7 @@ export function toConsequencesView(
     const people = hidesPeople ? [] : [...harm.people];
     const groups = harm.leftGroups.map((group) => reader.titleOf("group", group));
     const words = describeHarm({ ...reader, isPast }, [{ ...harm, people }, ...alongside], groups);
-    const remedy = (harm.kind === "documents" && findQueueRemedy(reader, harm.queue)) || words.remedy;
+    const remedy = (harm.kind === "documents" && findQueueRemedy(reader, harm)) || words.remedy;
     return { kind: harm.kind, count: harm.count, ...words, remedy, people, leftGroups: [...harm.leftGroups] };
   });
   const lines = withoutClosedSecrets(withRulesAsRecords(found.lines)).map((line) =>
@@ -55,9 +55,9 @@ export function toConsequencesView(
 /** Documents print again once their queue has a printer, unless the queue itself goes. */
 const findQueueRemedy = (
   { accounting, language }: ValueReader,
-  queue: QueueName,
+  { queue, lacksCleared }: { readonly queue: QueueName; readonly lacksCleared?: true },
 ): HarmView["remedy"] | undefined =>
-  accounting.query({ name: "queue", queue })?.printers.length === 0
+  lacksCleared || accounting.query({ name: "queue", queue })?.printers.length === 0
     ? {
         label: say(language, "harm.documents.add-printer"),
         path: `/admin/queues?open=${encodeURIComponent(queue)}`,

@@ -113,8 +113,11 @@ export async function trimStore({
 
 /** What is kept for an undo is personal data that no ledger has, so it goes whatever the ledger's condition. */
 export async function trimKeptActs({ accounting, clock }: TrimmingAccess): Promise<void> {
-  for (const prefix of ["/q/kept-act/", "/k/kept-step/"] as const)
-    await accounting.trim(prefix, (kept) => isTooOldToUndo(kept, clock.now()));
+  await accounting.trim("/q/kept-act/", (act) => isTooOldToUndo(act, clock.now()));
+  await accounting.trim("/k/kept-step/", (step, name) => {
+    const act = accounting.query({ name: "kept-act", act: name.slice(0, name.lastIndexOf("/")) });
+    return isTooOldToUndo(act ?? step, clock.now());
+  });
 }
 
 /** Earlier releases let a claim teach any name. One that is not the claimant's own may be another person's. */

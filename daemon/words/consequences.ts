@@ -100,7 +100,9 @@ function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): 
       return {
         sentence:
           harm.total === 0
-            ? say(language, `harm.empty-queue${tense}`, { queue: harm.queue })
+            ? say(language, `harm.${harm.lacksCleared ? "uncleared" : "empty"}-queue${tense}`, {
+                queue: harm.queue,
+              })
             : say(language, `harm.documents${tense}`, { n: harm.total }),
         details: harm.total === 0 ? [] : [say(language, "harm.documents.queue", { queue: harm.queue })],
         remedy: { label: say(language, "harm.documents.fix"), path: "/admin/jobs" },

@@ -191,6 +191,18 @@ export function mayOverrideBlackRule(
 }
 
 /**
+ * Returns what a removed printer's successor gets of its `ticks` in a row: each yes that the row does not deny at
+ * the successor, except for administration and free use.
+ */
+export function inheritTicks(ticks: Ticks, row: GroupRights, successor: GroupedPrinter): Ticks | undefined {
+  const inherited = printerFunctions.filter(
+    (each) =>
+      ticks[each] === true && !deniedByDefault.has(each) && (tickOf(row, each, successor) ?? true) === true,
+  );
+  return inherited.length > 0 ? Object.fromEntries(inherited.map((each) => [each, true])) : undefined;
+}
+
+/**
  * Returns a user group's most specific setting for one function. A setting for this printer comes first. Next
  * come the settings for the printer's groups, where one that allows it is enough. Last comes the setting for
  * all printers. A `never` in any of them wins.

@@ -13,8 +13,7 @@ export function listSuccessors({ accounting }: Core, { params, query, language }
   const listNeighbours = (records: readonly { readonly printers: readonly string[] }[]) =>
     new Set(records.flatMap(({ printers }) => (printers.includes(removed.name) ? printers : [])));
   const [atTerminal, inQueue] = [listNeighbours(terminals), listNeighbours(queues)];
-  const rateNearness = ({ name, site, place, groups = [] }: Printer): number =>
-    (site === removed.site ? 16 : 0) +
+  const rateNearness = ({ name, place, groups = [] }: Printer): number =>
     (place && place === removed.place ? 8 : 0) +
     (atTerminal.has(name) ? 4 : 0) +
     (groups.some((group) => removed.groups?.includes(group)) ? 2 : 0) +
@@ -32,9 +31,11 @@ export function listSuccessors({ accounting }: Core, { params, query, language }
 const isLargePaper = (media: string): boolean => /^iso_a[0-3]_/.test(media);
 
 function canDoTheSame(
-  { uri, outOfService, capabilities: can }: Printer,
-  { capabilities: could }: Printer,
+  { uri, site, cleared, outOfService, capabilities: can }: Printer,
+  removed: Printer,
 ): boolean {
+  const could = removed.capabilities;
+  if (site !== removed.site || (removed.cleared && !cleared)) return false;
   if (outOfService || uri.startsWith("counted:")) return false;
   if ((could?.color && !can?.color) || (could?.duplex && !can?.duplex)) return false;
   return (could?.media ?? []).filter(isLargePaper).every((media) => can?.media.includes(media));

@@ -1,5 +1,6 @@
 // The API handlers of the settings feature.
 import { identityOf, signatureOf } from "#domain/access/actor.ts";
+import { isSafeguardRefusal } from "#domain/access/safeguards.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { badInput, isRefusal, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
@@ -86,7 +87,11 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
     let undone = await undoPortion();
     // A request that waits for an approval must name its act, because the last one may be another by then.
     if (body.act === undefined && isRefusedAs(undone, "approval-separate")) return badInput("act", "missing");
-    if (isRefusal(undone)) return undone;
+    if (isRefusal(undone)) {
+      const isBegun = accounting.query({ name: "kept-act", act })?.undoneSteps !== undefined;
+      // With a password or an approval, the same request still finishes it.
+      return isBegun && !isSafeguardRefusal(undone) ? refuse("cannot-undo", { partly: 1 }) : undone;
+    }
     while (undone.stepsLeft > 0) {
       undone = await undoPortion();
       if (isRefusal(undone)) return refuse("cannot-undo", { partly: 1 });

@@ -1,5 +1,6 @@
 // Finds the documents that could no longer be printed after a change, and the money that could no longer be spent.
-import { type QueueName, type UserId, userAccount } from "#domain/ids.ts";
+import type { HarmFacts } from "#domain/consequences.ts";
+import { type PrinterName, type QueueName, type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import type { Budget } from "#domain/limits/budget.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
@@ -26,14 +27,26 @@ function rateProspect(state: StateReader, { id }: Job, at: number): number {
   return printers.some((printer) => rehearsal.examine(job, printer).priced) ? 2 : 1;
 }
 
+const hasCleared = (state: StateReader, printers: readonly PrinterName[]): boolean =>
+  printers.some((name) => state.get(keys.printer(name))?.cleared);
+
 export function* findStrandedDocuments(
   { before, after }: ComparedStates,
   inScope: InScope,
   harms: HarmList,
 ): LongWork<void> {
-  for (const { name, printers } of inScope(undefined) ? after.scan("/q/queue/") : [])
-    if (printers.length === 0 && before.get(keys.queue(name))?.printers.length)
-      harms.add({ kind: "documents", queue: name }, {});
+  const uncleared = new Set<QueueName>();
+  const factsOf = (queue: QueueName): HarmFacts => ({
+    kind: "documents",
+    queue,
+    ...(uncleared.has(queue) && { lacksCleared: true }),
+  });
+  for (const { name, printers, confidential } of inScope(undefined) ? after.scan("/q/queue/") : []) {
+    const had = before.get(keys.queue(name))?.printers ?? [];
+    if (confidential && printers.length > 0 && hasCleared(before, had) && !hasCleared(after, printers))
+      uncleared.add(name);
+    if (uncleared.has(name) || (printers.length === 0 && had.length > 0)) harms.add(factsOf(name), {});
+  }
   for (const job of [...after.jobs.all()]) {
     const owner = job.sender.user;
     if (!isHeld(job) || !inScope(owner)) continue;
@@ -41,10 +54,7 @@ export function* findStrandedDocuments(
     // Both are judged at one time, since opening hours strand nothing.
     const prospect = rateProspect(after, job, after.at);
     if (prospect < 2 && prospect < rateProspect(before, job, after.at))
-      harms.add(
-        { kind: "documents", queue: job.queue },
-        { user: owner && before.get(keys.user(owner)), amount: 1 },
-      );
+      harms.add(factsOf(job.queue), { user: owner && before.get(keys.user(owner)), amount: 1 });
   }
 }
 

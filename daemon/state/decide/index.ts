@@ -1,9 +1,14 @@
 // The entry point for deciding commands. Pure: it reads individual keys of the replicated state, and writes
 // only through the view that it is given.
 
-import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/access/safeguards.ts";
+import {
+  checkSafeguards,
+  type Effect,
+  isSafeguardRefusal,
+  type Safeguards,
+} from "#domain/access/safeguards.ts";
 import type { CommandId } from "#domain/ids.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { ActMark } from "#domain/undo.ts";
 import {
   type Command,
@@ -59,9 +64,7 @@ export function decide<N extends CommandName>(command: Command<N>, view: View): 
   // These two are no part of what is asked, so they must not reach a record or a repeat's fingerprint.
   const { safeguards, partOf, ...asked } = command as Command;
   const context = { entry, view, safeguards, partOf };
-  const notWhole =
-    asked.name === "undo-act" &&
-    checkEveryPortion(view, asked.act, (trial) => decideWithinSafeguards(asked, { ...context, view: trial }));
+  const notWhole = asked.name === "undo-act" && checkWholeUndo(asked, context);
   if (notWhole) return notWhole as Outcome<N>;
   return (
     id === undefined ? decideWithinSafeguards(asked, context) : decideOnce(asked, id, context)
@@ -73,6 +76,17 @@ interface DecisionContext {
   readonly view: View;
   readonly safeguards: Safeguards | undefined;
   readonly partOf: ActMark | undefined;
+}
+
+/** Tries every portion of a large undo. The safeguards judge their total, which each alone may stay under. */
+function checkWholeUndo(command: Command<"undo-act">, context: DecisionContext): Refusal | undefined {
+  const effects: Effect[] = [];
+  const refused = checkEveryPortion(context.view, command.act, (view) => {
+    const outcome = decideWithinSafeguards(command, { ...context, view, safeguards: undefined });
+    if (!isRefusal(outcome)) effects.push(...listEffects(view, command.by));
+    return outcome;
+  });
+  return refused ?? (context.safeguards && checkSafeguards(context.safeguards, effects));
 }
 
 /** Also reads the box's epoch, so that the transaction fails if the box is declared dead meanwhile. */

@@ -236,7 +236,6 @@ export function createPrepayTest(state: StateReader): (choice: PurseChoice) => b
     if (purse !== "credit") return false;
     const isSet = because !== "default";
     if (kind === "school") return isSet && canPay;
-    // A box that is cut off lists no places to pay.
-    return kind !== "office" || isSet || canPay || machine === true || state.isAlone === true;
+    return kind !== "office" || isSet || canPay || machine === true;
   };
 }

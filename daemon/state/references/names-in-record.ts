@@ -1,4 +1,5 @@
 // Walks through a record along its entry in the table of references: lists what it names, or takes a name out.
+import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { Named } from "#domain/references.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import type { Reference } from "./reference.ts";
@@ -18,7 +19,7 @@ export interface Removed extends Named {
   /** Set if the operator lets it go although a reference with `toSuccessor` would refuse. */
   readonly isReleased?: boolean;
   /** Takes its place in those references. */
-  readonly successor?: string | undefined;
+  readonly successor?: GroupedPrinter | undefined;
 }
 
 export const refusesRemoval = ({ onRemoval, toSuccessor }: AnyReference, { isReleased }: Removed): boolean =>
@@ -120,9 +121,11 @@ function dropFromFields(parent: Fields, fields: object, removed: Removed, unmet:
       if (!isFollowing(reference) && !yields) continue;
       if (!listNames(parent, field, reference).some(isRemoved)) continue;
       const successor = reference.toSuccessor && removed.successor;
-      const passed = successor ? addSuccessor(value, isRemoved, successor, reference) : value;
+      const passed = successor ? addSuccessor(parent, field, isRemoved, successor, reference) : value;
       const rest =
-        successor && typeof value === "string" ? successor : dropName(passed, isRemoved, removed.heirs ?? []);
+        successor && typeof value === "string"
+          ? successor.name
+          : dropName(passed, isRemoved, removed.heirs ?? []);
       const isDropped =
         reference.onRemoval === "drop" ||
         yields ||
@@ -137,18 +140,21 @@ function dropFromFields(parent: Fields, fields: object, removed: Removed, unmet:
 
 /** Puts the successor beside the removed name in a list or a map, unless it is there already. */
 function addSuccessor(
-  value: unknown,
+  parent: Fields,
+  field: string,
   isRemoved: (name: string) => boolean,
-  successor: string,
+  successor: GroupedPrinter,
   { toSuccessor }: AnyReference,
 ): unknown {
+  const value = parent[field];
   if (Array.isArray(value))
-    return value.includes(successor)
+    return value.includes(successor.name)
       ? value
-      : value.flatMap((name) => (isRemoved(name) ? [name, successor] : name));
+      : value.flatMap((name) => (isRemoved(name) ? [name, successor.name] : name));
   if (!isObject(value)) return value;
   const [, entry] = Object.entries(value).find(([name]) => isRemoved(name)) ?? [];
-  return toSuccessor === true || toSuccessor?.(entry as object) ? { [successor]: entry, ...value } : value;
+  const inherited = toSuccessor === true ? entry : toSuccessor?.(entry as object, parent, successor);
+  return inherited === undefined ? value : { [successor.name]: inherited, ...value };
 }
 
 function dropName(value: unknown, isRemoved: (name: string) => boolean, heirs: readonly string[]): unknown {

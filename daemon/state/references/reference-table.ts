@@ -7,7 +7,7 @@
 import type { SourceName, UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { phaseOf, rulesOf } from "#domain/jobs/job-phase.ts";
-import type { GroupRights } from "#domain/limits/access-right.ts";
+import { type GroupRights, inheritTicks } from "#domain/limits/access-right.ts";
 import type { RuleBook } from "#domain/limits/print-rule.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
@@ -33,7 +33,6 @@ const ends = (names: NamedKind) => ({ names, onRemoval: "end" }) as const;
 const switchesRuleOff = (names: NamedKind) =>
   ({ names, onRemoval: "switch-off", off: { off: true } }) as const;
 const orSuccessor = <R extends object>(reference: R) => ({ ...reference, toSuccessor: true }) as const;
-const allowsSomething = (ticks: object): boolean => Object.values(ticks).includes(true);
 const reportsLeaver = { names: "user", onRemoval: "report", off: { off: true } } as const;
 
 const isKind =
@@ -167,7 +166,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     // A group of printers has no record that could be removed.
     fields: {
       group: ends("group"),
-      printers: { ...drops("machine"), toSuccessor: allowsSomething },
+      printers: { ...drops("machine"), toSuccessor: inheritTicks },
       printerGroups: "kept",
     },
   },

@@ -1,6 +1,7 @@
 // The type of an entry in the table of references. A field that names another record, and is missing from its
 // record's entry, does not compile.
 import type * as ids from "#domain/ids.ts";
+import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import type { NamedKind } from "#domain/references.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
@@ -28,9 +29,11 @@ export type Reference<Parent = never> = OnRemoval & {
   readonly otherwise?: (parent: Parent) => string | undefined;
   /**
    * If the operator names a successor, it takes the place of the removed thing. In a map it keeps an entry of its
-   * own, and else gets the removed one's if that passes the test.
+   * own, and else gets what the function returns for the removed one's.
    */
-  readonly toSuccessor?: true | ((entry: object) => boolean);
+  readonly toSuccessor?:
+    | true
+    | ((entry: object, parent: Parent, successor: GroupedPrinter) => object | undefined);
 };
 
 /**

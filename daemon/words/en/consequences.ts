@@ -48,6 +48,8 @@ export const consequences = {
   "harm.documents.add-printer": "Add a printer to the queue",
   "harm.empty-queue": "The queue {queue} would have no printer left",
   "harm.empty-queue.done": "The queue {queue} has no printer left",
+  "harm.uncleared-queue": "The queue {queue} would have no printer left for confidential documents",
+  "harm.uncleared-queue.done": "The queue {queue} has no printer left for confidential documents",
   "harm.replace": "Replace {old} with {name}",
   "harm.credit": {
     one: "{amount} would be left in a closed account",

@@ -255,8 +255,7 @@ export const problems = {
   "refused.cannot-undo.erased":
     "Nothing was undone: somebody whom this change concerns has been erased since.",
   "refused.cannot-undo.old": "This change is too old to be undone.",
-  "refused.cannot-undo.partly":
-    "Only a part was undone, because something changed at that very moment. The audit log shows which part.",
+  "refused.cannot-undo.partly": "Only a part was undone. The audit log shows which part.",
   "refused.changed-meanwhile": "Somebody else just changed this. Check it, then save again.",
   "refused.changed-meanwhile.named":
     "Somebody else just changed the {kind} “{name}”. Check it, then save again.",

@@ -53,6 +53,8 @@ export const consequences: Translation<typeof english> = {
   "harm.documents.add-printer": "Ajouter une imprimante à la file",
   "harm.empty-queue": "La file {queue} n'aurait plus d'imprimante",
   "harm.empty-queue.done": "La file {queue} n'a plus d'imprimante",
+  "harm.uncleared-queue": "La file {queue} n'aurait plus d'imprimante pour les documents confidentiels",
+  "harm.uncleared-queue.done": "La file {queue} n'a plus d'imprimante pour les documents confidentiels",
   "harm.replace": "Remplacer {old} par {name}",
   "harm.credit": {
     one: "Il resterait {amount} sur un compte fermé",

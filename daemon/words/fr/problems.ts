@@ -275,8 +275,7 @@ export const problems: Translation<typeof english> = {
   "refused.cannot-undo.moved": "Rien n'a été annulé : le compte de « {moved} » a servi depuis.",
   "refused.cannot-undo.erased": "Rien n'a été annulé : une personne concernée a été effacée depuis.",
   "refused.cannot-undo.old": "Cette modification est trop ancienne pour être annulée.",
-  "refused.cannot-undo.partly":
-    "Seule une partie a été annulée, car quelque chose a changé au même instant. Le journal d'audit dit laquelle.",
+  "refused.cannot-undo.partly": "Seule une partie a été annulée. Le journal d'audit dit laquelle.",
   "refused.changed-meanwhile":
     "Quelqu'un d'autre vient de modifier cette fiche. Vérifiez-la, puis enregistrez de nouveau.",
   "refused.changed-meanwhile.named":

@@ -371,7 +371,7 @@ export const printerRoutes = defineRoutes("printers", {
     ...usualSafeguards,
     rehearsable: true,
     params: printer,
-    query: z.strictObject({
+    query: z.object({
       leaveQueues: z
         .stringbool()
         .exactOptional()
@@ -381,7 +381,7 @@ export const printerRoutes = defineRoutes("printers", {
       successor: printerName
         .exactOptional()
         .describe(
-          "The printer that takes its place in queues, at terminals, in the rules that send documents to it, and in rights.",
+          "The printer of the same site that takes its place in queues, at terminals, in the rules that send documents to it, and in rights.",
         ),
     }),
     answer: removalResponse,

@@ -78,6 +78,7 @@ export const calibration = {
   "detail.answers-alone": "send them without `attended`, once the pages are printed",
 
   "cli.option.format": "The format sent to the printer",
+  "detail.other-site": "it must be at the same site",
   "cli.option.successor": "The printer that takes its place in queues, terminals, rules and rights",
   "cli.option.login-user": "The user, if the printer requires a password, which is then asked. Empty: none",
   "cli.option.attended": "Also print the sheets that only a person can check",

@@ -83,6 +83,7 @@ export const calibration: Translation<typeof english> = {
   "detail.answers-alone": "envoyez-les sans `attended`, une fois les pages sorties",
 
   "cli.option.format": "Le format envoyé à l'imprimante",
+  "detail.other-site": "elle doit être sur le même site",
   "cli.option.successor": "L'imprimante qui prend sa place dans les files, terminaux, règles et droits",
   "cli.option.login-user":
     "L'utilisateur, si l'imprimante exige un mot de passe, demandé ensuite. Vide : aucun",

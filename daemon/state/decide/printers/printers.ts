@@ -245,14 +245,19 @@ function describeDevice(
 }
 
 function removePrinter(command: Command<"remove-printer">, view: View): Done | Refusal {
-  if (!view.get(keys.printer(command.printer))) return notFound("printer", command.printer);
+  const removed = view.get(keys.printer(command.printer));
+  if (!removed) return notFound("printer", command.printer);
   const { leavesQueues, successor } = command;
   if (leavesQueues && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // Its queues may be those of other sites.
   if (leavesQueues && findLimitedReach(command, "printers.change", view))
     return refuse("account-authorization-failed");
   view.delete(keys.printer(command.printer));
-  if (successor !== undefined && !view.get(keys.printer(successor))) return notFound("printer", successor);
+  if (successor !== undefined) {
+    const next = view.get(keys.printer(successor));
+    if (!next) return notFound("printer", successor);
+    if (next.site !== removed.site) return badInput("successor", "other-site");
+  }
   endAlerts(view, { kind: "printer", name: command.printer });
   return auditChange(view, command, "printer removed", command.printer);
 }

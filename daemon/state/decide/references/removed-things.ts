@@ -4,7 +4,7 @@ import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import type { Named, NamedKind } from "#domain/references.ts";
 import { isMissing } from "#state/references/existence.ts";
 import type { Removed } from "#state/references/names-in-record.ts";
-import type { Key } from "#state/storage/keys.ts";
+import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader, CommandOf } from "../command-table.ts";
 import type { UnitCommands } from "../people/units.ts";
@@ -40,7 +40,8 @@ export function listRemovedThings(view: View, command: NamedCommand): Removed[] 
       removed.push(...listNamesOf(view, { kind, name: key.slice(`/q/${kind}/`.length) }));
   }
   if (!isPrinterRemoval(command) || !command.leavesQueues) return removed;
-  return removed.map((each) => ({ ...each, isReleased: true, successor: command.successor }));
+  const successor = command.successor === undefined ? undefined : view.get(keys.printer(command.successor));
+  return removed.map((each) => ({ ...each, isReleased: true, successor }));
 }
 
 /** Printers and copiers are also named as machines and as devices. */

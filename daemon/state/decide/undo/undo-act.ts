@@ -31,7 +31,7 @@ export const undoCommands: CommandTable<UndoCommands> = {
 
 function undoAct(command: CommandOf<UndoCommands>, view: View): Progress | Refusal {
   const act = view.get(keys.keptAct(command.act));
-  if (!act || (isTooOldToUndo(act, view.at) && !act.undoneSteps)) return refuse("cannot-undo", { old: 1 });
+  if (!act || isTooOldToUndo(act, view.at)) return refuse("cannot-undo", { old: 1 });
   if (act.state === "undone") return { stepsLeft: 0 };
   if (act.state === "partial") return refuse("cannot-undo");
   const portion = listPortion(view, command.act, act);

@@ -124,3 +124,70 @@ test("a technician may empty a queue, but may not hand a printer's rights on", a
   assert.deepEqual(printersOfPosters(it), []);
   assert.equal((await ask(it.web, "GET queues")).status, 200);
 });
+
+async function change(it: ServedBox, line: string, body?: object): Promise<void> {
+  const { status, text } = await ask(it.web, line, body);
+  assert.equal(status, 200, `${line}: ${text}`);
+}
+
+const findOffered = async (it: ServedBox) =>
+  (await preview(it.web, "leaveQueues=true")).harms.map(({ remedy }) => remedy.query?.["successor"]);
+
+test("a script's removal may carry a parameter that the box does not know", async () => {
+  await using it = await startSite();
+  await change(it, "DELETE printers/annex?force=1");
+  assert.equal(it.box.world.get("/q/printer/annex"), undefined);
+});
+
+test("while a box has the previous release, no removal with a successor is sent to the leader", async (t) => {
+  await using it = await startSite();
+  const { world, deps } = it.box;
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 5 }]]));
+  const execute = t.mock.method(deps.accounting, "execute");
+  const countSent = (): number =>
+    execute.mock.calls.filter(({ arguments: [command] }) => command?.name === "remove-printer").length;
+  assert.equal((await ask(it.web, "DELETE printers/annex?successor=hall")).json.code, "upgrade-under-way");
+  assert.equal(countSent(), 0);
+  await change(it, "DELETE printers/annex");
+  assert.equal(countSent(), 1);
+});
+
+test("a successor gets no denial, no administration or free use, and nothing that is denied at it", async () => {
+  await using it = await startSite();
+  await change(it, "PUT printers/hall", { uri: "folder:/srv/hall", groups: ["lasers"] });
+  await change(it, "PUT rights/painters", { ticks: { "scan-mail": false } });
+  await change(it, "PUT rights/painters", { printerGroup: "lasers", ticks: { "print-color": false } });
+  const allowed = { print: true, "print-color": true, "scan-mail": true, admin: true, free: true };
+  const ticks = { ...allowed, copy: false, fax: "never" };
+  await change(it, "PUT rights/painters", { printer: "arts", ticks });
+  await change(it, "DELETE printers/arts?successor=hall");
+  assert.deepEqual(readRightsRow(it.box.world.reader, "painters")?.printers, { hall: { print: true } });
+});
+
+test("a printer of another site is neither offered nor accepted as a successor", async () => {
+  await using it = await startSite();
+  await change(it, "PUT sites/north", { title: "North" });
+  await change(it, "PUT printers/arts", { uri: "folder:/srv/arts", site: "north" });
+  assert.deepEqual(await findOffered(it), [undefined]);
+  const { json } = await ask(it.web, "DELETE printers/arts?successor=hall");
+  assert.match(json.detail, /at the same site/);
+  assert.deepEqual(printersOfPosters(it), ["arts"]);
+  await change(it, "PUT printers/annex", { uri: "folder:/srv/annex", site: "north" });
+  assert.deepEqual(await findOffered(it), ["annex"]);
+});
+
+test("a confidential queue that loses its last cleared printer is reported, and offered a cleared one", async () => {
+  await using it = await startSite();
+  for (const name of ["arts", "annex"])
+    await change(it, `PUT printers/${name}`, { uri: `folder:/srv/${name}`, cleared: true });
+  assert.deepEqual(await findOffered(it), ["annex"]);
+  await change(it, "PUT queues/posters", { mode: "pull", printers: ["arts", "hall"] });
+  const key = keys.queue("posters" as QueueName);
+  it.box.world.apply(new Map([[key, { ...(it.box.world.get(key) as object), confidential: true }]]));
+  assert.partialDeepStrictEqual((await preview(it.web, "leaveQueues=true")).harms, [
+    {
+      sentence: "The queue posters would have no printer left for confidential documents",
+      remedy: { path: "/admin/queues?open=posters", query: { successor: "annex" } },
+    },
+  ]);
+});

@@ -20,6 +20,7 @@ import type { Actor, Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { defaultRetention } from "#domain/people/personal-data-retention.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { finishUndoWithinMs } from "#domain/undo.ts";
 import { eraseUser, readErasedList, repeatErasures, saveErasedList } from "#features/privacy/erasing.ts";
 import { PrivacyUpkeep } from "#features/privacy/expired-data-cleanup.ts";
 import type { Clock } from "#runtime/clock.ts";
@@ -145,6 +146,21 @@ test("what was kept for an undo goes with the erasure of the person whom it name
   assert.deepEqual(await listKept(), ["/k/kept-step/two/0"]);
   await trimStore({ accounting, books, clock: { now: () => start + 30 * 60_000 } });
   assert.deepEqual([await listKept(), accounting.query({ name: "kept-act", act: "two" })], [[], undefined]);
+});
+
+test("what an interrupted undo still needs is kept for a day", async () => {
+  const { accounting, books, store } = await withZoe("begun");
+  const partOf = { id: "large" };
+  for (let n = 0; n < 260; n++)
+    await accounting.execute({ name: "change-user", by, user: zoe, change: { department: `d${n}` }, partOf });
+  await accounting.execute({ name: "undo-act", by, act: partOf.id });
+  const trimAfter = async (ms: number) => {
+    await trimStore({ accounting, books, clock: { now: () => start + ms } });
+    const steps = (await store.range("/k/kept-step/")).items.length;
+    return [accounting.query({ name: "kept-act", act: partOf.id })?.state, steps];
+  };
+  assert.deepEqual(await trimAfter(finishUndoWithinMs / 2), ["kept", 260]);
+  assert.deepEqual(await trimAfter(finishUndoWithinMs + 60_000), [undefined, 0]);
 });
 
 test("erasure removes a person's names from state, ledger and log, but keeps totals and the hash chain", async () => {

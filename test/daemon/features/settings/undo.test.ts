@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierName, PrinterName, SourceName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { minuteMs } from "#domain/time-units.ts";
-import { undoWithinMs } from "#domain/undo.ts";
+import { finishUndoWithinMs, undoWithinMs } from "#domain/undo.ts";
 import { maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
@@ -150,6 +152,44 @@ test("an undo that stopped after its first portion goes on when it is asked for 
   it.box.world.now += undoWithinMs;
   assert.deepEqual([undoPortion(), undoPortion()], [{ stepsLeft: 8 }, { stepsLeft: 0 }]);
   assert.equal(countMembers(it, users, "4A"), 0);
+});
+
+test("the repeat of an interrupted undo says that a part is undone, whatever stops the rest", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const users = addCrowd(it);
+  const partOf = { id: "large" };
+  for (const user of users)
+    world.must({ name: "change-user", by, user, change: { department: "4A" }, partOf });
+  world.must({ name: "undo-act", by, act: partOf.id });
+  await change(it.web, "PATCH users/p253", { email: "p253@example.org" });
+  assert.deepEqual((await undo(it.socket, partOf.id)).json.with, { partly: 1 });
+  world.now += finishUndoWithinMs;
+  assert.deepEqual((await undo(it.socket, partOf.id)).json.with, { partly: 1 });
+  assert.equal(countMembers(it, users, "4A"), 254);
+});
+
+test("an undo in portions needs an approval if their total is over the limit", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const users = addCrowd(it);
+  const partOf = { id: "large" };
+  for (const user of users) {
+    world.must({ name: "change-user", by, user, change: { overdraft: money(100) } });
+    world.must({ name: "change-user", by, user, change: { overdraft: money(0) }, partOf });
+  }
+  const undoWithin = (limit: number) =>
+    it.box.deps.accounting.execute({
+      name: "undo-act",
+      by,
+      act: partOf.id,
+      safeguards: { amount: money(limit) },
+    });
+  assert.partialDeepStrictEqual(await undoWithin(49_999), {
+    refused: "approval-separate",
+    with: { given: 50_000 },
+  });
+  assert.equal(isRefusal(await undoWithin(50_000)), false);
 });
 
 test("a removed printer comes back into its terminal and its rights", async () => {
