@@ -9,7 +9,7 @@ import { isRenaming } from "#domain/people/person-names.ts";
 import type { RememberedList } from "#domain/people/remembered-list.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import { flatMapInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
+import { flatMapInTurns } from "#runtime/event-loop.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
@@ -90,9 +90,7 @@ export async function planList(
   const recalled = recallList(found, remembered, secrets.mac, reading);
   const { list: whole, earlier, unknown } = recalled;
   const { sheets, sheet } = found;
-  await yieldToEventLoop();
-  const units = new ListedUnits(accounting);
-  await yieldToEventLoop();
+  const units = await ListedUnits.read(accounting);
   const settled = {
     dates: asked.dates ?? dateOrders.find((order) => order === earlier?.dates),
     logins: asked.logins ?? loginOrigins.find((origin) => origin === earlier?.logins),

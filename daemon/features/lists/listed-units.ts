@@ -3,7 +3,7 @@ import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import { everyActivity, type Unit, type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { inTurns } from "#runtime/event-loop.ts";
+import { inTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
 export type NewUnit = Pick<Unit, "kind" | "name">;
@@ -16,10 +16,17 @@ export class ListedUnits {
   readonly #byName = new Map<string, Unit>();
   readonly #byTitle: ReadonlyMap<string, readonly Unit[]>;
 
-  constructor(accounting: Pick<Accounting, "query">) {
-    const units = unitKinds.flatMap((kind) =>
-      accounting.query({ name: "units", kind }).map(({ unit }) => unit),
-    );
+  /** A large site has thousands of each kind, so each kind is read in a turn of its own. */
+  static async read(accounting: Pick<Accounting, "query">): Promise<ListedUnits> {
+    const units: Unit[][] = [];
+    for (const kind of unitKinds) {
+      await yieldToEventLoop();
+      units.push(accounting.query({ name: "units", kind }).map(({ unit }) => unit));
+    }
+    return new ListedUnits(units.flat());
+  }
+
+  private constructor(units: readonly Unit[]) {
     for (const unit of units) this.#byName.set(toKey(unit.kind, unit.name), unit);
     this.#byTitle = Map.groupBy(
       units.filter(({ title }) => title),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { addPerson, printJob, until } from "../support/box-process.ts";
@@ -102,9 +103,6 @@ test("the console joins two accounts after showing what that changes", {
   await page.getByText("1 compte est fusionné avec un autre").waitFor();
   await picture("join-accounts");
   await page.getByRole("button", { name: say("fr", "admin.join.act") }).click();
-  const joined = await until("the joining", async () => {
-    const user = await fetchUser(box, "hugo");
-    return user.login === "hpetit" ? user : undefined;
-  });
-  assert.equal(joined.own, old.own);
+  await untilEqual("the account that stays", async () => (await fetchUser(box, "hugo")).login, "hpetit");
+  assert.equal((await fetchUser(box, "hugo")).own, old.own);
 });

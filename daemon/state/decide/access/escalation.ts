@@ -21,6 +21,7 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { userOfLogin } from "../users.ts";
 import {
   administersDepartmentsOf,
+  checkNotAbove,
   findOperator,
   hasMoreRights,
   hasPermissionFor,
@@ -154,14 +155,6 @@ const commandChecks: { readonly [N in Command["name"]]?: CommandCheck<Command<N>
       ? refuseBecause("groups", printer)
       : undefined,
 };
-
-/** Refuses an operator who wants to act for a person who has more rights, or to export that person's data. */
-export const checkNotAbove = (
-  view: RightsView,
-  operator: LimitedOperator,
-  person: User,
-): Refusal | undefined =>
-  hasMoreRights(view, person, operator) ? refuseBecause("above", person.login) : undefined;
 
 /** Fields of a user that neither identify them nor open their account. A new field is protected by default. */
 const descriptiveFields: ReadonlySet<string> = new Set<keyof User>([

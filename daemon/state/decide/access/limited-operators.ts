@@ -12,6 +12,7 @@ import {
 } from "#domain/access/role-permissions.ts";
 import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
 import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { hasOwnAdminRightAnywhere } from "#state/access/trusted-credentials.ts";
 import { isBudgetWithin } from "#state/money/budgets.ts";
 import { groupsOf } from "#state/people/groups.ts";
@@ -106,3 +107,13 @@ export const isDelegateAbove = (view: RightsView, { id }: User, operator: Limite
 export const hasMoreRights = (view: RightsView, person: User, operator: LimitedOperator): boolean =>
   !isSamePerson(operator, person) &&
   (!mayGiveRolesOf(view, operator, person) || releasesMoreThan(view, person, operator));
+
+/** Refuses an operator who wants to act for a person who has more rights, or to export that person's data. */
+export const checkNotAbove = (
+  view: RightsView,
+  operator: LimitedOperator,
+  person: User,
+): Refusal | undefined =>
+  hasMoreRights(view, person, operator)
+    ? refuse("account-authorization-failed", { above: person.login })
+    : undefined;

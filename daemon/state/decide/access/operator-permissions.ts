@@ -21,8 +21,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { PermissionRule } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
-import { checkNotAbove } from "./escalation.ts";
-import type { LimitedOperator } from "./limited-operators.ts";
+import { checkNotAbove, type LimitedOperator } from "./limited-operators.ts";
 
 const notAllowed = refuse("account-authorization-failed");
 

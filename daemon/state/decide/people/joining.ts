@@ -14,9 +14,9 @@ import { userFields } from "#state/fields/people.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { maxCards } from "../access/credentials.ts";
-import { checkNotAbove } from "../access/escalation.ts";
 import {
   administersDepartmentsOf,
+  checkNotAbove,
   findOperator,
   hasPermissionFor,
   isDelegateAbove,

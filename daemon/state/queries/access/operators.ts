@@ -7,8 +7,8 @@ import { normalizeEmail } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { Ownership } from "#state/access/ownership.ts";
-import { checkNotAbove } from "#state/decide/access/escalation.ts";
 import {
+  checkNotAbove,
   findOperator,
   hasPermissionFor,
   hasPermissionSomewhere,

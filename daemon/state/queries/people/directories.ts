@@ -5,7 +5,7 @@ import type { RememberedList } from "#domain/people/remembered-list.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { keys } from "#state/storage/keys.ts";
-import type { QueryTable } from "../query-table.ts";
+import type { OperatorScope, QueryTable } from "../query-table.ts";
 import { userInScope } from "./people-lookup.ts";
 
 export interface DirectoryQueries {
@@ -26,13 +26,19 @@ export interface DirectoryQueries {
 
 const wholeSource = { whole: "A source names only the maker of its token, who administers all sites." };
 
+/** Leaves out the questions about people whom the operator may not see. */
+const runInScope = (run: SourceRun | undefined, scope: OperatorScope): SourceRun | undefined =>
+  run?.doubts
+    ? { ...run, doubts: run.doubts.filter((each) => each.kind !== "person" || scope.includesUser(each.name)) }
+    : run;
+
 export const directoryQueries: QueryTable<DirectoryQueries> = {
   sources: {
     answer: (state) => [...state.scan("/q/source/")].sort((a, b) => a.order - b.order),
     scope: wholeSource,
   },
   source: { answer: (state, query) => state.get(keys.source(query.source)), scope: wholeSource },
-  run: { answer: (state, query) => state.get(keys.run(query.source)), scope: "unscoped" },
+  run: { answer: (state, query) => state.get(keys.run(query.source)), scope: { filter: runInScope } },
   "person-of-source": {
     answer: (state, query) => state.get(keys.user(state.get(keys.linked(query.user)) ?? query.user)),
     scope: { filter: userInScope },

@@ -13,8 +13,9 @@ import {
   startFurnishedApi,
 } from "#test/daemon/http/api-fixture.ts";
 
-const annOf = ({ box }: ServedBox): UserId =>
-  (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
+const findAnn = ({ box }: ServedBox): User =>
+  box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+const annOf = (it: ServedBox): UserId => findAnn(it).id;
 
 async function print(it: ServedBox, endpoint: Endpoint, title: string): Promise<void> {
   const job = it.box.hold(title, annOf(it));
@@ -53,7 +54,7 @@ test("scanned pages do not count as sheets saved", async () => {
   const { deps } = it.box;
   const services = { copy: 0, print: 4, scan: 3, fax: 1 };
   const use = async () => ({ jobs: 3, mono: 8, color: 0, services, sheets: 2, charged: 0 });
-  const used = await summarizeUse({ ...deps, books: { ...deps.books, use } }, annOf(it), "days");
+  const used = await summarizeUse({ ...deps, books: { ...deps.books, use } }, findAnn(it), "days");
   assert.equal(used.spared, 2);
 });
 
