@@ -329,7 +329,15 @@ export interface RefusalFacts extends ExtraFacts {
   // With `removed`, the thing is what uses it. `n` counts the documents that wait in a queue.
   "still-in-use": Thing & { titles?: string; removedKind?: string; removed?: string; n?: number };
   // Each fact is the login of the account that stands in the way.
-  "cannot-join": { closed?: string; role?: string; synced?: string; printing?: string };
+  "cannot-join": {
+    closed?: string;
+    role?: string;
+    synced?: string;
+    printing?: string;
+    confidential?: string;
+    own?: string;
+    joined?: string;
+  };
   "group-inherited": Named; // the person is in the group only through their department or another group
   // A group would be in itself (`circle`), in a `closed` group, or over `n` levels deep.
   "nesting-impossible": { circle?: string; closed?: string; n?: number };

@@ -88,9 +88,11 @@ export async function moveCharge(
 ): Promise<MovedChargeView | Refusal> {
   const found = findMoving(core, job, body);
   if (isRefusal(found)) return found;
+  const { user } = found.whole;
+  const own = [user, core.accounting.query({ name: "user", id: user })?.joinedTo];
   const describe = (id: string): MovedChargeView | undefined => {
     const moved = findCharge(core, job, id);
-    return moved?.whole.user === found.whole.user ? describeMove(core, moved, body.purse) : undefined;
+    return moved && own.includes(moved.whole.user) ? describeMove(core, moved, body.purse) : undefined;
   };
   const findResult = (): MovedChargeView | undefined => describe(movedChargeId(found.id));
   const made = findResult() ?? (body.charge === undefined ? describe(found.id) : undefined);

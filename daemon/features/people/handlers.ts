@@ -3,6 +3,7 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
 import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
@@ -328,10 +329,16 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   },
 
   "POST /api/v1/users/{login}/join": (context, { params, body, by }) =>
-    withActiveOrClosedUser(context, params.login, ({ id: from }) =>
-      withActiveOrClosedUser(context, body.into, async ({ id: into }) =>
-        toViewOrRefusal(context, await context.accounting.execute({ name: "join-users", by, from, into })),
-      ),
+    withActiveOrClosedUser(context, params.login, ({ id: from, login, joinedFrom }) =>
+      // The names of an account that was joined lead to the one that stayed, which they must not end.
+      joinedFrom && ![from, login].includes(normalizeLogin(params.login))
+        ? refuse("cannot-join", { joined: login })
+        : withActiveOrClosedUser(context, body.into, async ({ id: into }) =>
+            toViewOrRefusal(
+              context,
+              await context.accounting.execute({ name: "join-users", by, from, into }),
+            ),
+          ),
     ),
 
   "POST /api/v1/users/{login}/cards": (context, { params, body, by }) =>

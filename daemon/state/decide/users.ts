@@ -16,6 +16,12 @@ export function userOfLogin(view: KeyReader, login: string): User | undefined {
   return id && view.get(keys.user(id));
 }
 
+/** Finds the account that a joined one leads to, unless its person was erased. */
+export function findHeir(view: KeyReader, user: User | undefined): User | undefined {
+  const heir = user?.joinedTo && view.get(keys.user(user.joinedTo));
+  return heir?.login ? heir : undefined;
+}
+
 export const ownerOfJob = (view: KeyReader, { sender }: Job): User | undefined =>
   sender.user && view.get(keys.user(sender.user));
 

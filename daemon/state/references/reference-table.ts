@@ -314,10 +314,8 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/factor/": personal,
   "/q/taught-names/": { keyOf: ({ user }) => keys.taughtNames(user), fields: { user: passesOn } },
   "/q/card/": { fields: { user: person, setWith: limit } },
-  "/q/delegation/": {
-    keyOf: ({ from, to }) => keys.delegation(from, to),
-    fields: { from: passesOn, to: passesOn },
-  },
+  // Trust was given between two accounts, so it ends when one of them is joined to another.
+  "/q/delegation/": { fields: { from: person, to: person } },
   "/q/session/": { fields: { user: person, provider: "own-command", onlyAt: box } },
   "/q/api-keys": { fields: { makers: person } },
   "/q/recovery": { fields: { written: person, stick: person } },

@@ -342,6 +342,11 @@ export const problems = {
     "“{synced}” comes from a directory or list. Remove it there first, or keep that account instead.",
   "refused.cannot-join.printing":
     "“{printing}” has a print, copy or order under way. Try again when it has ended.",
+  "refused.cannot-join.confidential":
+    "“{confidential}” has a confidential or PIN-protected document. Try again when it is printed or deleted.",
+  "refused.cannot-join.own": "“{own}” is your own account. Ask another administrator to join them.",
+  "refused.cannot-join.joined":
+    "That name now leads to “{joined}”. If that account is to end too, type its own login.",
   "refused.nesting-impossible": "Too many groups are in other groups. Take some out first.",
   "refused.nesting-impossible.circle": "The group “{circle}” would be inside itself. Choose another group.",
   "refused.nesting-impossible.closed": "The group “{closed}” is closed. Reopen it, or choose another.",

@@ -375,6 +375,12 @@ export const problems: Translation<typeof english> = {
     "« {synced} » vient d'un annuaire ou d'une liste. Retirez-l'en d'abord, ou gardez plutôt ce compte.",
   "refused.cannot-join.printing":
     "« {printing} » a une impression, une copie ou une commande en cours. Réessayez ensuite.",
+  "refused.cannot-join.confidential":
+    "« {confidential} » a un document confidentiel ou protégé par un PIN. Réessayez une fois celui-ci imprimé ou supprimé.",
+  "refused.cannot-join.own":
+    "« {own} » est votre propre compte. Demandez la fusion à un autre administrateur.",
+  "refused.cannot-join.joined":
+    "Ce nom mène désormais à « {joined} ». Si ce compte doit aussi disparaître, tapez son propre identifiant.",
   "refused.nesting-impossible": "Trop de groupes font partie d'autres groupes. Retirez-en d'abord.",
   "refused.nesting-impossible.circle":
     "Le groupe « {circle} » serait son propre sous-groupe. Choisissez un autre groupe.",

@@ -259,7 +259,15 @@ export const refusalRules = {
   "group-inherited": { ...conflict, more: { named: ["name"] } },
   "cannot-join": {
     ...conflict,
-    more: { closed: ["closed"], role: ["role"], synced: ["synced"], printing: ["printing"] },
+    more: {
+      closed: ["closed"],
+      role: ["role"],
+      synced: ["synced"],
+      printing: ["printing"],
+      confidential: ["confidential"],
+      own: ["own"],
+      joined: ["joined"],
+    },
   },
   "nesting-impossible": { ...conflict, more: { circle: ["circle"], closed: ["closed"], deep: ["n"] } },
   "network-fixed": conflict,

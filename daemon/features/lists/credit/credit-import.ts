@@ -93,7 +93,12 @@ export async function takeBackCredit(
     const back = { user, id: `${series}${bookings.length + 1}`, amount: -own };
     return own === totalAmount(since) && !(await bookDifference(deps, back, { terms, by, reason })).refusal;
   }
-  const { reserved = 0, balance = 0, own = 0 } = accounting.query({ name: "user-credit", user }) ?? {};
+  const holder = accounting.query({ name: "user", id: user })?.joinedTo ?? user;
+  const {
+    reserved = 0,
+    balance = 0,
+    own = 0,
+  } = accounting.query({ name: "user-credit", user: holder }) ?? {};
   // The command that takes a gift back checks by itself that the gift is unspent.
   const isUnspent = isListBooking(id) ? terms.origin === "offered" || own >= amount : balance === amount;
   if (reserved !== 0 || !isUnspent) return false;

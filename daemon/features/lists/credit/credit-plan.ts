@@ -5,11 +5,11 @@ import { ErasedPeople } from "#books/personal-data/erased-people.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { maxMovementAmount } from "#domain/money/movement.ts";
-import type { User } from "#domain/people/user.ts";
+import { listOwnIds, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import { inTurns } from "#runtime/event-loop.ts";
+import { flatMapInTurns, inTurns } from "#runtime/event-loop.ts";
 import type { ListPlan } from "../list-plan.ts";
 import { creditProducts } from "../reading/import-fields.ts";
 import type { ImportPlan, RefusedRow, RowProblem } from "../user-import-plan.ts";
@@ -120,7 +120,9 @@ async function compareByName(
   const prefix = toListPrefix(deps.secrets.mac, name);
   const list = await readNamedList(deps, prefix);
   const entries: (BookedEntry & Booking & { readonly account: User })[] = [];
-  for await (const [user, bookings] of inTurns(list)) {
+  const owners = await groupByKeptAccount(deps, list.keys(), rows);
+  for await (const [user, ids] of inTurns(owners)) {
+    const bookings = ids.flatMap((id) => list.get(id) ?? []);
     const account = accounting.query({ name: "user", id: user });
     const [amount, last] = [totalAmount(bookings), bookings.findLast((each) => each.amount > 0)];
     if (!account || !last || amount === 0) continue;
@@ -136,7 +138,7 @@ async function compareByName(
   const already: BookedRow[] = [];
   for await (const own of inTurns(people)) {
     const first = own[0] as CreditRow;
-    const former = list.has(first.user as UserId) ? undefined : takeByLogin(first)?.user;
+    const former = owners.has(first.user as UserId) ? undefined : takeByLogin(first)?.user;
     const entry = unclaimed.get((former ?? first.user) as UserId);
     const amount = totalAmount(own) - (entry?.amount ?? 0);
     if (entry) unclaimed.delete(entry.user);
@@ -159,8 +161,49 @@ async function compareByName(
   for (const { row, login } of kept) refused.push({ row, why: "credit-kept", what: login });
   const commandIdOf = (user: UserId) => `${prefix}${user}.${(list.get(user)?.length ?? 0) + 1}` as CommandId;
   const erased = [...unclaimed.values()].filter(({ account }) => account.erasedAt);
-  return { due: sure, already, booked: totalAmount(entries) - totalAmount(erased), commandIdOf };
+  const split = sure.flatMap((row) => splitTakeBack(row, owners.get(row.user as UserId) ?? [], list));
+  return { due: split, already, booked: totalAmount(entries) - totalAmount(erased), commandIdOf };
 }
+
+/** A joined account counts under the one that stayed, unless a row has its login and leads elsewhere. */
+async function groupByKeptAccount(
+  { accounting }: CreditPlanDeps,
+  ids: Iterable<UserId>,
+  rows: readonly CreditRow[],
+): Promise<ReadonlyMap<UserId, readonly UserId[]>> {
+  const byLogin = new Map(rows.map((row) => [row.login, row]));
+  const groups = new Map<UserId, readonly UserId[]>();
+  for await (const id of inTurns([...ids])) {
+    const { login = "", joinedTo = id } = accounting.query({ name: "user", id }) ?? {};
+    const row = byLogin.get(login);
+    const kept = row && row.user !== joinedTo ? id : joinedTo;
+    groups.set(kept, [...(groups.get(kept) ?? []), id]);
+  }
+  return groups;
+}
+
+/** Money is taken back from the bookings that gave it, and some of those may be a joined account's. */
+function splitTakeBack(
+  row: CreditRow,
+  ids: readonly UserId[],
+  list: ReadonlyMap<UserId, readonly Booking[]>,
+): CreditRow[] {
+  if (row.amount >= 0 || ids.every((id) => id === row.user)) return [row];
+  let left = -row.amount;
+  return ids.flatMap((user) => {
+    const before = totalAmount(list.get(user) ?? []);
+    const taken = Math.min(left, before);
+    left -= taken;
+    return taken > 0 ? [{ ...row, user, amount: -taken, before }] : [];
+  });
+}
+
+/** Lists the ids under which a row's person may have been booked. */
+const listIdsOf = ({ accounting }: CreditPlanDeps, { user: id }: CreditRow): UserId[] =>
+  id ? listOwnIds(accounting.query({ name: "user", id }) ?? { id }) : [];
+
+const listEntryKeys = (deps: CreditPlanDeps, row: CreditRow): string[] =>
+  listIdsOf(deps, row).map((id) => entryKeyOf(id, row.amount));
 
 /** A list without a name is recognised by its people and amounts. */
 async function compareByContent(
@@ -169,7 +212,7 @@ async function compareByContent(
   source: CreditSource,
 ): Promise<Comparison> {
   const list = await findBookedList(deps, computeFileKey(deps.secrets.mac, amounts, source.again), {
-    keys: new Set(rows.flatMap(({ user, amount }) => (user ? entryKeyOf(user, amount) : []))),
+    keys: new Set(await flatMapInTurns(rows, (row) => listEntryKeys(deps, row))),
     isOpen: (id) => isOpenAccount(deps, id),
   });
   const earlier = new Map([
@@ -260,10 +303,11 @@ function isOpenAccount({ accounting }: CreditPlanDeps, id: UserId): boolean {
  * Unless the very same file was sent before, that booking's account must have had the row's login.
  */
 async function matchEntries(
-  { accounting, findBooking }: CreditPlanDeps,
+  deps: CreditPlanDeps,
   rows: readonly CreditRow[],
   { entries, isRepeat }: BookedList,
 ): Promise<ReadonlyMap<number, Booking>> {
+  const { accounting, findBooking } = deps;
   const unclaimed = new Map(entries.map((entry) => [entryKeyOf(entry.user, entry.amount), entry]));
   const found = new Map<number, Booking>();
   const claim = (row: number, entry: BookedEntry | undefined): void => {
@@ -272,8 +316,8 @@ async function matchEntries(
     found.set(row, booking);
     unclaimed.delete(entryKeyOf(entry.user, entry.amount));
   };
-  for await (const { row, user, amount } of inTurns(rows))
-    claim(row, user && unclaimed.get(entryKeyOf(user, amount)));
+  for await (const each of inTurns(rows))
+    claim(each.row, listEntryKeys(deps, each).flatMap((key) => unclaimed.get(key) ?? [])[0]);
   const listUnclaimed = (): BookedEntry[] =>
     [...unclaimed.values()].filter(({ user }) => accounting.query({ name: "is-in-scope", user }));
   const takeByLogin = indexByFormerLogin(accounting, listUnclaimed());
@@ -339,7 +383,8 @@ const openingPrefix = (from: string, user: UserId): string => `opening.${from}.$
 function findOpening(deps: CreditPlanDeps, row: CreditRow, from: string): Booking | undefined {
   const findFor = (user: UserId): Booking | undefined =>
     findCurrentBooking(deps, openingPrefix(from, user)).booking;
-  if (row.user) return findFor(row.user);
+  const own = listIdsOf(deps, row).flatMap((id) => findFor(id) ?? []);
+  if (row.user) return own.find(({ amount }) => amount === row.amount) ?? own[0];
   return deps.accounting
     .query({ name: "closed-users", login: row.login })
     .map(({ id }) => findFor(id))

@@ -136,6 +136,7 @@ const commandChecks: { readonly [N in Command["name"]]?: CommandCheck<Command<N>
     checkOwnerNotAbove(owner, ...context) ?? checkOpenedPurses(owner.name as UserId, ...context),
   "set-quota": ({ quota }, ...context) => checkOwnerNotAbove(quota.owner, ...context),
   "set-budget-member": ({ member }, ...context) => checkOpenedPurses(member, ...context),
+  "join-users": ({ into }, ...context) => checkOpenedPurses(into, ...context),
   "set-source": ({ source }, earlier) =>
     (earlier.get(keys.source(source.name))?.kind ?? "list") !== "list" ? notAllowed : undefined,
   "set-scanning": ({ scanning }, earlier) => {

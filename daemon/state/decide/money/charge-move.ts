@@ -55,6 +55,7 @@ import { offerMovedPages, recountQuotas, withQuotaOfActivity, withShareOf } from
 import type { AfterRecall } from "../limits/offered-pages.ts";
 import { buildAttribution } from "../limits/quota-counts.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { findHeir } from "../users.ts";
 import { bookCharge } from "./charge.ts";
 import { checkShare, openPurse } from "./holds.ts";
 import { approveCharge, bookRefund, countedUseOf, findChargeRows } from "./refund.ts";
@@ -91,6 +92,7 @@ type Command = CommandOf<ChargeMoveCommands>;
 
 /** The charge that is moved. */
 interface Source {
+  /** Whom the new charge is for. If the old one's account was joined to another, it is that one. */
   readonly user: User;
   readonly rows: ChargeRows;
   /** The charge and those that it was moved from, oldest first. */
@@ -157,7 +159,8 @@ function findSource(command: Command, view: View): Source | Refusal {
   const job = findJobEndRow(view, jobOfCharge(reservation));
   if (!job || whole?.user !== command.user || id !== refundCommandId(reservation))
     return refuse("job-not-possible");
-  const user = view.get(keys.user(whole.user));
+  const charged = view.get(keys.user(whole.user));
+  const user = findHeir(view, charged) ?? charged;
   if (!user || user.erasedAt !== undefined) return refuse("account-closed");
   const listed = listPriceOfCharge(rows, whole);
   if (listed === 0) return refuse("charge-not-movable");

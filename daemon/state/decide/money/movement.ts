@@ -22,6 +22,7 @@ import {
   maxMovementAmount,
   movements,
 } from "#domain/money/movement.ts";
+import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -29,6 +30,7 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { countObserverTakings } from "../boxes/observers.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { clearLowCreditMessages } from "../reports/notifications.ts";
+import { findHeir } from "../users.ts";
 import { bookDueGrants } from "./grant-booking.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
@@ -80,14 +82,7 @@ export function moveCreditWithRow(
   view: View,
   options: MovementChoice & MovementOptions,
 ): { balance: Money; row: RowId } | Refusal {
-  const {
-    names,
-    refunded,
-    within,
-    takingsLimit = dailyTakingsLimit,
-    limit = "overdraft",
-    chargedAt,
-  } = options;
+  const { names, refunded, within, takingsLimit = dailyTakingsLimit, chargedAt } = options;
   const { kind, means } = movements[options.movement];
   if (command.id === undefined) return badInput("id", "key");
   if (Math.abs(command.amount) > maxMovementAmount)
@@ -100,14 +95,9 @@ export function moveCreditWithRow(
   const { amount } = command;
   const parts: readonly Grant[] = names?.grants ?? [];
   const after = amount < 0 ? takeMoney(account, money(-amount), parts) : addMoney(account, amount, parts);
-  // A closed user's balance may only move towards zero. Refunds and reversals are exempt, unless the user's
-  // data has been erased.
-  const isUndoing = user.erasedAt === undefined && (kind === "refund" || limit === "none");
-  if (user.closed && !isUndoing && !movesTowardsZero(ownBalance(account), amount))
-    return refuse("account-closed", { balance: ownBalance(account) });
-  const limitRefusal =
-    amount < 0 ? checkDebitLimit(account, withUnbookedCopies(after, view.at), limit) : undefined;
-  if (limitRefusal) return limitRefusal;
+  const heir = isCorrection(options) ? findHeirsCredit(view, user) : undefined;
+  const notBorne = checkBearable(view, heir ?? { user, account }, amount, options);
+  if (notBorne) return notBorne;
   const refused =
     command.amount > 0 && !within && takingsLimit !== "any"
       ? countObserverTakings(view, { amount: command.amount, now: view.at, takingsLimit })
@@ -130,7 +120,41 @@ export function moveCreditWithRow(
       ? after
       : reclaimWriteOff(view, user, { before: account, after, causedAt: chargedAt });
   // Expire grants again, since the refund may have returned money to a grant that has expired.
-  return { balance: bookDueGrants(view, user, reclaimed).balance, row };
+  const { balance } = bookDueGrants(view, user, reclaimed);
+  const passedOn = heir && view.get(keys.account(heir.account.id));
+  return { balance: money(balance + (passedOn?.balance ?? 0)), row };
+}
+
+interface UsersCredit {
+  readonly user: User;
+  readonly account: Account;
+}
+
+const isCorrection = ({ movement, names }: MovementChoice & MovementOptions): boolean =>
+  names?.corrects !== undefined || movement === "correction" || movement === "carry-over";
+
+/** A correction is booked on the joined account that it concerns. The heir bears it, by `followJoinedUsers`. */
+function findHeirsCredit(view: View, joined: User): UsersCredit | undefined {
+  const user = findHeir(view, joined);
+  const stored = user && view.get(keys.account(userAccount(user.id)));
+  return user && stored && { user, account: bookDueGrants(view, user, stored) };
+}
+
+function checkBearable(
+  view: View,
+  { user, account }: UsersCredit,
+  amount: Money,
+  { movement, names, limit = "overdraft" }: MovementChoice & MovementOptions,
+): Refusal | undefined {
+  // A closed user's balance may only move towards zero. Refunds and reversals are exempt, unless the user's
+  // data has been erased.
+  const isUndoing =
+    user.erasedAt === undefined && (movements[movement].kind === "refund" || limit === "none");
+  if (user.closed && !isUndoing && !movesTowardsZero(ownBalance(account), amount))
+    return refuse("account-closed", { balance: ownBalance(account) });
+  if (amount >= 0) return undefined;
+  const after = takeMoney(account, money(-amount), names?.grants ?? []);
+  return checkDebitLimit(account, withUnbookedCopies(after, view.at), limit);
 }
 
 /** The refusal includes `lent` if recalling the allowances could make the debit possible. */

@@ -14,6 +14,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { findHeir } from "../users.ts";
 import { moveCredit, moveCreditWithRow } from "./movement.ts";
 import { findMoneyRow } from "./rows.ts";
 import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
@@ -206,12 +207,14 @@ function grantCredit(command: Command<"grant-credit">, view: View): { balance: M
 
 function takeBackGrant(command: Command<"take-back-grant">, view: View): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
-  const account = computeCurrentCredit(view, command.user, view.today)?.account;
+  // The grant of a joined account has passed on.
+  const user = findHeir(view, view.get(keys.user(command.user)))?.id ?? command.user;
+  const account = computeCurrentCredit(view, user, view.today)?.account;
   const found = account && listRemainingGrants(account).find((grant) => haveSameExpiry(grant, command));
   if (!account || !found || found.amount < amount || account.reserved > 0)
     return refuse("account-limit-reached", { missing: money(amount - (found?.amount ?? 0)) });
   const rowFields = { grants: [{ amount, next, zone }] };
-  return moveCredit({ ...command, amount: money(-amount) }, view, {
+  return moveCredit({ ...command, user, amount: money(-amount) }, view, {
     movement: "grant",
     names: rowFields,
   });

@@ -1,11 +1,14 @@
 // Undoes the write-off of a debt when the cause of the debt is undone, for example when the charge is
 // refunded. Otherwise the user would both be forgiven the debt and receive the same amount as credit.
+import { userAccount } from "#domain/ids.ts";
 import { type Account, debtOf, ownBalance, takeMoney } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { contraAccountOf, movements } from "#domain/money/movement.ts";
 import type { User } from "#domain/people/user.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import { findHeir } from "../users.ts";
+import { handOverMoney } from "./joined-money.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { takeWrittenOff } from "./taxed-credit.ts";
 import { markTaxedDebit } from "./vat.ts";
@@ -26,11 +29,19 @@ interface RefundedAccount {
  * account. The money comes from a refund, or from a payment dispute that was won. It pays no debt that was
  * made since, whose refund would turn it into own money.
  */
-export function reclaimWriteOff(
-  view: View,
-  user: User,
-  { before, after, causedAt }: RefundedAccount,
-): Account {
+export function reclaimWriteOff(view: View, user: User, refunded: RefundedAccount): Account {
+  const account = reclaimFromAccount(view, user, refunded);
+  // The debt of a joined account has passed on, and may have been written off there.
+  const heir = findHeir(view, user);
+  const before = heir && view.get(keys.account(userAccount(heir.id)));
+  if (!heir || !before?.writtenOff) return account;
+  handOverMoney(view, { kind: "box", name: view.box }, user, heir);
+  const after = view.get(keys.account(before.id)) ?? before;
+  reclaimFromAccount(view, heir, { before, after, causedAt: refunded.causedAt });
+  return view.get(keys.account(account.id)) ?? account;
+}
+
+function reclaimFromAccount(view: View, user: User, { before, after, causedAt }: RefundedAccount): Account {
   const { writtenOff } = after;
   const returned = ownBalance(after) - ownBalance(before);
   if (!writtenOff || causedAt > writtenOff.at || returned <= 0) return after;

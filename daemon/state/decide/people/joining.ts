@@ -4,13 +4,14 @@ import { intersectRights } from "#domain/access/credential-trust.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { isHeld, isOwnerOnly, type Job } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
-import { isUserActive, type User } from "#domain/people/user.ts";
+import { isUserActive, type PersonSource, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { userFields } from "#state/fields/people.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { maxCards } from "../access/credentials.ts";
@@ -29,6 +30,7 @@ import { nextVersion } from "../optimistic-locking.ts";
 import { passReferencesOn } from "../references/passed-references.ts";
 import { listKeysThatMayName } from "../references/removed-things.ts";
 import { appendAuditRow } from "../reports/audit.ts";
+import { findHeir } from "../users.ts";
 import { closeUser, maxLogins, setLogins } from "./people.ts";
 
 export interface JoiningCommands {
@@ -55,7 +57,10 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
   const into = view.get(keys.user(command.into));
   if (!from || !into) return notFound("user", from ? command.into : command.from);
   const refused =
-    checkMayJoin(view, command, from) ?? checkMayJoin(view, command, into) ?? checkJoinable(view, from, into);
+    checkMayJoin(view, command, from) ??
+    checkMayJoin(view, command, into) ??
+    checkNotOwnAccount(view, command, into) ??
+    checkJoinable(view, from, into);
   if (refused) return refused;
   const { code: _code, ...ended } = { ...from, cards: [], joinedTo: into.id };
   view.put(keys.user(from.id), ended);
@@ -64,8 +69,8 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
     if (earlier?.joinedTo) view.put(keys.user(id), { ...earlier, joinedTo: into.id });
   }
   joinMemberships(view, from.id, into.id);
+  if (!isUserActive(from, view.at)) removeAddresses(view, from);
   passReferencesOn(view, { kind: "user", name: from.id }, into.id);
-  view.deleteExisting(keys.delegation(into.id, into.id));
   joinQuotaUsage(view, from.id, into);
   joinMoney(view, command.by, ended, into);
   const closed = from.closed
@@ -94,6 +99,12 @@ function checkMayJoin(view: View, { by }: Pick<CommandHeader, "by">, person: Use
     : checkNotAbove(rights, operator, person);
 }
 
+/** Nobody takes another person's documents, addresses and login for themselves, also not through their API key. */
+function checkNotOwnAccount(view: View, { by }: Pick<CommandHeader, "by">, into: User): Refusal | undefined {
+  const acting = findActingKey(view, by)?.makers ?? [findActingUser(view, by)?.id];
+  return acting.some((id) => id === into.id) ? refuse("cannot-join", { own: into.login }) : undefined;
+}
+
 function checkJoinable(view: View, from: User, into: User): Refusal | undefined {
   const isOrdinary = ({ login, visit, joinedTo }: User): boolean => login !== "" && !visit && !joinedTo;
   if (from.id === into.id || !isOrdinary(from) || !isOrdinary(into)) return refuse("cannot-join");
@@ -102,6 +113,8 @@ function checkJoinable(view: View, from: User, into: User): Refusal | undefined 
   if (from.roles?.length) return refuse("cannot-join", { role: from.login });
   if (hasOwnSource(view, from, into)) return refuse("cannot-join", { synced: from.login });
   if (isPrinting(view, from)) return refuse("cannot-join", { printing: from.login });
+  if (listJobsOf(view, from.id).some((job) => isOwnerOnly(job) || job.pin !== undefined))
+    return refuse("cannot-join", { confidential: from.login });
   return from.cards.length + into.cards.length > maxCards
     ? badInput("card", "too-many", { n: maxCards })
     : undefined;
@@ -120,10 +133,19 @@ function hasOwnSource(view: View, from: User, into: User): boolean {
 function isPrinting(view: View, { id }: User): boolean {
   const account = view.get(keys.account(userAccount(id)));
   if (account && (account.reserved > 0 || listSlices(account, view.at).length > 0)) return true;
-  return listKeysThatMayName(view, { kind: "user", name: id }, "/q/job/").some((key) => {
+  return listJobsOf(view, id).some((job) => !rulesOf(job).mayChange);
+}
+
+const listJobsOf = (view: View, id: UserId): Job[] =>
+  listKeysThatMayName(view, { kind: "user", name: id }, "/q/job/").flatMap((key) => {
     const job = view.peek(key as Key) as Job | undefined;
-    return job?.sender.user === id && !rulesOf(job).mayChange;
+    return job?.sender.user === id ? [job] : [];
   });
+
+/** The personal addresses of an account that had ended must not print again. */
+function removeAddresses(view: View, { id }: User): void {
+  for (const key of listKeysThatMayName(view, { kind: "user", name: id }, keys.token("")))
+    if (view.get(key as `/q/token/${string}`)?.user === id) view.delete(key as Key);
 }
 
 /** Where both were added to a budget or taken out of it, what was set for `into` holds. */
@@ -151,8 +173,11 @@ function takeCredentials(view: View, from: User, into: User): User {
     if (into.code === undefined) view.put(keys.code(from.code), { ...code, user: into.id });
     else view.delete(keys.code(from.code));
   }
+  // A source gives its aliases to `into` itself, or not at all.
+  const aliases = (from.sources ?? []).flatMap(({ aliases = [] }) => aliases);
+  const others = (from.logins ?? []).filter((login) => !aliases.includes(login));
   // A login that is shared with a third person must go on meaning neither.
-  const logins = [from.login, ...(from.logins ?? [])].filter((login) => !view.get(keys.namesakes(login)));
+  const logins = [from.login, ...others].filter((login) => !view.get(keys.namesakes(login)));
   const setWith = defined({
     ...into.setWith,
     pin: (into.pin === undefined ? from : into).setWith?.pin,
@@ -163,6 +188,7 @@ function takeCredentials(view: View, from: User, into: User): User {
     ...into,
     ...defined({ code: into.code ?? from.code, pin: into.pin ?? from.pin }),
     ...(Object.keys(setWith).length > 0 && { setWith }),
+    ...defined({ sources: into.sources?.map((entry) => withCardsOf(from, entry)) }),
     cards: [...into.cards, ...from.cards],
     logins: [...new Set([...(into.logins ?? []), ...logins.slice(0, maxLogins)])],
     listKeys: [...new Set([...(into.listKeys ?? []), ...(from.listKeys ?? [])])],
@@ -170,6 +196,13 @@ function takeCredentials(view: View, from: User, into: User): User {
     version: nextVersion(into),
   };
   return withoutEmpty<User>(setLogins(view, into, joined), userFields);
+}
+
+/** A card that a source gave stays that source's to take away. Without a digest, its next run looks at it. */
+function withCardsOf(from: User, entry: PersonSource): PersonSource {
+  const given = from.sources?.find(({ name }) => name === entry.name)?.cards ?? [];
+  const cards = from.cards.filter((card) => given.includes(card));
+  return cards.length > 0 ? { ...entry, digest: "", cards: [...(entry.cards ?? []), ...cards] } : entry;
 }
 
 /**
@@ -182,21 +215,17 @@ export function followJoinedUsers(view: View): void {
     const user = id && view.peek(keys.user(id));
     return user?.joinedTo ? user : undefined;
   };
-  const findHeir = (user: User | undefined): User | undefined => {
-    const heir = user?.joinedTo && view.get(keys.user(user.joinedTo));
-    return heir?.login ? heir : undefined;
-  };
   for (const [key, record] of [...view.writes]) {
     if (!record) continue;
     if (key.startsWith("/q/job/")) {
       const job = record as Job;
-      const heir = isHeld(job) ? findHeir(findJoined(job.sender.user)) : undefined;
+      const heir = isHeld(job) ? findHeir(view, findJoined(job.sender.user)) : undefined;
       if (heir) view.put(keys.job(job.id), { ...job, sender: { ...job.sender, user: heir.id } });
     } else if (key.startsWith("/q/user/")) {
       alignJoined(view, record as User);
     } else if (key.startsWith(userAccountPrefix)) {
       const from = findJoined(key.slice(userAccountPrefix.length) as UserId);
-      const heir = findHeir(from);
+      const heir = findHeir(view, from);
       if (from && heir) handOverMoney(view, { kind: "box", name: view.box }, from, heir);
     }
   }

@@ -1,14 +1,25 @@
 // Tests the joining of two accounts of one person. Amélie's account ends, and "twin" stays.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type JobId, type PriceName, type SourceName, type UserId, userAccount } from "#domain/ids.ts";
+import {
+  type JobId,
+  type PriceName,
+  type RowId,
+  refundCommandId,
+  type SourceName,
+  type UserId,
+  userAccount,
+} from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
+import { movedChargeId } from "#domain/money/moved-charge.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { keys } from "#state/storage/keys.ts";
 import { reviewWorld } from "#test/fakes/api/api-books.ts";
+import { letters, setBudget } from "../limits/budget-fixtures.ts";
 import { drawSteps } from "../money/money-sequences.ts";
 import { Bursary, euro, pagePrice, zone } from "../money/pockets.ts";
 import {
@@ -93,13 +104,9 @@ test("the person has one regular grant and one quota for the running period", ()
 test("cards, PIN, login, documents and whatever names the person pass to the account that stays", () => {
   const school = new TwoAccounts();
   const { world, twin } = school;
-  const friend = school.add("friend");
-  const endsAt = world.now + 60_000;
   world.must({ name: "add-card", by, user: amelie, index: "1.card" });
   world.must({ name: "set-code", by, user: amelie, index: "1.code", digits: 8 });
   world.must({ name: "add-queue-token", by, user: amelie, hash: "laptop", queue: pages });
-  world.must({ name: "set-delegation", by, user: friend, to: amelie, endsAt });
-  world.must({ name: "set-delegation", by, user: amelie, to: twin, endsAt });
   world.must({ name: "set-unit", by, unit: { kind: "department", name: "maths", manager: amelie } });
   const setting = { pays: "establishment" } as const;
   world.must({ name: "set-payer", by, owner: { kind: "user", name: amelie }, setting });
@@ -112,10 +119,7 @@ test("cards, PIN, login, documents and whatever names the person pass to the acc
   assert.partialDeepStrictEqual(school.user(twin), { cards: ["1.card"], code: "1.code", pin: "hash" });
   assert.partialDeepStrictEqual(school.user(amelie), { closed: true, joinedTo: twin });
   assert.equal(world.get(keys.login("local", "amelie")), twin);
-  assert.deepEqual(
-    [...world.scan("/q/delegation/")].map(({ to }) => to),
-    [twin],
-  );
+  assert.partialDeepStrictEqual(world.get(keys.token("laptop")), { user: twin });
   assert.partialDeepStrictEqual(world.get(keys.payer(twin)), setting);
   const stillNaming = [...world.records]
     .filter(([key, { value }]) => key.startsWith("/q/") && `${key} ${JSON.stringify(value)}`.includes(amelie))
@@ -209,6 +213,126 @@ test("an administrator of one site joins only their own people, and a card keeps
     [...world.scan("/q/card/")].map(({ setWith }) => setWith),
     [{}],
   );
+});
+
+test("a confidential or PIN-protected document stops a joining, and nobody joins into their own account", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  for (const [id, lock] of [
+    ["j1", { confidential: true }],
+    ["j2", { pin: "hash" }],
+  ] as const) {
+    acceptTestJob(world, { ...jobOf(id, buildDocumentFacts(1)), ...lock });
+    assert.equal(school.join(), "cannot-join confidential");
+    world.must({ name: "cancel-job", by: byBox, job: id as JobId, reason: "test" });
+  }
+  school.change(twin, { roles: ["administrator"] });
+  addStaff(world, "boss", ["administrator"]);
+  assert.deepEqual(
+    [school.join(amelie, twin, "twin"), school.join(amelie, twin, "boss")],
+    ["cannot-join own", "joined"],
+  );
+});
+
+test("delegations end with a joining, and the addresses of a closed account stay dead", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  const friend = school.add("friend");
+  const endsAt = world.now + 60_000;
+  world.must({ name: "add-queue-token", by, user: amelie, hash: "laptop", queue: pages });
+  world.must({ name: "set-delegation", by, user: friend, to: amelie, endsAt });
+  world.must({ name: "set-delegation", by, user: amelie, to: friend, endsAt });
+  school.close(amelie);
+  assert.equal(school.join(), "joined");
+  const revived = [keys.delegation(friend, twin), keys.delegation(twin, friend), keys.token("laptop")];
+  assert.deepEqual(
+    revived.filter((key) => world.get(key)),
+    [],
+  );
+});
+
+test("an administrator of one site cannot open the establishment's purse by a joining", () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  addStaff(world, "local", ["administrator"]);
+  school.change("u-local" as UserId, { scope: { sites: ["north"] } });
+  for (const user of [amelie, twin]) school.change(user, { site: "north" });
+  const setting = { pays: "establishment" } as const;
+  world.must({ name: "set-payer", by, owner: { kind: "user", name: amelie }, setting });
+  assert.equal(school.join(amelie, twin, "local"), "account-authorization-failed purses");
+});
+
+test("the refund of a joined account's charge undoes the write-off of the debt that passed on", () => {
+  const school = new TwoAccounts();
+  const debtor = school.add("debtor", { overdraft: 10 * euro });
+  const printed = school.print(debtor, (5 * euro) / pagePrice);
+  school.join(debtor);
+  assert.deepEqual(school.writeOff(school.twin, 5 * euro), { balance: 0 });
+  assert.deepEqual(school.refund(debtor, printed, 5 * euro), { balance: 0 });
+  assert.deepEqual([...school.euros(debtor), ...school.euros(school.twin)], [0, 0, 0, 0]);
+  assert.deepEqual([school.account(school.twin).writtenOff, school.world.breaches()], [undefined, []]);
+});
+
+test("a directory can still take away the card that it gave a joined account, and its alias ends", () => {
+  const school = new TwoAccounts();
+  const { world } = school;
+  const run = { by, source: "school" as SourceName, run: 1 };
+  world.must({ name: "set-source", by, source: { name: run.source, kind: "directory" } });
+  world.must({ name: "begin-run", ...run, box, full: true });
+  const sync = (login: string, cards: string[], aliases: string[] = []): UserId => {
+    const user = `u-${login}` as UserId;
+    const entry = {
+      user,
+      returning: user,
+      personId: `#${login}`,
+      digest: "d",
+      login,
+      fields: {},
+      adopts: false,
+    };
+    world.must({ name: "sync-person", ...run, ...entry, cards: cards.map((index) => ({ index })), aliases });
+    return user;
+  };
+  const [old, kept] = [sync("old", ["1.given"], ["head"]), sync("kept", [])];
+  world.must({ name: "add-card", by, user: old, index: "1.own" });
+  assert.equal(school.join(old, kept), "joined");
+  assert.deepEqual([school.user(kept).cards, school.user(kept).logins], [["1.given", "1.own"], ["old"]]);
+  sync("kept", []);
+  assert.deepEqual([school.user(kept).cards, world.get(keys.card("1.given"))], [["1.own"], undefined]);
+});
+
+test("a till takes back a joined account's payment, as far as the account that stays still has it", async () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  world.must({ name: "set-vat", by, vat: { due: "payment", permille: 200 } });
+  const [first, second] = [5, 3].map((amount) => school.payAtTill(amelie, amount * euro)) as [RowId, RowId];
+  school.join();
+  assert.partialDeepStrictEqual(school.takeBack(first), { balance: 3 * euro });
+  school.print(twin, euro / pagePrice);
+  assert.partialDeepStrictEqual(school.takeBack(second), { refused: "account-limit-reached" });
+  assert.deepEqual([...school.euros(amelie), ...school.euros(twin)], [0, 0, 2, 0]);
+  assert.deepEqual([...(await reviewWorld(world).mistakes()), ...world.breaches()], []);
+});
+
+test("a joined account's charge moves between a budget and the credit of the account that stays", async () => {
+  const school = new TwoAccounts();
+  const { world, twin } = school;
+  school.payAtTill(amelie, 5 * euro);
+  const [first, second] = [school.print(amelie, euro / pagePrice), school.print(amelie, euro / pagePrice)];
+  setBudget(world, letters, { unlimited: true });
+  for (const user of [amelie, twin]) school.change(user, { department: letters.name });
+  const move = (reservation: typeof first, purse: Purse): object => {
+    const id = refundCommandId(reservation);
+    return world.must({ name: "move-charge", by, id, user: amelie, reservation, purse, reason: "test" });
+  };
+  move(first, "department:Lettres");
+  school.grant(twin, 3 * euro);
+  school.join();
+  move(second, "department:Lettres");
+  assert.deepEqual(school.euros(twin), [5, 3]);
+  move(movedChargeId(first), "credit");
+  assert.deepEqual([...school.euros(amelie), ...school.euros(twin)], [0, 0, 4, 3]);
+  assert.deepEqual([...(await reviewWorld(world).mistakes()), ...world.breaches()], []);
 });
 
 test("whatever two accounts paid, printed and owed under changing VAT rules, each amount is taxed once", async () => {
