@@ -26,7 +26,12 @@ export function openMail(parts: MailParts): Pick<StartupCore, "mailer" | "mailbo
   const mailer = new Mailer({
     ...shared,
     directory: join(parts.data, "mail"),
-    addressOf: (id) => currentAddressOf(parts.accounting.query({ name: "user", id }), parts.clock.now()),
+    addressOf: (id) =>
+      currentAddressOf(
+        parts.accounting.query({ name: "user", id }),
+        parts.clock.now(),
+        parts.accounting.query({ name: "sources" }),
+      ),
     readLetterhead: () => parts.accounting.query({ name: "letterhead" }),
   });
   parts.shutdown.add("mail", () => mailer.close());

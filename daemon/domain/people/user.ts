@@ -42,7 +42,14 @@ export interface PersonSource {
   /** The further names and addresses that the source supplied. They are among the user's `logins`, unless somebody else has them. */
   readonly aliases?: readonly string[];
   /** Set while the user's entry has vanished, and nobody has said whether this new one is theirs. */
-  readonly successor?: { readonly id: string; readonly login: string; readonly name: string };
+  readonly successor?: SourceEntry & { readonly since: number };
+}
+
+/** A person as a source has them, with their id there. */
+export interface SourceEntry {
+  readonly id: string;
+  readonly login: string;
+  readonly name: string;
 }
 
 /**
@@ -256,12 +263,24 @@ export const isClosedByHand = (user: User, source: SourceName): boolean =>
   (user.endsAt === undefined || user.endsAt > (user.closedAt ?? user.endsAt)) &&
   user.sources?.some(({ name }) => name === source) === true;
 
+/** The sources that the site has now. A user's record also names those that were removed. */
+type SiteSources = readonly { readonly name: SourceName }[];
+
 /** Whether a new entry of a directory, which may be a stranger's, seems to have replaced the user's. */
-export const hasSuccessor = ({ sources = [] }: User): boolean => sources.some(({ successor }) => successor);
+export const hasSuccessor = ({ sources = [] }: User, existing: SiteSources): boolean =>
+  sources.some(({ name, successor }) => successor && existing.some((source) => source.name === name));
+
+/** Lifts a user's bindings to sign-in services. Their sessions end, since a bound account may be somebody else's. */
+export const withoutSubjects = ({ subjects, ...user }: User): User =>
+  subjects ? { ...user, returns: (user.returns ?? 0) + 1 } : user;
 
 /** Returns where mail reaches a user. A leaver's address may be somebody else's by now. */
-export const currentAddressOf = (user: User | undefined, now: number): string | undefined =>
-  user?.email && isUserActive(user, now) && !hasSuccessor(user) ? user.email : undefined;
+export const currentAddressOf = (
+  user: User | undefined,
+  now: number,
+  sources: SiteSources,
+): string | undefined =>
+  user?.email && isUserActive(user, now) && !hasSuccessor(user, sources) ? user.email : undefined;
 
 /**
  * A code that a user types instead of tapping a card. Holds the code's store key in the unique index of

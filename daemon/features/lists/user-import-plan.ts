@@ -98,6 +98,7 @@ export type RowProblem =
   | "group-hidden" // a cloud does not show who is in this group
   | "group-refused" // a cloud refuses to list this group's members
   | "maybe-left-out" // the person may be in such a group, whose members are not to be taken
+  | "maybe-same" // a new entry resembles a closed account, and no question has room
   | "leaver-unconfirmed" // a cloud refuses the second lookup of somebody who seems to have left
   | "mailbox-refused" // Exchange refuses to say whether the account is a person's
   | "mailbox-failed" // Exchange cannot say so for now

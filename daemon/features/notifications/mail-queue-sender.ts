@@ -182,7 +182,7 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
       ...buildTonerMail(recipient.language, order),
     }));
   const user = context.accounting.query({ name: "user", id: order.user });
-  const to = currentAddressOf(user, context.clock.now());
+  const to = currentAddressOf(user, context.clock.now(), context.accounting.query({ name: "sources" }));
   if (!to) return [];
   const language = chooseLanguage(context, user);
   const text = formatMessage(context, language, order.message);

@@ -13,5 +13,8 @@ export const findRecipientsByRole = (
   accounting
     .query({ name: "role-holders" })
     .filter((user): user is UserWithEmail =>
-      Boolean(currentAddressOf(user, clock.now()) && user.roles?.some((role) => roles.includes(role))),
+      Boolean(
+        currentAddressOf(user, clock.now(), accounting.query({ name: "sources" })) &&
+          user.roles?.some((role) => roles.includes(role)),
+      ),
     );

@@ -199,7 +199,7 @@ function listDepartmentHeads(core: Core): Recipient[] {
   return core.accounting.query({ name: "units", kind: "department" }).flatMap(({ unit }) => {
     const head =
       unit.manager === undefined ? undefined : core.accounting.query({ name: "user", id: unit.manager });
-    const to = currentAddressOf(head, core.clock.now());
+    const to = currentAddressOf(head, core.clock.now(), core.accounting.query({ name: "sources" }));
     if (!head || !to || !opens(head.setWith?.email, heading(unit))) return [];
     return [{ to, user: head.id, language: chooseLanguage(core, head), department: unit.name }];
   });

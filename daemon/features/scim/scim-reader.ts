@@ -51,17 +51,19 @@ async function* readPushed(
   const logins = new LoginAssigner(known, source.name, (login) =>
     state.accounting.query({ name: "user-by-login", login }),
   );
-  const asLeaver = (id: string): readonly CheckedPerson[] => {
+  const asLeaver = (id: string, isDeleted: boolean): readonly CheckedPerson[] => {
     const { login, isGone = true, isClosedByHand } = known.get(id) ?? {};
     return (isGone && !isClosedByHand) || !login
       ? []
-      : [{ person: { id, row: login, login, fields: {}, disabled: true }, problems: [] }];
+      : [{ person: { id, row: login, login, fields: {}, disabled: true, isDeleted }, problems: [] }];
   };
   for await (const page of records.pages("User"))
     yield page.flatMap((user) => {
       const person =
         user.sealed === undefined ? undefined : map(user.id, records.decrypt(user), groupsOf(user.id));
-      return person && !person.disabled ? logins.assign(person) : asLeaver(user.id);
+      return person && !person.disabled
+        ? logins.assign(person)
+        : asLeaver(user.id, user.sealed === undefined);
     });
   for await (const person of inTurns(logins.assignWaiting())) yield [person];
   return { marker };

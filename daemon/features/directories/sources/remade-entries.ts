@@ -3,7 +3,7 @@
 import type { SourceName, UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
-import { isAdministrator, type User } from "#domain/people/user.ts";
+import { isAdministrator, type SourceEntry, type User } from "#domain/people/user.ts";
 import { type DoubtedEntry, sharedTraits } from "#domain/people/user-source.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { deriveUserId } from "./person-id.ts";
@@ -21,8 +21,7 @@ interface Reading {
 
 export interface RemadeEntry {
   readonly doubt: DoubtedEntry;
-  /** The new entry, with its id in the source. */
-  readonly successor: { readonly id: string; readonly login: string; readonly name: string };
+  readonly successor: SourceEntry;
 }
 
 /** The deletion and the new entry may be this far apart, which outlasts the summer holidays. */
@@ -118,7 +117,7 @@ export function* findRemadeEntries(
   const index = new TraitIndex();
   for (const user of vanished.values()) index.add(user, readUserTraits(source, user));
   const found: RemadeEntry[] = [];
-  const pair = (name: UserId, shares: DoubtedEntry["shares"], successor: RemadeEntry["successor"]): void => {
+  const pair = (name: UserId, shares: DoubtedEntry["shares"], successor: SourceEntry): void => {
     vanished.delete(name);
     found.push({
       doubt: { kind: "person", name, now: deriveUserId(source, successor.id), shares },

@@ -54,7 +54,7 @@ export async function applyComparison(
   const { comparison, known, units, titles, sender: by = request.by } = compared;
   const problems = comparison.problems.slice(0, maxProblems);
   parts.showProblems(problems);
-  const { dropped, changed, kept, doubts, asks, awaits } = await planRun(
+  const { dropped, changed, kept, doubts, unasked, asks, awaits } = await planRun(
     parts,
     source,
     run,
@@ -76,6 +76,10 @@ export async function applyComparison(
     isRightMissing ||= problem.why.startsWith("no-right");
     if (problems.length < maxProblems) problems.push(problem);
   };
+  for (const { doubt, successor } of unasked) {
+    const { login = "" } = accounting.query({ name: "user", id: doubt.name }) ?? {};
+    report({ row: successor.login, why: "maybe-same", what: login });
+  }
   const context = { by, source: source.name, run: run.run, report, terms: creditTermsOf(parts, source) };
   await forEachInBatches(kept, (entry) => keepInDoubt(parts, context, entry));
   // Process leavers first, so that their logins and cards are free for new users.

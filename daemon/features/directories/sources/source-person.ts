@@ -30,6 +30,8 @@ export interface FoundPerson {
   readonly unreadEnd?: string;
   /** True if the account is disabled in the source. */
   readonly disabled: boolean;
+  /** True beside `disabled` if the source reports that the entry was deleted. */
+  readonly isDeleted?: boolean;
 }
 
 export interface PersonProblem {

@@ -56,6 +56,8 @@ export class SourceComparison {
   readonly problems: PersonProblem[] = [];
   /** By the groups' names, one a line. */
   readonly memberships = new Map<string, SameGroups>();
+  /** The known users whose entry is still there, but disabled. */
+  readonly shutOut = new Set<UserId>();
   read = 0;
   readonly #known: ReadonlyMap<string, KnownPerson>;
   readonly #digestOf: (person: FoundPerson) => string;
@@ -79,6 +81,8 @@ export class SourceComparison {
       return void this.#addProblem(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
     this.#seenIds.add(person.id);
     this.read += 1;
+    const known = this.#known.get(person.id);
+    if (known && person.disabled && !person.isDeleted) this.shutOut.add(known.user);
     if (person.disabled) return void this.#disabled.add(person.id);
     const before = this.#rows.get(`login ${person.login}`);
     if (before !== undefined) return void this.#addProblem(person, "twice", before);
@@ -86,7 +90,6 @@ export class SourceComparison {
     this.#countGroups(person);
     const unique = this.#withOwnCards(person);
     const digest = this.#digestOf(unique);
-    const known = this.#known.get(person.id);
     if (!known || known.isGone || known.digest !== digest)
       this.changed.push({ person: unique, digest, isNew: !known });
   }

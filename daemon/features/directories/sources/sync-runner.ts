@@ -30,7 +30,7 @@ import {
 import { compareSource, type RunParts } from "./run-comparison.ts";
 import { keepRunAlive } from "./run-heartbeat.ts";
 import type { OperatorChoices } from "./run-plan.ts";
-import { answerDoubt, type DoubtAnswer } from "./source-doubts.ts";
+import { answerDoubt, findAnsweredDoubt, hasEntryExpiredSince } from "./source-doubts.ts";
 import { loadCloudReader, loadDirectoryReader, type OpeningDeps, openList } from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
@@ -54,11 +54,10 @@ export interface RunPreview extends RunChanges {
   readonly unused: UnusedParts | undefined;
 }
 
-interface RunRequest extends Pick<OperatorChoices, "leavers"> {
+interface RunRequest extends Pick<OperatorChoices, "leavers" | "answer"> {
   readonly by: Actor;
   readonly full: boolean;
   readonly same?: RowAnswers | undefined;
-  readonly answer?: DoubtAnswer;
 }
 
 /** A request whose answer has been carried out. */
@@ -116,9 +115,8 @@ export class SourceRuns {
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
     const source = this.#deps.accounting.query({ name: "source", source: name });
     if (!source) return notFound("source", name);
-    const { by, answer } = request;
-    const answered = answer && (await answerDoubt(this.#deps.accounting, name, by, answer));
-    const started = isRefusal(answered) ? answered : await this.#begin(source, { ...request, answered });
+    const doubt = request.answer && findAnsweredDoubt(this.#deps.accounting, name, request.answer);
+    const started = isRefusal(doubt) ? doubt : await this.#begin(source, request);
     return isRefusal(started) ? started : started.run;
   }
 
@@ -270,9 +268,12 @@ export class SourceRuns {
 
   async #due(source: Source): Promise<DueRun> {
     const { name, kind, options } = source;
-    if (kind === "scim") return this.#deps.pushedSources?.isDue(this.#deps, source) ? "full" : undefined;
-    const { accounting, clock, zone, box } = this.#deps;
+    const { accounting, clock, zone, box, pushedSources } = this.#deps;
     const run = accounting.query({ name: "run", source: name });
+    if (kind === "scim") {
+      const hasExpired = source.token && run && hasEntryExpiredSince(accounting, run, clock.now());
+      return hasExpired || pushedSources?.isDue(this.#deps, source) ? "full" : undefined;
+    }
     if (kind === "directory" || kind === "cloud") {
       const { data } = (kind === "cloud" ? cloudOptions : directoryOptions).safeParse(options);
       return data && dueRun(data.schedule, run, clock.now(), zone);
@@ -286,14 +287,18 @@ export class SourceRuns {
     return isSettled && marker !== run?.marker ? "full" : undefined;
   }
 
+  /**
+   * An answer is carried out only once the run has begun, since another run would go on with what it read before.
+   * If the answer is refused, the run is an ordinary one.
+   */
   async #begin(
     source: Source,
-    request: AnsweredRequest,
+    request: RunRequest,
   ): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
     const { accounting, box } = this.#deps;
     const before = accounting.query({ name: "run", source: source.name });
     const number = (before?.run ?? 0) + 1;
-    const { by, full } = request;
+    const { by, full, answer } = request;
     const isRunningHere =
       this.#running.has(source.name) && before?.box === box && before.endedAt === undefined;
     if (isRunningHere) return refuse("run-under-way", { name: source.name });
@@ -306,23 +311,28 @@ export class SourceRuns {
       full,
     });
     if (isRefusal(run)) return run;
-    const ended = this.#execute(source, run, request);
+    const answering = Promise.resolve(answer && answerDoubt(accounting, source.name, by, answer));
+    const ended = this.#execute(source, run, by, async () => {
+      const answered = await answering;
+      return this.#synchronize(source, run, isRefusal(answered) ? { by, full } : { ...request, answered });
+    });
     this.#running.set(source.name, ended);
     void ended.finally(() => this.#running.get(source.name) === ended && this.#running.delete(source.name));
-    return { run, ended };
+    const answered = await answering;
+    return isRefusal(answered) ? answered : { run, ended };
   }
 
   /** Carries out one synchronisation. Never rejects; a failure is stored in the synchronisation's record. */
-  async #execute(source: Source, run: SourceRun, request: AnsweredRequest): Promise<void> {
+  async #execute(source: Source, run: SourceRun, by: Actor, work: () => Promise<RunResult>): Promise<void> {
     const { accounting, log } = this.#deps;
     const end = async (result: RunResult): Promise<void> => {
       const command = { name: "end-run", source: source.name, run: run.run, ...result } as const;
-      const ended = await accounting.execute({ ...command, by: request.by });
+      const ended = await accounting.execute({ ...command, by });
       // The run must end even if whoever started it has lost their rights since.
       if (isRefusal(ended) && lacksRight(ended)) await accounting.execute({ ...command, by: this.#by });
     };
     try {
-      const result = await keepRunAlive(this.#deps, run, this.#synchronize(source, run, request));
+      const result = await keepRunAlive(this.#deps, run, work());
       if (result.problem !== undefined)
         log.warn("people could not be read", { source: source.name, problem: result.problem });
       await end(result);

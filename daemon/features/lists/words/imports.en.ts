@@ -168,6 +168,8 @@ export const imports = {
   "import.why.twice": "This login is already on row {what}.",
   "import.why.bad-email": "“{what}” is not an e-mail address.",
   "import.why.bad-card": "“{what}” is not a card number.",
+  "import.why.maybe-same":
+    "The closed account “{what}” may be this person's. If so, open it and choose “Join to another account”.",
   "import.why.card-twice": "This card is already on row {what}.",
   "import.why.card-taken": "Card {what} belongs to someone else.",
   "import.why.code-refused": "Choose another code, with more digits.",

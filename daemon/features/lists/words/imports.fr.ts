@@ -177,6 +177,8 @@ export const imports: Translation<typeof english> = {
   "import.why.twice": "Cet identifiant est déjà à la ligne {what}.",
   "import.why.bad-email": "« {what} » n'est pas une adresse e-mail.",
   "import.why.bad-card": "« {what} » n'est pas un numéro de carte.",
+  "import.why.maybe-same":
+    "Le compte fermé « {what} » est peut-être le sien. Si oui, ouvrez-le et choisissez « Fusionner avec un autre compte ».",
   "import.why.card-twice": "Cette carte est déjà à la ligne {what}.",
   "import.why.card-taken": "La carte {what} est à quelqu'un d'autre.",
   "import.why.code-refused": "Choisissez un autre code, avec plus de chiffres.",

@@ -318,7 +318,10 @@ export class ProviderSignIn {
     if (isRefusal(user)) return user;
     // The service may have checked the password of a stranger who was given this user's login or address.
     const isActive =
-      user !== undefined && !isOutsider && isUserActive(user, clock.now()) && !hasSuccessor(user);
+      user !== undefined &&
+      !isOutsider &&
+      isUserActive(user, clock.now()) &&
+      !hasSuccessor(user, this.#parts.accounting.query({ name: "sources" }));
     const { brought, unusable } = readMemberships(provider, person.facts);
     if (unusable.length > 0)
       log.warn("a sign-in service sent groups whose names cannot be used", {

@@ -15,7 +15,7 @@ import { defined } from "#domain/defined.ts";
 import type { ProviderName, UserId } from "#domain/ids.ts";
 import { personFields } from "#domain/people/person-fields.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
-import type { ServiceSubject, User } from "#domain/people/user.ts";
+import { type ServiceSubject, type User, withoutSubjects } from "#domain/people/user.ts";
 import { parseAccount, splitWindowsNames, withWindowsName } from "#domain/people/windows-name.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromProvider } from "#state/access/voter-secrets.ts";
@@ -235,13 +235,11 @@ function bindAccount(
   return undefined;
 }
 
-/** Also ends the user's sessions, since the account that was bound may be somebody else's. */
 function unlinkUser(command: Command<"unlink-user">, view: View): Done | Refusal {
-  const stored = findOpenUser(view, command.user);
-  if ("refused" in stored) return stored;
-  const { subjects, ...user } = stored;
-  if (!subjects) return done;
-  view.put(keys.user(user.id), { ...user, returns: (user.returns ?? 0) + 1 });
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  if (!user.subjects) return done;
+  view.put(keys.user(user.id), withoutSubjects(user));
   appendAuditRow(view, command, "user unlinked", user.login);
   return done;
 }

@@ -6,7 +6,14 @@ import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/i
 import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { isDirectoryLogin, normalizeLogin } from "#domain/people/login.ts";
 import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
-import { isAdministrator, isClosedByHand, type PersonSource, type User } from "#domain/people/user.ts";
+import {
+  isAdministrator,
+  isClosedByHand,
+  type PersonSource,
+  type SourceEntry,
+  type User,
+  withoutSubjects,
+} from "#domain/people/user.ts";
 import {
   addRecentLeavers,
   type RunCounts,
@@ -94,7 +101,7 @@ export interface DirectoryCommands {
   "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
   /** Keeps a user whose entry has vanished, because a new one resembles it. `sync-person` and `leave-source` end that. */
   "doubt-entry": {
-    input: { source: SourceName; run: number; user: UserId } & Required<Pick<PersonSource, "successor">>;
+    input: { source: SourceName; run: number; user: UserId; successor: SourceEntry };
     answer: User;
   };
   /** Ties a user to the entry that succeeds theirs, and has no account. `entry` is the id that is derived from it. */
@@ -345,8 +352,9 @@ function doubtEntry(command: Command<"doubt-entry">, view: View): User | Refusal
   if ("refused" in before) return before;
   const entry = before.sources?.find(({ name }) => name === command.source);
   if (!entry) return notFound("user", command.user);
+  const successor = { ...command.successor, since: entry.successor?.since ?? view.at };
   // Without a digest, the old entry is applied again if it comes back.
-  const sources = withSource(before, { ...entry, digest: "", successor: command.successor });
+  const sources = withSource(before, { ...entry, digest: "", successor });
   const user = { ...before, sources };
   view.put(keys.user(user.id), user);
   return user;
@@ -358,7 +366,8 @@ function confirmEntry(command: Command<"confirm-entry">, view: View): User | Ref
   const found = before.sources?.find(({ name }) => name === command.source);
   if (!found?.successor) return notFound("user", command.user);
   const { successor, ...entry } = found;
-  const user = { ...before, sources: withSource(before, { ...entry, id: successor.id }) };
+  // A sign-in service knows the new entry by a new subject.
+  const user = { ...withoutSubjects(before), sources: withSource(before, { ...entry, id: successor.id }) };
   view.put(keys.user(user.id), user);
   view.put(keys.linked(command.entry), user.id);
   appendAuditRow(view, command, "entry confirmed", user.login, command.source);

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addRecentLeavers } from "#domain/people/user-source.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { SourceRuns } from "#features/directories/sources/sync-runner.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
@@ -81,6 +83,25 @@ test("a user whom SCIM deletes and creates again keeps the account once an opera
     return run.endedAt ? run : undefined;
   });
   assert.deepEqual([doubts, person("nora")?.id], [undefined, id]);
+});
+
+test("a SCIM user in doubt is closed at once if disabled, and after 30 days without a push if deleted", async (t) => {
+  const { it, addUser, push, patch, apply, person, skip } = await startScim();
+  t.after(() => it[Symbol.asyncDispose]());
+  const emails = [{ value: "desk@school.example", type: "work", primary: true }];
+  const [ann, nora] = [await addUser("ann", { emails }), await addUser("nora")];
+  await apply();
+  const ids = ["ann", "nora"].map((login) => person(login)?.id ?? assert.fail(login));
+  const { accounting, sources } = it.box.deps;
+  const listClosed = () => ids.map((id) => accounting.query({ name: "user", id })?.closed);
+  await patch(`/Users/${ann}`, setActive("False"));
+  await push(`DELETE /Users/${nora}`);
+  await addUser("bea", { emails });
+  await addUser("nora");
+  assert.deepEqual([(await apply()).source.run.doubts.length, listClosed()], [2, [true, false]]);
+  skip(31 * dayMs);
+  await (sources as SourceRuns).runDue();
+  assert.deepEqual(listClosed(), [true, true]);
 });
 
 test("mass deactivation by SCIM closes no account until an administrator confirms", async () => {

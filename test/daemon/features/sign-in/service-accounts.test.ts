@@ -59,10 +59,12 @@ test("a service signs nobody in to an account whose directory entry may have gon
   world.must({ name: "begin-run", ...run, box, full: true });
   const entry = { user, returning: user, personId: "old", digest: "d", login: "amelie", fields: {} };
   const { id } = world.must({ name: "sync-person", ...run, ...entry, adopts: true }).user;
+  const earlier = await signIn("1");
   world.must({ name: "doubt-entry", ...run, user: id, successor: { id: "new", login: "amelie", name: "A" } });
   assert.equal(await (await signIn("1")).status("/me"), 401);
   world.must({ name: "confirm-entry", by, source, user: id, entry: "u-new" as UserId });
-  assert.equal(await (await signIn("1")).status("/me"), 200);
+  assert.equal(await earlier.status("/me"), 401);
+  assert.equal(await (await signIn("2")).status("/me"), 200, "the new entry has a new subject");
 });
 
 test("erasure removes a person's links to single sign-on accounts", async (t) => {

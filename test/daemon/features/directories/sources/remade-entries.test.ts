@@ -1,7 +1,7 @@
 // Tests the question about a directory's entry that was deleted and made again, and what its answers do.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { UserId } from "#domain/ids.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import { currentAddressOf } from "#domain/people/user.ts";
 import { maxDoubts } from "#domain/people/user-source.ts";
 import { dayMs } from "#domain/time-units.ts";
@@ -9,6 +9,8 @@ import type { SourceView } from "#features/directories/routes/sources.ts";
 import type { ConsequencesView } from "#http/schemas/consequences.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
 import {
   type LdapScript,
   type ScriptedEntry,
@@ -38,7 +40,7 @@ async function setUp(t: TestContext, first: readonly ScriptedEntry[] = [zoe]) {
     await it[Symbol.asyncDispose]();
     server[Symbol.dispose]();
   });
-  const attributes = { cards: "employeeNumber" };
+  const attributes = { cards: "employeeNumber", disabled: "nsAccountLock" };
   const directory = {
     address: server.address,
     startTls: false,
@@ -72,8 +74,21 @@ async function setUp(t: TestContext, first: readonly ScriptedEntry[] = [zoe]) {
     return [...harms, ...lines].map(({ sentence }) => sentence);
   };
   const findOld = () => it.box.deps.accounting.query({ name: "user", id: before.id });
+  const findAddress = () => currentAddressOf(findOld(), 0, it.box.deps.accounting.query({ name: "sources" }));
   const answer = (isSame: boolean) => run(toAnswer(isSame));
-  return { ...site, script, read, fetchRun, describe, before, toAnswer, answer, preview, findOld };
+  return {
+    ...site,
+    script,
+    read,
+    fetchRun,
+    describe,
+    before,
+    toAnswer,
+    answer,
+    preview,
+    findOld,
+    findAddress,
+  };
 }
 
 const remade = {
@@ -84,7 +99,7 @@ const remade = {
 
 for (const [shares, again] of Object.entries(remade))
   test(`a person whose entry is made again with the same ${shares} prints as before, and keeps the account after a yes`, async (t) => {
-    const { read, describe, before, answer, findOld } = await setUp(t);
+    const { read, describe, before, answer, findOld, findAddress } = await setUp(t);
     // A reading of changes sees the new entry, and not the deletion.
     for (const full of [false, false, true]) {
       const { doubts, counts } = await read([again], { full });
@@ -93,7 +108,7 @@ for (const [shares, again] of Object.entries(remade))
       ]);
       assert.deepEqual([counts?.added, counts?.left, await describe("zoe")], [0, 0, before]);
     }
-    assert.equal(currentAddressOf(findOld(), 0), undefined, "the mailbox may be a stranger's");
+    assert.equal(findAddress(), undefined, "the mailbox may be a stranger's");
     assert.equal((await answer(true)).doubts, undefined);
     assert.deepEqual(await describe(String(again["uid"])), before);
     assert.deepEqual(
@@ -153,10 +168,10 @@ test("a login that is given again months later raises no question", async (t) =>
 });
 
 test("the question ends when the old entry is back, and one that is restored after a yes gets a new account", async (t) => {
-  const { read, describe, before, answer, findOld } = await setUp(t);
+  const { read, describe, before, answer, findAddress } = await setUp(t);
   await read([remade.login]);
   assert.equal((await read([zoe])).doubts, undefined);
-  assert.equal(currentAddressOf(findOld(), 0), mail.mail);
+  assert.equal(findAddress(), mail.mail);
   await read([remade.card]);
   await answer(true);
   await read([remade.card, entry("old", "restored")]);
@@ -164,17 +179,86 @@ test("the question ends when the old entry is back, and one that is restored aft
   assert.partialDeepStrictEqual(await describe("restored"), { balance: 0, cards: 0 });
 });
 
+const many = (id: string) => Array.from({ length: maxDoubts + 2 }, (_, n) => entry(`${id}${n}`, `p${n}`));
+
 test("entries for which no question has room are not closed without a confirmation", async (t) => {
-  const many = (id: string) => Array.from({ length: maxDoubts + 2 }, (_, n) => entry(`${id}${n}`, `p${n}`));
   const { read } = await setUp(t, [zoe, ...many("old")]);
   const { doubts, awaits, counts } = await read([zoe, ...many("new")]);
   assert.deepEqual([doubts?.length, awaits, counts?.added, counts?.left], [maxDoubts, 2, 0, 0]);
+  const confirmed = await read([zoe, ...many("new")], { leavers: 2 });
+  assert.deepEqual([confirmed.doubts?.length, confirmed.counts?.left], [maxDoubts + 2, 2]);
+});
+
+test("closed accounts for which no question has room are listed, and new questions push no earlier one out", async (t) => {
+  const { it, read } = await setUp(t, [zoe, ...many("old")]);
+  await read([zoe], { leavers: maxDoubts + 2 });
+  const { doubts = [] } = await read([zoe, ...many("new")]);
+  const { text } = await ask(it.socket, "GET /sources/school");
+  assert.deepEqual([doubts.length, text.match(/Join to another account/g)?.length], [maxDoubts, 2]);
+  const later = (await read([remade.login, ...many("new")])).doubts ?? [];
+  const listTitles = (asked: typeof doubts): string[] => asked.map(({ title }) => title).sort();
+  assert.deepEqual(listTitles(later), [...listTitles(doubts), "ZOE"]);
+});
+
+test("a no closes its account while other leavers wait for a confirmation", async (t) => {
+  const { read, answer, describe, findOld } = await setUp(t, [zoe, ...many("old")]);
+  await read([remade.login]);
+  const { doubts, awaits } = await answer(false);
+  assert.deepEqual([doubts, awaits, findOld()?.closed], [undefined, maxDoubts + 2, true]);
+  assert.partialDeepStrictEqual(await describe("zoe"), { balance: 0, cards: 1 });
+});
+
+test("a yes changes nothing while another run is under way", async (t) => {
+  const { it, read, toAnswer, findOld } = await setUp(t);
+  const run = (await read([remade.login])).run + 1;
+  it.box.world.must({
+    name: "begin-run",
+    by: operator,
+    source: "school" as SourceName,
+    run,
+    box,
+    full: true,
+  });
+  const refused = await ask(it.socket, "POST /sources/school/runs", toAnswer(true));
+  assert.deepEqual([refused.json.code, findOld()?.sources?.[0]?.id], ["run-under-way", "old"]);
+});
+
+test("an account in doubt gets mail again once its directory is removed", async (t) => {
+  const { it, read, findAddress } = await setUp(t);
+  await read([remade.login]);
+  await must(it.socket, "DELETE /sources/school");
+  assert.equal(findAddress(), mail.mail);
+});
+
+test("the account of a disabled entry is closed before the question", async (t) => {
+  const { read, findOld } = await setUp(t);
+  const { doubts } = await read([{ ...zoe, nsAccountLock: "true" }, remade.email]);
+  assert.partialDeepStrictEqual([doubts, findOld()], [[{ entry: { hasLeft: true } }], { closed: true }]);
+});
+
+test("an account with a role is closed before the question", async (t) => {
+  const { boss, read, findOld } = await setUp(t);
+  await must(boss, "PATCH /users/zoe", { roles: ["cashier"] });
+  const { doubts } = await read([remade.email]);
+  assert.partialDeepStrictEqual([doubts, findOld()], [[{ entry: { hasLeft: true } }], { closed: true }]);
+});
+
+test("an account is closed after 30 days without an answer, and a later yes brings its money", async (t) => {
+  const { read, skip, answer, describe, findOld } = await setUp(t);
+  await read([remade.login]);
+  skip(29 * dayMs);
+  assert.partialDeepStrictEqual((await read([remade.login])).doubts, [{ entry: { hasLeft: false } }]);
+  skip(2 * dayMs);
+  await read([remade.login]);
+  assert.equal(findOld()?.closed, true);
+  await answer(true);
+  assert.partialDeepStrictEqual(await describe("zoe"), { balance: 30_000, cards: 1 });
 });
 
 test("a key that may import people cannot give the account of somebody with a role to a new entry", async (t) => {
   const { boss, withToken, read, toAnswer, findOld } = await setUp(t);
-  await must(boss, "PATCH /users/zoe", { roles: ["cashier"] });
   await read([remade.login]);
+  await must(boss, "PATCH /users/zoe", { roles: ["cashier"] });
   const { token } = await must(boss, "POST /api-keys", { name: "lists", scopes: ["people"] });
   const refused = await ask(withToken(token), "POST /sources/school/runs", toAnswer(true));
   assert.deepEqual([refused.json.code, findOld()?.sources?.[0]?.id], ["account-authorization-failed", "old"]);
