@@ -37,8 +37,8 @@ export function describeSourceState({ say }: Words, { paused, run }: SourceView)
   return say(paused ? "source.state.paused" : "source.state.ready");
 }
 
-/** Shows a source's last sync, with buttons to sync now or preview a sync. `ask` shows its questions. */
-export function SourceLastRun({ source, ask }: { readonly source: SourceView; readonly ask: () => void }) {
+/** Shows a source's last sync, with buttons to sync now or preview a sync. Its questions need `ask`. */
+export function SourceLastRun({ source, ask }: { readonly source: SourceView; readonly ask?: () => void }) {
   const words = useWords();
   const { say } = words;
   const { run } = source;
@@ -66,7 +66,7 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
         </ErrorAlert>
       )}
       {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
-      {!isRunning && run?.doubts && (
+      {!isRunning && ask && run?.doubts && (
         <Alert color="yellow" icon={<IconHelpCircle aria-hidden />} title={say("source.doubt")}>
           <Button onClick={ask}>{say("source.doubt.open", { n: run.doubts.length })}</Button>
         </Alert>
