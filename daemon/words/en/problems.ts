@@ -147,7 +147,7 @@ export const problems = {
   "refused.rule-asks.message": "Please confirm: {message}",
   "refused.rule-redirects": "Print this document at another printer.",
   "refused.rule-redirects.named": "Print this document at “{name}”.",
-  "refused.source-unread": "{name} can't be read right now. Check its settings.",
+  "refused.source-unread": "This directory can't be read right now. Check its settings.",
   "refused.run-over": "A newer run has replaced this one.",
   "refused.run-under-way": "This directory is being read already. Wait until it's done.",
   "refused.already-exists": "That name is taken.",

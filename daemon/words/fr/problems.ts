@@ -156,7 +156,7 @@ export const problems: Translation<typeof english> = {
   "refused.rule-asks.message": "À confirmer : {message}",
   "refused.rule-redirects": "Imprimez ce document sur une autre imprimante.",
   "refused.rule-redirects.named": "Imprimez ce document sur « {name} ».",
-  "refused.source-unread": "Impossible de lire {name} pour le moment. Vérifiez ses réglages.",
+  "refused.source-unread": "Impossible de lire cet annuaire pour le moment. Vérifiez ses réglages.",
   "refused.run-over": "Une lecture plus récente a remplacé celle-ci.",
   "refused.run-under-way": "Cet annuaire est déjà en cours de lecture. Attendez la fin.",
   "refused.already-exists": "Ce nom est déjà pris.",
