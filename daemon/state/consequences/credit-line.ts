@@ -20,7 +20,7 @@ export function* listCreditLines({ before, after, changed }: ComparedStates): Lo
     const [old = 0, now = 0] = [before, after].map(
       (state) => state.get(keys.account(userAccount(user.id)))?.balance,
     );
-    // Two accounts of one person have one name.
+    // Two accounts that are joined usually bear the same name, which cannot tell them apart.
     const { joinedTo, joinedFrom } = after.get(keys.user(user.id)) ?? {};
     const isJoining = joinedTo !== user.joinedTo || joinedFrom?.length !== user.joinedFrom?.length;
     if (old !== now && ++count <= maxNamed)

@@ -142,7 +142,7 @@ function comparePrices(before: Terms["prices"], after: Terms["prices"]): HarmFac
   });
 }
 
-/** The payer and prices of somebody who cannot print any more are told with that harm. */
+/** Marks a new payer or price as a detail of "cannot print", so that the panel shows one strip for both. */
 function markFollowers(found: readonly HarmFacts[]): readonly HarmFacts[] {
   const [worst] = found;
   if (worst?.kind !== "cannot-print" || worst.isColor) return found;

@@ -8,7 +8,7 @@ import { fetchUser } from "./hall.ts";
 
 /** A server that the box reads as the source `school`. */
 export interface EditedDirectory {
-  /** A connection that may change everything. */
+  /** An LDAP connection with the right to add, rename and delete entries. */
   readonly client: Client;
   readonly departmentAttribute: string;
   readonly personDn: (login: string) => string;

@@ -353,7 +353,7 @@ function doubtEntry(command: Command<"doubt-entry">, view: View): User | Refusal
   const entry = before.sources?.find(({ name }) => name === command.source);
   if (!entry) return notFound("user", command.user);
   const successor = { ...command.successor, since: entry.successor?.since ?? view.at };
-  // Without a digest, the old entry is applied again if it comes back.
+  // A run skips an entry whose digest is unchanged. Clear it, so that the old entry is read if it comes back.
   const sources = withSource(before, { ...entry, digest: "", successor });
   const user = { ...before, sources };
   view.put(keys.user(user.id), user);
