@@ -90,11 +90,11 @@ function HoldTimeLink() {
   const { say } = useWords();
   const setting = useQuery(settingsQuery).data?.settings.find(({ name }) => name === "spool.holdHours");
   if (!setting) return null;
-  // The box writes this setting as "24 h" or "2 d".
-  const [count = "", unit] = setting.value.split(" ");
+  // The box writes this setting as "24 h" or "2 d", and in French as "2 j" with a no-break space.
+  const [count = "", unit] = setting.value.split(/\s/);
   return (
     <PageLink href={settingUrl(setting.name)} size="sm" display="inline-block" py="sm">
-      {say(`admin.waiting.kept.${unit === "d" ? "days" : "hours"}`, { count })}
+      {say(`admin.waiting.kept.${unit === "h" ? "hours" : "days"}`, { count })}
     </PageLink>
   );
 }
