@@ -105,6 +105,9 @@ function checkNotOwnAccount(view: View, { by }: Pick<CommandHeader, "by">, into:
   return acting.some((id) => id === into.id) ? refuse("cannot-join", { own: into.login }) : undefined;
 }
 
+/** An operator's word that two accounts are one person must not open such a document to the other account. */
+const isLockedToOwner = (job: Job): boolean => isOwnerOnly(job) || job.pin !== undefined;
+
 function checkJoinable(view: View, from: User, into: User): Refusal | undefined {
   const isOrdinary = ({ login, visit, joinedTo }: User): boolean => login !== "" && !visit && !joinedTo;
   if (from.id === into.id || !isOrdinary(from) || !isOrdinary(into)) return refuse("cannot-join");
@@ -113,7 +116,7 @@ function checkJoinable(view: View, from: User, into: User): Refusal | undefined 
   if (from.roles?.length) return refuse("cannot-join", { role: from.login });
   if (hasOwnSource(view, from, into)) return refuse("cannot-join", { synced: from.login });
   if (isPrinting(view, from)) return refuse("cannot-join", { printing: from.login });
-  if (listJobsOf(view, from.id).some((job) => isOwnerOnly(job) || job.pin !== undefined))
+  if (listJobsOf(view, from.id).some(isLockedToOwner))
     return refuse("cannot-join", { confidential: from.login });
   return from.cards.length + into.cards.length > maxCards
     ? badInput("card", "too-many", { n: maxCards })
@@ -219,7 +222,8 @@ export function followJoinedUsers(view: View): void {
     if (!record) continue;
     if (key.startsWith("/q/job/")) {
       const job = record as Job;
-      const heir = isHeld(job) ? findHeir(view, findJoined(job.sender.user)) : undefined;
+      const heir =
+        isHeld(job) && !isLockedToOwner(job) ? findHeir(view, findJoined(job.sender.user)) : undefined;
       if (heir) view.put(keys.job(job.id), { ...job, sender: { ...job.sender, user: heir.id } });
     } else if (key.startsWith("/q/user/")) {
       alignJoined(view, record as User);

@@ -152,6 +152,19 @@ test("what a cut-off box prints, takes, accepts and gives back after the joining
   assert.deepEqual(world.breaches(), []);
 });
 
+test("a confidential document that a cut-off box reports after the joining does not pass on", () => {
+  const school = new TwoAccounts();
+  const { world, journal } = school;
+  assert.equal(school.join(), "joined");
+  const job = { ...jobOf("j1", buildDocumentFacts(1)), confidential: true } as const;
+  journal.write({ kind: "act", command: { name: "accept-job", by: byBox, job } });
+  journal.drain();
+  assert.deepEqual(
+    [...world.scan("/q/job/")].map(({ sender }) => sender.user),
+    [amelie],
+  );
+});
+
 test("a joining is refused during a print, for a role, and for an account that has ended or was joined", () => {
   const school = new TwoAccounts();
   const gone = school.add("gone");
