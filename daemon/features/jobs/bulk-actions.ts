@@ -3,13 +3,14 @@ import type { Core } from "#core.ts";
 import type { CommandId, JobId, UserId } from "#domain/ids.ts";
 import { defaultDeletionReason } from "#domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
-import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
+import { type ActRequest, applyToEach, previewId } from "#http/bulk-actions.ts";
 import { noSuchUser } from "#http/find-user.ts";
+import { describeConsequences, rehearse } from "#http/previews.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import { reservedAmount } from "./api-release-checks.ts";
 import { findNewOwner } from "./job-changes.ts";
 import { deleteSoon, keepJob } from "./job-stop.ts";
-import type { JobAct } from "./routes/acts.ts";
+import type { JobAct, JobActPreview } from "./routes/acts.ts";
 import type { JobsContext } from "./service.ts";
 
 /**
@@ -42,6 +43,20 @@ export async function actOnJobs(
   if (action.act === "delete")
     return { ...result, pending: result.done.filter((job) => context.deletions.canUndo(job as JobId, by)) };
   return action.act === "release" ? { ...result, reserved } : result;
+}
+
+/** Says what assigning or moving the jobs would change. The other actions reach a printer or a spool. */
+export async function previewActOnJobs(
+  context: JobsContext,
+  jobs: readonly JobId[],
+  action: Extract<JobAct, { act: "assign" | "move" }>,
+  { by, language, maySeePeople }: Omit<ActRequest, "id"> & { readonly maySeePeople?: boolean },
+): Promise<JobActPreview | Refusal> {
+  const tried = rehearse(context);
+  const result = await actOnJobs(tried, jobs, action, { by: { ...by }, id: previewId, language });
+  if (isRefusal(result)) return result;
+  const consequences = await describeConsequences(tried, language, { hidesPeople: maySeePeople === false });
+  return { consequences, failed: result.failed };
 }
 
 interface OfJob extends ActRequest {

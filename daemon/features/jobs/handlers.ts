@@ -22,7 +22,7 @@ import type { Handlers } from "#http/handler.ts";
 import { toRefusalField } from "#http/previews.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { chooseActivity, chooseJobPurse, releaseOwnJob, releaseView } from "./api-release-checks.ts";
-import { actOnJobs } from "./bulk-actions.ts";
+import { actOnJobs, previewActOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
 import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
 import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
@@ -59,6 +59,9 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "POST /api/v1/jobs/acts": (context, { body, ...request }) =>
     actOnJobs(context, body.jobs as JobId[], body.what, request),
+
+  "POST /api/v1/jobs/acts/preview": (context, { body, ...request }) =>
+    previewActOnJobs(context, body.jobs as JobId[], body.what, request),
 
   // Taught names, and addresses that earlier releases marked as shared.
 

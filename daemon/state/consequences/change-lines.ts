@@ -72,7 +72,12 @@ export function* listChangeLines(states: ComparedStates): LongWork<ChangeLine[]>
       }
     }
   }
-  return [...listJoinings(states, people), ...lines.values(), ...listEndedAddresses(states)];
+  return [
+    ...listJoinings(states, people),
+    ...lines.values(),
+    ...listMovedDocuments(states),
+    ...listEndedAddresses(states),
+  ];
 }
 
 /** Lists the accounts that are joined to another, and counts the documents that go with them. */
@@ -96,6 +101,22 @@ const findUnitWithoutRecord = (
   { before, isPast }: ComparedStates,
   { kind, name, closed }: Unit,
 ): Unit | undefined => (closed || (!isPast && findUnit(before, kind, name)) ? { kind, name } : undefined);
+
+/** Documents are only counted, since the reader may have no right to their titles. A joining has its own line. */
+function listMovedDocuments({ before, after, changed }: ComparedStates): ChangeLine[] {
+  const counts = { queue: 0, owner: 0 };
+  for (const key of changed.values().filter((each) => each.startsWith("/q/job/"))) {
+    const [old, now] = [before, after].map((state) => state.get(key as `/q/job/${string}`));
+    if (!old || !now) continue;
+    const owner = old.sender.user;
+    if (old.queue !== now.queue) counts.queue += 1;
+    if (owner !== now.sender.user && !(owner && after.get(keys.user(owner))?.joinedTo)) counts.owner += 1;
+  }
+  const heading = { record: "document", way: "changed", act: "job moved" } as const;
+  return Object.entries(counts).flatMap(([field, count]) =>
+    count > 0 ? { ...heading, field, count, named: [] } : [],
+  );
+}
 
 /** Personal addresses have no table of fields. Those that end with their queue are counted. */
 function listEndedAddresses({ before, after, changed }: ComparedStates): ChangeLine[] {

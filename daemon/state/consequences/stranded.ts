@@ -47,7 +47,9 @@ export function* findStrandedDocuments(
       uncleared.add(name);
     if (uncleared.has(name) || (printers.length === 0 && had.length > 0)) harms.add(factsOf(name), {});
   }
-  for (const job of [...after.jobs.all()]) {
+  for (const indexed of [...after.jobs.all()]) {
+    // The index is today's, and the change may have given the document another owner or queue.
+    const job = after.get(keys.job(indexed.id)) ?? indexed;
     const owner = job.sender.user;
     if (!isHeld(job) || !inScope(owner)) continue;
     yield;

@@ -99,6 +99,14 @@ export const consequences = {
     one: "{n} waiting document goes with it",
     other: "{n} waiting documents go with it",
   },
+  "change-line.document.queue": {
+    one: "{n} waiting document changes queue",
+    other: "{n} waiting documents change queue",
+  },
+  "change-line.document.owner": {
+    one: "{n} waiting document changes owner",
+    other: "{n} waiting documents change owner",
+  },
   "change-line.user.credit": { one: "{n} person's credit changes", other: "{n} people's credit changes" },
   "change-line.user.groups": { one: "{n} person changes groups", other: "{n} people change groups" },
   "change-line.user.department": {

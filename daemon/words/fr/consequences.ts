@@ -107,6 +107,14 @@ export const consequences: Translation<typeof english> = {
     one: "{n} document en attente le suit",
     other: "{n} documents en attente le suivent",
   },
+  "change-line.document.queue": {
+    one: "{n} document en attente change de file",
+    other: "{n} documents en attente changent de file",
+  },
+  "change-line.document.owner": {
+    one: "{n} document en attente change de propriétaire",
+    other: "{n} documents en attente changent de propriétaire",
+  },
   "change-line.user.credit": {
     one: "Le crédit de {n} personne change",
     other: "Le crédit de {n} personnes change",

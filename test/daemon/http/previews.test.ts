@@ -4,6 +4,7 @@ import { mock, test } from "node:test";
 import { Client } from "#cli/client.ts";
 import { command } from "#cli/declare.ts";
 import { contract } from "#contract.ts";
+import type { JobActPreview } from "#features/jobs/routes/acts.ts";
 import type { Route } from "#http/route.ts";
 import type { ConsequencesView } from "#http/schemas/consequences.ts";
 import { runQuoinInProcess } from "../cli/quoin.ts";
@@ -108,6 +109,34 @@ test("the preview of a payment to many people has a line for their credit", asyn
   assert.partialDeepStrictEqual(json.consequences.lines, [
     { sentence: "1 person's credit changes", summary: "Ann Martin: €5.00 → €6.00" },
   ]);
+});
+
+test("the preview of moving documents names those that no printer of the new queue may print", async () => {
+  await using it = await startFurnishedApi();
+  const put = (path: string, body: object) => requestApi(it.web, "PUT", `/api/v1/${path}`, { body });
+  await put("queues/open", { mode: "pull", printers: ["hall"] });
+  await put("queues/exams", { mode: "pull", printers: ["hall"] });
+  const refusal = { id: "exams", when: { queues: ["exams"] }, action: { do: "refuse" } };
+  await put("rules", { rules: [refusal], version: 0 });
+  const { id } = (await requestApi(it.web, "GET", "/api/v1/users/ann")).json;
+  const jobs = [it.box.hold("Essay", id).id, it.box.hold("Notes", id).id];
+  const { revision } = it.box.deps.accounting;
+  const moveTo = async (queue: string): Promise<JobActPreview> => {
+    const request = { headers: english, body: { jobs, what: { act: "move", queue } } };
+    return (await requestApi(it.web, "POST", "/api/v1/jobs/acts/preview", request)).json;
+  };
+  assert.deepEqual(listSentences((await moveTo("open")).consequences), ["2 waiting documents change queue"]);
+  const { consequences: stranding } = await moveTo("exams");
+  assert.deepEqual(listSentences(stranding), [
+    "2 waiting documents could no longer be printed",
+    "2 waiting documents change queue",
+  ]);
+  assert.deepEqual(stranding.harms[0]?.details, ["Ann Martin.", "Queue: exams."]);
+  assert.deepEqual(
+    (await moveTo("none")).failed.map(({ name }) => name),
+    ["Essay", "Notes"],
+  );
+  assert.equal(it.box.deps.accounting.revision, revision);
 });
 
 test("--dry-run asks for the preview instead of sending the request, and prints it", async () => {

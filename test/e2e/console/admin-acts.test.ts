@@ -57,6 +57,8 @@ test("in the console an administrator gives a held job to another user, undoes t
   await page.getByRole("menuitem", { name: "Déplacer 3 impressions vers une autre file" }).click();
   await page.getByRole("combobox", { name: "File" }).click();
   await page.getByRole("option", { name: /classe/ }).click();
+  await page.getByText("3 documents en attente changent de file").waitFor();
+  await picture("acts-jobs-move");
   await page.getByRole("button", { name: "Déplacer vers classe" }).click();
   await page.getByText("3 impressions sont maintenant dans la file classe.").waitFor();
   await picture("acts-jobs-moved");

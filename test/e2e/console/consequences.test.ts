@@ -100,3 +100,41 @@ test("a printer that is the last of its queue is replaced by another, and the un
   await page.getByRole("button", { name: "Annuler" }).click();
   await untilEqual("the queue to get its printer back", listPrinters, "arts");
 });
+
+test("removing a budget's member says who would pay for themselves, and the undo brings them back", {
+  skip: needs("window"),
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const params = { kind: "activity", name: "Radio" } as const;
+  await box.client.call("PUT /api/v1/activities/{name}", { params: { name: params.name }, body: {} });
+  await box.client.call("PATCH /api/v1/budgets/{kind}/{name}", { params, body: { pays: true } });
+  await box.client.call("POST /api/v1/budgets/{kind}/{name}/allocations", {
+    params,
+    body: { amount: 200_000, reason: "year" },
+    once: "radio-allocation",
+  });
+  await addPerson(box, { login: "noe", name: "Noé Tanguy", card: "04A1C0" });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "noe" },
+    body: { activities: [params.name] },
+  });
+  const listMembers = async () =>
+    (await box.client.call("GET /api/v1/budgets/{kind}/{name}/use", { params })).members
+      .map(({ login }) => login)
+      .join();
+  const { page, picture } = await consoleOn("/admin/budgets/activity:Radio?tab=members");
+  await page.getByRole("button", { name: "Retirer Noé Tanguy" }).click();
+  await page
+    .getByRole("region", { name: "Ce que cela change" })
+    .getByText(/Radio →/)
+    .first()
+    .waitFor();
+  await picture("consequences-member");
+  assert.equal(await listMembers(), "noe");
+  await page.getByRole("button", { name: "Retirer quand même" }).click();
+  await untilEqual("the member to leave", listMembers, "");
+  await page.getByText(/ne peut plus utiliser/).waitFor();
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await untilEqual("the member to come back", listMembers, "noe");
+});

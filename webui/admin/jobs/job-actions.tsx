@@ -21,6 +21,7 @@ import { usePersonName } from "../parts/person-name.ts";
 import { MoreMenu } from "../parts/record.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer/printer-choice.tsx";
 import { useQueues } from "../printers/queries.ts";
+import { useJobActPreview } from "./job-act-preview.tsx";
 import { DeleteJobsForm } from "./job-delete.tsx";
 
 type JobAct = Body<"POST /api/v1/jobs/acts">["what"];
@@ -83,8 +84,8 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
         close={() => setForm(undefined)}
       >
         {form === "release" && <BulkReleaseForm chosen={chosen} act={act} />}
-        {form === "assign" && <BulkAssignForm act={act} />}
-        {form === "move" && <BulkMoveForm act={act} />}
+        {form === "assign" && <BulkAssignForm chosen={chosen} act={act} />}
+        {form === "move" && <BulkMoveForm chosen={chosen} act={act} />}
         {form === "delete" && (
           <DeleteJobsForm
             jobs={chosen}
@@ -178,11 +179,11 @@ function buildReassignmentUndo(
   });
 }
 
-interface JobActControls {
+interface JobActControls extends Pick<Props, "chosen"> {
   readonly act: Action<NamedJobAct, BulkResultView>;
 }
 
-function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">) {
+function BulkReleaseForm({ chosen, act }: JobActControls) {
   const { say, printerName } = useWords();
   const choice = usePrinterChoice(chosen[0]?.queue);
   const printer = choice.printer?.name;
@@ -202,12 +203,17 @@ function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">
   );
 }
 
-function BulkAssignForm({ act }: JobActControls) {
+function BulkAssignForm({ chosen, act }: JobActControls) {
   const { say } = useWords();
   const form = useFields({ login: undefined as string | undefined, reason: "" });
   const { login, reason } = form.values;
   const ownerName = usePersonName(login);
-  const ready = login !== undefined && reason.trim() !== "";
+  // The reason makes no difference, so typing it does not ask again.
+  const preview = useJobActPreview(
+    chosen,
+    login === undefined ? undefined : { act: "assign", login, reason: "-" },
+  );
+  const ready = login !== undefined && reason.trim() !== "" && preview.isRead;
   return (
     <Form
       action={act}
@@ -220,16 +226,18 @@ function BulkAssignForm({ act }: JobActControls) {
         {...form.bind("reason")}
         maxLength={maxLengthOf("POST /api/v1/jobs/acts", "what.reason")}
       />
-      <FormFoot label={say("admin.job.assign")} row={false} />
+      {preview.panel}
+      <FormFoot label={preview.toLabel(say("admin.job.assign"))} row={false} />
     </Form>
   );
 }
 
 /** Offers no queue in "tracked" mode, since those never hold a job. */
-function BulkMoveForm({ act }: JobActControls) {
+function BulkMoveForm({ chosen, act }: JobActControls) {
   const { say, printerName } = useWords();
   const queues = useQueues();
   const [queue, setQueue] = useState<string>();
+  const preview = useJobActPreview(chosen, queue === undefined ? undefined : { act: "move", queue });
   return (
     <Stack>
       <SelectField
@@ -245,14 +253,14 @@ function BulkMoveForm({ act }: JobActControls) {
           }))}
         nothingFoundMessage={say("table.none")}
       />
-
+      {preview.panel}
       <ProblemNotice error={act.error} />
       <Button
         loading={act.isPending}
-        disabled={queue === undefined}
+        disabled={!preview.isRead}
         onClick={() => queue !== undefined && act.mutate({ act: "move", queue })}
       >
-        {queue === undefined ? say("acts.job.other-queue") : say("acts.job.move", { queue })}
+        {queue === undefined ? say("acts.job.other-queue") : preview.toLabel(say("acts.job.move", { queue }))}
       </Button>
     </Stack>
   );

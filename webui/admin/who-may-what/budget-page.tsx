@@ -3,6 +3,7 @@ import { Button, Menu, Stack, Text } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useLocation, useParams } from "wouter";
+import type { BudgetUseView } from "#features/who-may-what/routes/budget-members.ts";
 import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -18,7 +19,8 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
-import { useReviewed } from "../parts/review.tsx";
+import { useReview, useReviewed } from "../parts/review.tsx";
+import { undoOf } from "../parts/undo.ts";
 import { RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { BudgetTerms } from "./budget-terms.tsx";
@@ -66,11 +68,32 @@ export function BudgetPage() {
   );
 }
 
+function Members({ budget, use }: Props & { readonly use: BudgetUseView }) {
+  const { say } = useWords();
+  const mayChange = usePermissions()("local.change");
+  const review = useReview();
+  return (
+    <BudgetMembers
+      budget={budget}
+      routes={routes}
+      mayChangeMembers={mayChange}
+      use={use}
+      confirmRemoval={({ login, name }) =>
+        review(
+          "DELETE /api/v1/budgets/{kind}/{name}/members/{login}",
+          { params: { kind: budget.kind, name: budget.name, login } },
+          { act: say("may.remove"), subject: name },
+        )
+      }
+      undoOf={undoOf}
+    />
+  );
+}
+
 const icons = { charge: IconPrinter, refund: IconArrowBackUp, allocation: IconCoins } as const;
 
 function BudgetBody({ budget }: Props) {
   const { say, money, count, calendarDay } = useWords();
-  const mayChange = usePermissions()("local.change");
   const { data: use, error } = useBudgetUse(budget, routes);
   const changes = useUnitChanges(budget);
   const { balance, reserved, refill } = budget;
@@ -129,11 +152,7 @@ function BudgetBody({ budget }: Props) {
             {
               key: "members",
               label: say("budget.members"),
-              panel: besideTerms(
-                use && (
-                  <BudgetMembers budget={budget} routes={routes} mayChangeMembers={mayChange} use={use} />
-                ),
-              ),
+              panel: besideTerms(use && <Members budget={budget} use={use} />),
             },
             { key: "use", label: say("unit.use"), panel: besideTerms(use && <BudgetSpenders use={use} />) },
           ]}

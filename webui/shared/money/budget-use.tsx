@@ -109,12 +109,24 @@ function useMemberSearch({ kind, name }: BudgetView, routes: Props["routes"], ty
   return { found: search === "" ? undefined : data, error };
 }
 
+type Member = BudgetUseView["members"][number];
+
+interface MembersProps extends Props {
+  readonly use: BudgetUseView;
+  /** Says what removing a member changes, and resolves to whether it is still wanted. */
+  readonly confirmRemoval?: (member: Member) => Promise<unknown>;
+  /** The box's undo of a removal, which only operators have. A head adds the member again. */
+  readonly undoOf?: (answer: object) => (() => Promise<void>) | undefined;
+}
+
 export function BudgetMembers({
   budget,
   routes,
   mayChangeMembers,
   use,
-}: Props & { readonly use: BudgetUseView }) {
+  confirmRemoval,
+  undoOf,
+}: MembersProps) {
   const words = useWords();
   const { say, money } = words;
   const [typed, setTyped] = useState("");
@@ -132,11 +144,15 @@ export function BudgetMembers({
     toast: ({ userName }, login) =>
       say("budget.member.added", { login: userName ?? login, name: budget.title }),
   });
-  const remove = useAction(({ login }: BudgetUseView["members"][number]) => send("DELETE", login), {
-    toast: (_, { login, name }) => ({
+  const remove = useAction(({ login }: Member) => send("DELETE", login), {
+    toast: (answer, { login, name }) => ({
       sentence: say("budget.member.removed", { login: name, name: budget.title }),
-      undo: () => add.mutateAsync(login),
+      undo: undoOf ? undoOf(answer) : () => add.mutateAsync(login),
     }),
+  });
+  const ask = useAction(async (member: Member) => (confirmRemoval ? confirmRemoval(member) : true), {
+    onSuccess: (isWanted, member) => isWanted && remove.mutate(member),
+    refetch: false,
   });
   return (
     <Part title={say("budget.members")}>
@@ -170,8 +186,8 @@ export function BudgetMembers({
                 size={40}
                 aria-label={say("budget.member.remove", { name })}
                 title={say("budget.member.remove", { name })}
-                disabled={remove.isPending}
-                onClick={() => remove.mutate({ login, name })}
+                disabled={ask.isPending || remove.isPending}
+                onClick={() => ask.mutate({ login, name })}
               >
                 <IconX size={18} aria-hidden />
               </ActionIcon>
@@ -200,7 +216,7 @@ export function BudgetMembers({
           </Group>
         </Form>
       )}
-      <ProblemNotice error={add.error ?? remove.error ?? error} />
+      <ProblemNotice error={add.error ?? ask.error ?? remove.error ?? error} />
     </Part>
   );
 }

@@ -1,9 +1,14 @@
 // API routes for bulk actions on jobs and users. Each item succeeds or fails on its own, and the response
 // lists the failures.
 import { z } from "zod";
-import { defineRoutes } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { consequencesView } from "#http/schemas/consequences.ts";
 import { jobId, printerName, queueName, text, typedLogin, undoSeconds } from "#http/schemas/shapes.ts";
+
+const assign = z.strictObject({ act: z.literal("assign"), login: typedLogin, reason: text });
+const move = z.strictObject({ act: z.literal("move"), queue: queueName });
+const jobs = z.array(jobId).min(1).max(maxActTargets);
 
 const jobAct = z.discriminatedUnion("act", [
   z.strictObject({
@@ -13,10 +18,13 @@ const jobAct = z.discriminatedUnion("act", [
   }),
   z.strictObject({ act: z.literal("keep") }).describe("Undoes a pending deletion."),
   z.strictObject({ act: z.literal("release"), printer: printerName }),
-  z.strictObject({ act: z.literal("assign"), login: typedLogin, reason: text }),
-  z.strictObject({ act: z.literal("move"), queue: queueName }),
+  assign,
+  move,
 ]);
 export type JobAct = z.output<typeof jobAct>;
+
+const actPreview = z.object({ consequences: consequencesView, failed: actResult.shape.failed });
+export type JobActPreview = z.output<typeof actPreview>;
 
 export const actRoutes = defineRoutes("jobs", {
   "POST /api/v1/jobs/acts": {
@@ -28,7 +36,17 @@ export const actRoutes = defineRoutes("jobs", {
     reauthentication: "never",
     approval: "never",
     repeat: "by-key",
-    body: z.strictObject({ jobs: z.array(jobId).min(1).max(maxActTargets), what: jobAct }),
+    body: z.strictObject({ jobs, what: jobAct }),
     answer: actResult,
+  },
+  "POST /api/v1/jobs/acts/preview": {
+    summary: {
+      en: "Preview the effect of assigning or moving several waiting jobs",
+      fr: "Prévisualiser l'effet de la réallocation ou du déplacement de plusieurs impressions en attente",
+    },
+    permission: "jobs.release",
+    ...usualSafeguards,
+    body: z.strictObject({ jobs, what: z.discriminatedUnion("act", [assign, move]) }),
+    answer: actPreview,
   },
 });

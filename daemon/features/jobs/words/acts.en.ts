@@ -8,6 +8,7 @@ export const acts = {
   "acts.jobs.move": { one: "Move {n} job to another queue", other: "Move {n} jobs to another queue" },
   "acts.jobs.release.act": { one: "Release on {printer}", other: "Release all {n} on {printer}" },
   "acts.jobs.release.hint": "[[Each owner pays that printer's price.]]",
+  "acts.jobs.skipped": { one: "{n} job is skipped: {list}", other: "{n} jobs are skipped: {list}" },
   "acts.jobs.kept": { one: "{n} job is waiting again.", other: "{n} jobs are waiting again." },
   "acts.job.delete": "Delete {title}",
   "acts.jobs.delete.reason": "Reason",

@@ -18,6 +18,10 @@ export const acts: Translation<typeof english> = {
   },
   "acts.jobs.release.act": { one: "Libérer sur {printer}", other: "Libérer les {n} sur {printer}" },
   "acts.jobs.release.hint": "[[Chacun paie le prix de cette imprimante.]]",
+  "acts.jobs.skipped": {
+    one: "{n} impression est ignorée : {list}",
+    other: "{n} impressions sont ignorées : {list}",
+  },
   "acts.jobs.kept": {
     one: "{n} impression est de nouveau en attente.",
     other: "{n} impressions sont de nouveau en attente.",

@@ -161,6 +161,12 @@ export const jobRecipes: Recipes = {
   "POST /jobs/acts": async (campus) => ({
     body: { jobs: await listWaitingJobs(campus), what: { act: "keep" } },
   }),
+  "POST /jobs/acts/preview": async (campus) => ({
+    body: {
+      jobs: await listWaitingJobs(campus),
+      what: { act: "move", queue: `${queue}-${campus.size.printersOfQueue}` },
+    },
+  }),
   "POST /jobs/{job}/release": release,
   "POST /me/jobs/{job}/release": release,
   "DELETE /jobs/{job}": newJob,

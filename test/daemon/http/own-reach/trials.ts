@@ -164,6 +164,9 @@ const jobTrials: Trials = {
   "PUT /orders/{order}/quote": send({ price: 1_000 }),
   "PUT /jobs/{job}/refund": ({ printed }) => ({ params: { job: printed[0] }, body: sum }),
   "POST /jobs/acts": (side) => ({ body: { jobs: [side.holdJob()], what: { act: "delete" } } }),
+  "POST /jobs/acts/preview": (side) => ({
+    body: { jobs: [side.holdJob()], what: { act: "assign", login: side.colleague, reason } },
+  }),
   "POST /jobs/{job}/release": (side) => ({ ...ofNewJob(side), body: { printer: side.printer } }),
   "POST /jobs/{job}/assignment": (side) => ({ ...ofNewJob(side), body: { login: side.colleague, reason } }),
   "POST /jobs/{job}/queue": send({ queue: "main" }),

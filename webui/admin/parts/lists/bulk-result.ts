@@ -23,11 +23,15 @@ export function describeOutcome(
 ): string {
   const successText = done.length > 0 || failed.length === 0 ? sentence(done.length) : undefined;
   if (failed.length === 0) return successText ?? "";
-  const listed = failed.slice(0, maxListed).map(({ name, sentence }) => `${name} (${sentence})`);
-  const remainder = failed.length > maxListed ? [say("acts.and-more", { n: failed.length - maxListed })] : [];
-  return [successText, say("acts.failed", { n: failed.length, list: [...listed, ...remainder].join(", ") })]
+  return [successText, say("acts.failed", { n: failed.length, list: formatFailures({ say }, failed) })]
     .filter((part) => part !== undefined)
     .join(" ");
+}
+
+export function formatFailures({ say }: Words, failed: BulkResultView["failed"]): string {
+  const listed = failed.slice(0, maxListed).map(({ name, sentence }) => `${name} (${sentence})`);
+  const remainder = failed.length > maxListed ? [say("acts.and-more", { n: failed.length - maxListed })] : [];
+  return [...listed, ...remainder].join(", ");
 }
 
 /** Throws if an undo left something as it was, so that the toast stays and names it. */
