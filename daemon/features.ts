@@ -305,6 +305,8 @@ async function startBoxFeatures(
     diagnosis: diagnosisService,
     cluster: clusterFeature.start(core, {
       diskKey: updatesService.diskKey,
+      clustered: engine.clustered,
+      network: earlier.network,
       cluster,
       takeOver: earlier.backup.takeOver,
       headlineFindings: (language) =>

@@ -50,7 +50,7 @@ export interface RefusalFacts extends ExtraFacts {
   "box-needed": { name: string; names?: string }; // it is the only voter, is needed while `names` are silent, or handles this request
   "box-not-awaited": None; // the rejoining box belongs to another cluster
   "box-not-new": None; // joining would delete the box's data
-  "box-observes": None; // only a voting box of the cluster may do this
+  "box-observes": { names?: string }; // only a voting box of the cluster, one of `names`, may do this
   "box-expected": { name: string; day: number }; // upgrades cannot skip the box before `day`, because it reported recently
   "too-large-to-store": { parts?: "parts"; long?: "long" }; // a record, a key or the transaction is beyond what the store takes
   "box-outdated": None; // the box's software is too old for the features enabled in the cluster

@@ -18,6 +18,7 @@ import {
 import { type ActSize, sizeOfRefusedCommand } from "./approvals/request-size.ts";
 import type { SessionChecks } from "./cookies-and-csrf.ts";
 import type { Call, Endpoint } from "./handler.ts";
+import { needsMainBox } from "./main-box-acts.ts";
 import type { Route } from "./route.ts";
 
 export interface RouteRequest {
@@ -35,6 +36,8 @@ export async function handleWithSafeguards(
   request: RouteRequest,
 ): Promise<unknown> {
   const { name, route, endpoint, call } = request;
+  // Nobody is asked for a password on behalf of a request that this box cannot serve.
+  if (needsMainBox(core, name, call)) return refuse("box-observes");
   const isStale = call.session !== undefined && !proofs.isRecent(call.session);
   const unproven = isStale ? await checkRouteProof(core, request) : undefined;
   if (unproven) return unproven;

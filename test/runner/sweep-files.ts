@@ -10,6 +10,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/boxes/timeline-elsewhere.test.ts",
   "test/e2e/console/admin-boxes.test.ts",
   "test/e2e/console/admin-takeover.test.ts",
+  "test/e2e/console/main-box.test.ts",
   "test/e2e/console/same-report.test.ts",
   "test/e2e/printing/converted-once.test.ts",
   "test/e2e/printing/reprint.test.ts",

@@ -79,9 +79,6 @@ async function buildPlan(
   }
   if (!folder.startsWith("/")) return badInput("folder", "backup-folder");
   if (`${folder}${sep}`.startsWith(`${resolve(core.data)}${sep}`)) return badInput("folder", "own-data");
-  // Non-voting boxes make no nightly backups, so checking a local folder on one would prove nothing.
-  if (core.accounting.query({ name: "box", id: core.box })?.role === "observer")
-    return refuse("box-observes");
   if (folder === before?.folder) {
     const otherDisk = before.otherDisk || (await isOnOtherDisk(folder, core.data).catch(() => false));
     return otherDisk ? { ...plan, otherDisk } : plan;

@@ -10,7 +10,6 @@ import type { HeldPayment } from "#domain/money/held-payment.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
-import { isObserver } from "#http/change-settings.ts";
 import type { Handlers } from "#http/handler.ts";
 import { describeRefusedRows, describeUnused, refuseUnusableList } from "#http/refused-rows.ts";
 import { offlinePolicy } from "#offline/index.ts";
@@ -25,6 +24,7 @@ import { buildJudgedView } from "./judged-view.ts";
 import { type HeldPaymentView, maxListedPayments } from "./routes/held-payments.ts";
 import type { routes } from "./routes.ts";
 import type { ClusterContext } from "./service.ts";
+import { listActsElsewhere, listMainBoxes } from "#http/main-box-acts.ts";
 
 export const handlers: Handlers<typeof routes, ClusterContext> = {
   // The cluster: list its boxes and start the operations in `daemon/boxes/`, which log who requested
@@ -34,8 +34,6 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
 
   "GET /api/v1/cluster": async (context, { query, language }) => {
     const { accounting, cluster } = context;
-    // An observer would list too few secrets, because it is not given them all.
-    if (query.contents && isObserver(context)) return refuse("box-observes");
     const asked = query.contents && findNamedBox(accounting.query({ name: "boxes" }), query.contents);
     if (isRefusal(asked)) return asked;
     const view = await buildJudgedView(context, language);
@@ -46,6 +44,15 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
       ...(asked && asked.id === box.id && { contents: describeContents(context, asked, language) }),
     }));
     return { ...view, ...defined({ precautions: findPrecautions(context, cluster) }), boxes };
+  },
+
+  "GET /api/v1/cluster/main-boxes": async (context) => {
+    const acts = listActsElsewhere(context);
+    const boxes = (acts.length > 0 ? listMainBoxes(context) : []).map(async ({ id, name }) => ({
+      name,
+      ...defined({ origin: await context.findOrigin(id) }),
+    }));
+    return { acts, boxes: await Promise.all(boxes) };
   },
 
   "POST /api/v1/cluster": (context, { by }) => runWithRestart(context, () => context.cluster.found(by)),

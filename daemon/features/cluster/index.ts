@@ -4,14 +4,20 @@ import type { StartupCore } from "#core.ts";
 import type { UpdatesService } from "#features/updates/index.ts";
 import { startKeyPlaceReport } from "./box-contents.ts";
 import type { ClusterService } from "./service.ts";
+import { connectOrigins } from "./box-origins.ts";
+import type { ClusterAccess } from "#boxes/engine.ts";
+import { boxOrigin, type NetworkService } from "#features/network/index.ts";
 
 export { handlers } from "./handlers.ts";
 export type { ClusterService } from "./service.ts";
 
-export function start(
-  core: StartupCore,
-  { diskKey, ...service }: ClusterService & Pick<UpdatesService, "diskKey">,
-): ClusterService {
+interface ClusterNeeds extends Omit<ClusterService, "findOrigin">, Pick<UpdatesService, "diskKey"> {
+  readonly clustered: ClusterAccess | undefined;
+  readonly network: NetworkService;
+}
+
+export function start(core: StartupCore, { diskKey, clustered, network, ...service }: ClusterNeeds): ClusterService {
   if (core.role !== "alone") startKeyPlaceReport(core, diskKey.place);
-  return service;
+  const findOrigin = connectOrigins(clustered, () => boxOrigin({ ...core, ...network }, "this-box"));
+  return { ...service, findOrigin };
 }

@@ -4,9 +4,11 @@ import type { Core } from "#core.ts";
 import type { BackupService } from "#features/backup/index.ts";
 import type { FindingView } from "#features/diagnosis/routes.ts";
 import type { Language } from "#words/say.ts";
+import type { FindOrigin } from "./box-origins.ts";
 
 export interface ClusterService extends Pick<BackupService, "takeOver"> {
   readonly cluster: Cluster;
+  readonly findOrigin: FindOrigin;
   readonly headlineFindings: (language: Language) => Promise<readonly FindingView[]>;
 }
 

@@ -1,8 +1,7 @@
 // The API handlers of the directories feature.
 
-import { isSecretElsewhere } from "#access/record-secrets.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
-import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
+import { isRefusal, notFound } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import type { Importing } from "#http/previews.ts";
 import type { routes } from "./routes.ts";
@@ -75,7 +74,6 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
   "POST /api/v1/sources/{source}/preview": async (context, { params, query, by, language }) => {
     const source = context.accounting.query({ name: "source", source: params.source });
     if (!source) return notFound("source", params.source);
-    if (isSecretElsewhere(context, source)) return refuse("box-observes");
     const read = await context.sources.preview(source, by);
     const view = runPreviewView(read, language);
     return query.groups && !isSourceProblem(read)
@@ -88,7 +86,6 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
     const { accounting, sources, isRehearsal } = context;
     const source = accounting.query({ name: "source", source: params.source });
     if (!source) return notFound("source", params.source);
-    if (isRehearsal && isSecretElsewhere(context, source)) return refuse("box-observes");
     const request = { by, ...body };
     const run = await (isRehearsal
       ? sources.rehearse(accounting, source, request)

@@ -1,6 +1,5 @@
 // Saves the settings of user sources, and tests those of a directory.
 
-import { isSecretElsewhere } from "#access/record-secrets.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { maySendSourceSecret, refuseWithoutSecret } from "#domain/access/secret-destination.ts";
@@ -81,7 +80,6 @@ export async function tryDirectory(
   const options = directory ?? cloud;
   if (!options || (directory && cloud)) return refuse("bad-input", { field: "directory" });
   const saved = context.accounting.query({ name: "source", source: source as SourceName });
-  if (saved && password === undefined && isSecretElsewhere(context, saved)) return refuse("box-observes");
   const kept = saved && decryptSource(context, saved);
   const keptKey = directory?.clientCertificate === undefined ? undefined : kept?.clientKey;
   if (saved && !maySendSourceSecret(saved.options, options)) {

@@ -209,6 +209,7 @@ export const problems = {
   "refused.box-not-new":
     "This box already has accounts or jobs. Use a new box, or start a cluster from this one.",
   "refused.box-observes": "Do this on a main box.",
+  "refused.box-observes.named": "Do this on a main box: {names}.",
   "refused.box-ambiguous": "This name fits several boxes.",
   "refused.box-ambiguous.named": "{name} fits several boxes. Name one of these: {names}.",
   "refused.box-silent": "This box doesn't answer. Check its power and network.",

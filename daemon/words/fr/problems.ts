@@ -226,6 +226,7 @@ export const problems: Translation<typeof english> = {
   "refused.box-not-new":
     "Ce boîtier a déjà des comptes ou des impressions. Prenez un boîtier neuf, ou commencez un ensemble avec celui-ci.",
   "refused.box-observes": "Cela se fait sur un boîtier principal.",
+  "refused.box-observes.named": "Cela se fait sur un boîtier principal : {names}.",
   "refused.box-ambiguous": "Ce nom désigne plusieurs boîtiers.",
   "refused.box-ambiguous.named": "{name} désigne plusieurs boîtiers. Précisez lequel : {names}.",
   "refused.box-silent": "Ce boîtier ne répond pas. Vérifiez son alimentation et son réseau.",

@@ -98,7 +98,7 @@ export const refusalRules = {
   "box-not-new": conflict,
   "box-expected": { ...conflict, more: { named: ["name", "day"] } },
   "box-outdated": unavailable,
-  "box-observes": forbidden,
+  "box-observes": { ...forbidden, more: { named: ["names"] } },
   "box-ambiguous": { ...conflict, more: { named: ["name", "names"] } },
   "box-silent": { ...temporary, more: { named: ["name"] } },
   "box-takes-no-more": { ...conflict, more: { left: ["most", "left"] } },

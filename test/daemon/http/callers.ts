@@ -418,6 +418,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/cluster/boxes/{box}/vote": "mts",
   "DELETE /api/v1/cluster/boxes/{box}/vote": "mts",
   "DELETE /api/v1/cluster/boxes/{box}": "mts",
+  "GET /api/v1/cluster/main-boxes": "mlochnuts",
   "GET /api/v1/cluster/cut-plan": "mts",
   "PUT /api/v1/cluster/cut-plan": "mts",
   "GET /api/v1/cluster/payments": "mts",

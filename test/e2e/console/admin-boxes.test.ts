@@ -224,7 +224,7 @@ test("the console explains each cluster action before running it, from creation 
   await row(second.page, "box1").waitFor(longTimeout);
   await row(second.page, "box2").getByRole("link").click();
   await second.page.waitForURL(/boxes\/box2/);
-  await second.page.getByText("ouvrez la console d'un boîtier principal").waitFor();
+  await second.page.getByRole("link", { name: "Ouvrir cette page sur box1" }).waitFor();
   await checkSimilarScreen(second, "boxes-observer");
 
   await sidePanel(page).waitFor({ state: "detached", ...longTimeout });

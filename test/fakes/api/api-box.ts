@@ -327,6 +327,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     overview: new Overview(),
     recentFindings: new RecentResults(),
     headlineFindings: (language) => listHeadlineFindings(deps, language),
+    findOrigin: async () => undefined,
     otherBoxes: { fetchReport: async () => undefined, fetchDiagnostics: async () => undefined },
     checkDataDirectory: async () => [],
     guard: new Guard(),

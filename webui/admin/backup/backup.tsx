@@ -16,6 +16,7 @@ import { aboutQuery } from "../diagnosis/queries.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { SentenceList } from "../parts/lists/sentence-list.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { restoreUrl } from "../parts/urls.ts";
 import { NightlyBackup } from "./nightly-backup.tsx";
 import { RestoreSection } from "./restore.tsx";
@@ -67,23 +68,25 @@ function BackupForm() {
         <Text fw={600}>{say("backup.keep")}</Text>
         {say("backup.keep.why")}
       </Alert>
-      <Form
-        action={download}
-        isReady={about !== undefined && passphrase.trim().length >= minPassphraseLength}
-        gap="xs"
-        mih={72}
-      >
-        <PasswordField {...labelled("backup.passphrase")} {...form.bind("passphrase")} />
-        <FormFoot label={say("backup.make")} variant="default" />
-        <div role="status">
-          {download.isPending && say("backup.making")}
-          {!download.isPending && backup && (
-            <StatusBadge tone="ready">
-              {say("backup.made", { file: backup.file, size: fileSize(backup.bytes) })}
-            </StatusBadge>
-          )}
-        </div>
-      </Form>
+      <AtMainBox act="backup">
+        <Form
+          action={download}
+          isReady={about !== undefined && passphrase.trim().length >= minPassphraseLength}
+          gap="xs"
+          mih={72}
+        >
+          <PasswordField {...labelled("backup.passphrase")} {...form.bind("passphrase")} />
+          <FormFoot label={say("backup.make")} variant="default" />
+          <div role="status">
+            {download.isPending && say("backup.making")}
+            {!download.isPending && backup && (
+              <StatusBadge tone="ready">
+                {say("backup.made", { file: backup.file, size: fileSize(backup.bytes) })}
+              </StatusBadge>
+            )}
+          </div>
+        </Form>
+      </AtMainBox>
     </Section>
   );
 }

@@ -12,6 +12,7 @@ import { ErrorAlert, Hint, LoadError, ProblemNotice, StatusBadge } from "#shared
 import { maximumOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 
 /** Polling interval while a backup is running. */
 const refreshMs = 3_000;
@@ -36,6 +37,7 @@ export function NightlyBackup() {
           {say("backup.nightly.key.why")}
         </Alert>
       )}
+      <AtMainBox act="nightly-backup" />
       {data && <ScheduleForm key={data.version} backup={data} onKeyGenerated={setKey} />}
     </Section>
   );
@@ -183,11 +185,12 @@ interface ScheduleButtonsProps {
 
 function ScheduleButtons({ isRunning, isPaused, stopped }: ScheduleButtonsProps) {
   const { say } = useWords();
+  const isElsewhere = useIsElsewhere()("nightly-backup");
   const run = useApiAction("POST /api/v1/nightly-backup/run", {});
   const stop = useApiAction("DELETE /api/v1/nightly-backup", {}, stopped);
   return (
     <>
-      {!isPaused && (
+      {!isPaused && !isElsewhere && (
         <ActionButton action={run} disabled={isRunning}>
           {say("backup.nightly.run")}
         </ActionButton>

@@ -13,6 +13,7 @@ import { BoxFacts } from "../diagnosis/box-facts.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { statusQuery } from "../parts/queries.ts";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
@@ -99,7 +100,7 @@ function BoxHead({ box, cluster, status }: KnownBox & { readonly cluster: Cluste
         )
       }
       subtitle={box?.place}
-      lead={box && [box.sentence, ...(cluster?.role === "observer" ? [say("boxes.observes")] : [])].join(" ")}
+      lead={box?.sentence}
     >
       {box && cluster && cluster.role !== "alone" && <BoxActions box={box} cluster={cluster} />}
     </RecordHead>
@@ -133,6 +134,7 @@ function BoxFigures({ box, status }: KnownBox) {
 function BoxDetails({ box, status }: KnownBox) {
   const words = useWords();
   const { say } = words;
+  const isElsewhere = useIsElsewhere()("boxes");
   return (
     <RecordColumns
       side={
@@ -151,7 +153,8 @@ function BoxDetails({ box, status }: KnownBox) {
       }
     >
       <Stack>
-        {box?.stolen && (
+        {box && <AtMainBox act="boxes" at={`/admin/boxes?open=${box.id}`} />}
+        {box?.stolen && !isElsewhere && (
           <Section title={say("theft.title")}>
             <BoxContents box={box} />
           </Section>

@@ -2,9 +2,10 @@
 import { Card, Group, Text } from "@mantine/core";
 import type { ClusterView } from "#features/cluster/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, toneIcons } from "#shared/layout/states.tsx";
+import { toneIcons } from "#shared/layout/states.tsx";
 import { type Tone, toneColor } from "#shared/layout/theme.ts";
 import { PageLink } from "#shared/links.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 const findingTones = { needs: "needs", advice: "waiting", none: "ready" } as const;
 
@@ -37,7 +38,7 @@ export function ClusterSummary({ cluster }: { readonly cluster: ClusterView }) {
           )}
           {cluster.role === "voter" && !cluster.linked && <Text>{say("boxes.cut-off.waits")}</Text>}
           {upgrade !== undefined && <Text>{upgrade}</Text>}
-          {cluster.role === "observer" && cluster.linked && <Hint>{say("boxes.observes")}</Hint>}
+          {cluster.linked && <AtMainBox act="boxes" />}
           {cluster.worstFinding && (
             <PageLink href="/admin" size="sm">
               {say("findings.show")}

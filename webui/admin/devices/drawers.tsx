@@ -8,10 +8,12 @@ import { CopierForm } from "../copiers/copier-form.tsx";
 import { CopierRecord } from "../copiers/copier-record.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed, UnlessShared } from "../parts/permissions.tsx";
 import { printerUrl } from "../parts/urls.ts";
 import { PrinterForm } from "../printers/printer/printer-form.tsx";
 import { TerminalScreens } from "../terminals/screens.tsx";
+import { useDeviceAct } from "../terminals/terminal-box.tsx";
 import { DeviceRecord, TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
 
@@ -24,6 +26,7 @@ export function DeviceDrawers({ places }: { readonly places: readonly DevicePlac
   const copier = places.flatMap(({ copiers }) => copiers).find(({ name }) => open === `copier:${name}`);
   const { title = "", terminal } = places.find((each) => each.terminal?.name === open.split("/")[0]) ?? {};
   const devices = terminal?.devices.filter(({ name }) => name === open) ?? [];
+  const actOf = useDeviceAct();
   if (copier?.printer && places.some(({ printers }) => printers.includes(copier.printer ?? "")))
     return <Redirect to={`${printerUrl(copier.printer)}?tab=copier`} replace />;
   return (
@@ -44,6 +47,7 @@ export function DeviceDrawers({ places }: { readonly places: readonly DevicePlac
                 <DeviceRecord key={device.box} terminal={terminal} device={device} />
               ))}
               <Allowed to="equipment.change">
+                <AtMainBox act={actOf(devices[0]?.box)} />
                 <PageLink href={addressOf(terminal.name)} size="sm">
                   {say("admin.fix.terminal")}
                 </PageLink>

@@ -14,11 +14,13 @@ import { useApi } from "#shared/queries.ts";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { InstallPrinterButton } from "../printers/printer/printer-form.tsx";
 import { atBoxOf, toNewDevice } from "../terminals/device-names.ts";
 import { pluggedInDevicesQuery } from "../terminals/queries.ts";
+import { useDeviceAct } from "../terminals/terminal-box.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
 import { columnOfKind, type Tile } from "./tiles.tsx";
 
@@ -57,6 +59,8 @@ export function usePluggedIn(places: readonly DevicePlace[]) {
   const { say } = useWords();
   const aside = useAside();
   const may = usePermissions();
+  const actOf = useDeviceAct();
+  const isElsewhere = useIsElsewhere();
   const { devices = [] } =
     useQuery({ ...pluggedInDevicesQuery, enabled: may("equipment.change") }).data ?? {};
   const printers = useNewPrinters(may("printers.change"));
@@ -76,7 +80,8 @@ export function usePluggedIn(places: readonly DevicePlace[]) {
     const device = { ...found, ...(isUnknown && found.could?.find(({ kind }) => kind === "cash")) };
     const isNew = !isUnknown || device.kind === "cash";
     const place = findVacancy(places, device);
-    const terminal = place?.terminal?.name;
+    // For the device of another box, the drawer may have to lead to a main box.
+    const terminal = isElsewhere(actOf(device.box)) ? undefined : place?.terminal?.name;
     const key = keyOf(device);
     const ask = (): void => aside.show(key);
     const offer = (
@@ -115,7 +120,9 @@ export function usePluggedIn(places: readonly DevicePlace[]) {
     tilesOf: (place: DevicePlace): Tile[] => offers.flatMap(([at, tile]) => (at === place ? tile : [])),
     drawer: (
       <Aside title={opened?.name ?? say("devices.install")} close={close}>
-        {opened && <InstallForm key={aside.open} found={opened} places={places} install={install} />}
+        <AtMainBox act={actOf(opened?.box)}>
+          {opened && <InstallForm key={aside.open} found={opened} places={places} install={install} />}
+        </AtMainBox>
       </Aside>
     ),
   };

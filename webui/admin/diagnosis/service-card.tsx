@@ -17,6 +17,7 @@ import {
   IconScan,
   IconTicket,
 } from "@tabler/icons-react";
+import type { MainBoxAct } from "#features/cluster/routes.ts";
 import type { ServiceName, ServiceView } from "#features/diagnosis/routes/services.ts";
 import { useAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
@@ -27,6 +28,7 @@ import { formatRecent } from "#words/recent.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Slot } from "../parts/frame/slots.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 import { findSettingLink } from "../parts/settings/setting-links.ts";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
@@ -58,6 +60,14 @@ export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
   scans: { Icon: IconScan, at: "/admin/scans", turnOnAt: "/admin/scans?add=1" },
   "print-room": { Icon: IconBook2, at: "/admin/orders", turnOnAt: "/admin/orders?add=1" },
   updates: { Icon: IconRefresh, at: thisBoxUrl },
+};
+
+/** The services whose test needs a secret that an ordinary box may lack. */
+export const testActs: Readonly<Partial<Record<ServiceName, MainBoxAct>>> = {
+  directory: "directory-test",
+  "sign-in": "sign-in-test",
+  "mail-to-print": "mailbox-test",
+  backup: "nightly-backup",
 };
 
 const tones = { ready: "ready", advice: "waiting", needs: "needs", off: "unknown" } as const;
@@ -101,9 +111,11 @@ export function ServiceCard({
         name !== "print-room" &&
         name !== "vouchers" &&
         name !== "copiers" && (
-          <ActionButton action={trial} size="xs">
-            {say(`service.${name}.test`)}
-          </ActionButton>
+          <AtMainBox act={testActs[name]}>
+            <ActionButton action={trial} size="xs">
+              {say(`service.${name}.test`)}
+            </ActionButton>
+          </AtMainBox>
         )}
       {(name === "scans" || name === "updates") && <SettingGroupLink group={name} />}
       <TaskLink at={at} label={say(fix === at ? "service.fix" : "service.change")} />

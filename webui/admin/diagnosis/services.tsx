@@ -15,12 +15,13 @@ import { useApi } from "#shared/queries.ts";
 import { optionalTabs, type TabTopic } from "#words/place-kinds.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { moneyTopics, topicUrls } from "../parts/frame/tab-topics.ts";
+import { useIsElsewhere } from "../parts/main-box.tsx";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
 import { RestartOffer } from "../parts/settings/restart.tsx";
 import classes from "../parts/task-card.module.css";
 import { QuietLine, TaskCard, TaskLink } from "../parts/task-card.tsx";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
-import { ServiceCard, servicePlaces } from "./service-card.tsx";
+import { ServiceCard, servicePlaces, testActs } from "./service-card.tsx";
 
 /**
  * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its
@@ -38,7 +39,8 @@ function Services() {
   const { data, error, refetch } = useApi("GET /api/v1/services", { refetchInterval: slowPollMs });
   const { data: settings } = useQuery(settingsQuery);
   const on = data?.services.filter(({ state }) => state !== "off") ?? [];
-  const testable = on.filter(({ canTest }) => canTest);
+  const isElsewhere = useIsElsewhere();
+  const testable = on.filter(({ name, canTest }) => canTest && !isElsewhere(testActs[name]));
   const testAll = useAction(() =>
     Promise.all(testable.map(({ name }) => testService(name).finally(() => void refetch()))),
   );

@@ -11,6 +11,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { defined } from "#words/defined.ts";
 import { googleDirectoryScopes } from "#words/problems/cloud-permissions.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/settings/cloud-secrets.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
 import { RegistrationSteps, SignInSteps } from "./source-cloud-steps.tsx";
@@ -62,7 +63,9 @@ export function CloudFields({ source, domains, ...props }: Props) {
       {(["only", "except"] as const).map((field) => (
         <ChoiceInput key={field} field={field} {...bind(field)} />
       ))}
-      <TrialButton action={trial} disabled={!isFilled} />
+      <AtMainBox act={source === undefined || password.value ? undefined : "directory-test"}>
+        <TrialButton action={trial} disabled={!isFilled} />
+      </AtMainBox>
       {trial.data && <SampleUsers trial={trial.data} />}
       <ScheduleFields {...bind("schedule")} />
       <AdvancedSection>

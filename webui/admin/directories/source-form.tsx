@@ -20,6 +20,7 @@ import { UploadButton } from "../parts/inputs/file-inputs.tsx";
 import { titleToStore } from "../parts/inputs/name-input.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { splitList } from "../parts/lists/split-list.ts";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { DirectoryFields, newDirectory } from "./source-directory.tsx";
@@ -230,7 +231,9 @@ function ListForm({ source, done }: Props) {
           done={() => done(source ? undefined : name)}
         />
       ) : (
-        <ListFileButton isDisabled={name === ""} choose={setList} />
+        <AtMainBox act="directory-run">
+          <ListFileButton isDisabled={name === ""} choose={setList} />
+        </AtMainBox>
       )}
       <TextField
         {...labelled("source.file")}

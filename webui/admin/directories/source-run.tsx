@@ -12,6 +12,7 @@ import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { collatorOf } from "#shared/tables/table-view.ts";
 import { RowProblems, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 /**
@@ -42,6 +43,8 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
   const words = useWords();
   const { say } = words;
   const { run } = source;
+  const isElsewhere = useIsElsewhere();
+  const mayPreview = source.kind !== "cloud" || !isElsewhere("directory-test");
   const isRunning = run !== undefined && run.endedAt === undefined;
   const sync = useApiAction("POST /api/v1/sources/{source}/runs", {
     params: { source: source.name },
@@ -73,20 +76,24 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
       )}
       <LastRunRejections source={source} />
       <Group gap="xs">
-        <Button
-          variant="default"
-          leftSection={<IconRefresh aria-hidden />}
-          loading={sync.isPending || isRunning}
-          onClick={() => {
-            preview.reset();
-            sync.mutate();
-          }}
-        >
-          {say("source.read")}
-        </Button>
-        <ActionButton action={preview} leftSection={<IconListSearch aria-hidden />}>
-          {say("source.preview")}
-        </ActionButton>
+        <AtMainBox act="directory-run">
+          <Button
+            variant="default"
+            leftSection={<IconRefresh aria-hidden />}
+            loading={sync.isPending || isRunning}
+            onClick={() => {
+              preview.reset();
+              sync.mutate();
+            }}
+          >
+            {say("source.read")}
+          </Button>
+        </AtMainBox>
+        {mayPreview && (
+          <ActionButton action={preview} leftSection={<IconListSearch aria-hidden />}>
+            {say("source.preview")}
+          </ActionButton>
+        )}
       </Group>
       {preview.isPending && <PreviewSpinner />}
       <ProblemNotice error={sync.error ?? preview.error} />
@@ -172,12 +179,14 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
           {say("source.brake.hint")} {say("source.brake.credit")}
         </Text>
         {left && <NameList {...left} />}
-        <Group gap="xs">
-          {!left && <ActionButton action={preview}>{say("source.brake.who")}</ActionButton>}
-          <ActionButton action={confirmClosure} c="var(--quoin-danger)">
-            {say("source.brake.yes", { n: leavers })}
-          </ActionButton>
-        </Group>
+        <AtMainBox act="directory-run">
+          <Group gap="xs">
+            {!left && <ActionButton action={preview}>{say("source.brake.who")}</ActionButton>}
+            <ActionButton action={confirmClosure} c="var(--quoin-danger)">
+              {say("source.brake.yes", { n: leavers })}
+            </ActionButton>
+          </Group>
+        </AtMainBox>
         <ProblemNotice error={preview.error ?? confirmClosure.error} />
       </Stack>
     </Alert>

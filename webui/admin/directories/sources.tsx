@@ -16,6 +16,7 @@ import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { topicUrls, useHiddenTabs } from "../parts/frame/tab-topics.ts";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
@@ -78,12 +79,14 @@ function SourceAside({
   if (source && doubt)
     return (
       <Aside title={say("source.doubt.title")} close={leave}>
-        <SourceQuestion
-          key={keyOf(doubt)}
-          source={source}
-          doubt={doubt}
-          postpone={() => setPostponed([...postponed, keyOf(doubt)])}
-        />
+        <AtMainBox act="directory-run">
+          <SourceQuestion
+            key={keyOf(doubt)}
+            source={source}
+            doubt={doubt}
+            postpone={() => setPostponed([...postponed, keyOf(doubt)])}
+          />
+        </AtMainBox>
       </Aside>
     );
   return (

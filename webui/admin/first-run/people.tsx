@@ -13,6 +13,7 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload } from "../parts/lists/list-upload.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { SchoolGroupsContext } from "../parts/school-groups.ts";
 import { SlipsForm, SlipsGiven } from "../parts/slips-form.tsx";
 import { AddAccountForm } from "../people/add-account.tsx";
@@ -29,7 +30,14 @@ export function PeopleStep(props: StepProps) {
   const isStaffOnly = placePresets[props.choice.kind].audience === "none";
   const [source] = sources;
   return (way ?? (source ? "directory" : "list")) === "directory" ? (
-    <DirectoryStep source={source} isStaffOnly={isStaffOnly} back={() => setWay("list")} next={props.next} />
+    <AtMainBox act="directory-run">
+      <DirectoryStep
+        source={source}
+        isStaffOnly={isStaffOnly}
+        back={() => setWay("list")}
+        next={props.next}
+      />
+    </AtMainBox>
   ) : (
     <ListsStep {...props} isStaffOnly={isStaffOnly} connect={() => setWay("directory")} />
   );

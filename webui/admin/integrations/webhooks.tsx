@@ -12,6 +12,7 @@ import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 
 const topics = ["jobs", "money"] as const;
 
@@ -76,6 +77,7 @@ function WebhookSection({ hook }: { readonly hook: WebhookView }) {
     body: delivery === undefined ? {} : { delivery },
   }));
   const remove = useApiAction("DELETE /api/v1/webhooks/{hook}", { params });
+  const isElsewhere = useIsElsewhere()("webhook-test");
   const { failure, last } = hook;
   const describeFailure = ({
     status,
@@ -106,9 +108,11 @@ function WebhookSection({ hook }: { readonly hook: WebhookView }) {
         </Text>
       )}
       <Group>
-        <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate(undefined)}>
-          {say("hook.test")}
-        </Button>
+        <AtMainBox act="webhook-test">
+          <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate(undefined)}>
+            {say("hook.test")}
+          </Button>
+        </AtMainBox>
         <ActionButton action={remove} size="xs" c="var(--quoin-danger)">
           {say("hook.remove")}
         </ActionButton>
@@ -128,14 +132,16 @@ function WebhookSection({ hook }: { readonly hook: WebhookView }) {
             <RelativeTime at={at} />
             <Text c="dimmed">HTTP {status}</Text>
           </Group>
-          <Button
-            size="xs"
-            variant="subtle"
-            loading={send.isPending && send.variables === id}
-            onClick={() => send.mutate(id)}
-          >
-            {say("hook.again")}
-          </Button>
+          {!isElsewhere && (
+            <Button
+              size="xs"
+              variant="subtle"
+              loading={send.isPending && send.variables === id}
+              onClick={() => send.mutate(id)}
+            >
+              {say("hook.again")}
+            </Button>
+          )}
         </Group>
       ))}
       <ProblemNotice error={send.error ?? remove.error} />

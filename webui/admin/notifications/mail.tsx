@@ -13,6 +13,7 @@ import { Hint, PendingPage, ProblemNotice, StatusBadge } from "#shared/layout/st
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { SettingGroup } from "../parts/settings/setting-group.tsx";
 import { SettingGroupLink, SettingLink } from "../parts/settings/setting-link.tsx";
 import { OAuthForm } from "./mail-oauth-form.tsx";
@@ -185,7 +186,9 @@ function Reading({
           <Text className="wraps">
             {mailbox.user} · {mailbox.server}
           </Text>
-          <ActionRow action={trial}>{say("mail.mailbox.try")}</ActionRow>
+          <AtMainBox act="mailbox-test">
+            <ActionRow action={trial}>{say("mail.mailbox.try")}</ActionRow>
+          </AtMainBox>
           {sentence !== undefined && (
             <Text role="status" className="wraps">
               {sentence}

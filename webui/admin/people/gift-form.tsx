@@ -12,6 +12,7 @@ import { useApi } from "#shared/queries.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
 
@@ -41,6 +42,7 @@ export function GiftForm({ to, done }: FormProps) {
       onSubmit={() => isReady && give.mutate({ ...gift, until: cost.until, shown: cost.total, reason })}
     >
       <Text c="dimmed">{say("origin.offered.hint")}</Text>
+      <AtMainBox act="approval" />
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say("acts.users.each")}

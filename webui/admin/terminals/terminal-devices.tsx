@@ -11,13 +11,14 @@ import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { placesQuery } from "../parts/queries.ts";
 import { AddPaymentDevice } from "./add-payment-device.tsx";
 import { addressDevice, describeDevice } from "./device-names.ts";
 import { PaymentDevice } from "./payment-device.tsx";
 import { ReaderProfile } from "./reader-profile.tsx";
-import { TerminalBox, useBoxChoice, useBoxes } from "./terminal-box.tsx";
+import { TerminalBox, useBoxChoice, useBoxes, useDeviceAct } from "./terminal-box.tsx";
 
 interface Props {
   readonly terminal: SiteTerminal;
@@ -25,6 +26,7 @@ interface Props {
 
 export function TerminalDevices({ terminal }: Props) {
   const { say } = useWords();
+  const act = useDeviceAct()(terminal.box);
   return (
     <Section title={say("admin.terminal.devices")}>
       <TerminalBox terminal={terminal} />
@@ -32,10 +34,12 @@ export function TerminalDevices({ terminal }: Props) {
       {terminal.devices.map((device) => (
         <DeviceRecord key={`${device.box} ${device.name}`} terminal={terminal} device={device} />
       ))}
-      <Allowed to="money.shown">
-        <AddPaymentDevice terminal={terminal} />
-      </Allowed>
-      <NetworkReaderForm terminal={terminal} />
+      <AtMainBox act={act}>
+        <Allowed to="money.shown">
+          <AddPaymentDevice terminal={terminal} />
+        </Allowed>
+        <NetworkReaderForm terminal={terminal} />
+      </AtMainBox>
     </Section>
   );
 }
@@ -52,7 +56,9 @@ export function DeviceRecord({ terminal, device }: Props & { readonly device: Si
   useQuery({ ...placesQuery, refetchInterval: trialPollMs });
   const box = useBoxes().find(({ id }) => id === device.box);
   const [heardBefore] = useState(heardAt);
-  const mayChange = usePermissions()("equipment.change") && !terminal.shared && state !== "unknown";
+  const isElsewhere = useIsElsewhere()(useDeviceAct()(device.box));
+  const mayChange =
+    usePermissions()("equipment.change") && !terminal.shared && state !== "unknown" && !isElsewhere;
   const address = addressDevice(terminal, device);
   const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", address);
   return (

@@ -32,7 +32,6 @@ export const boxes = {
   "boxes.acts": "What can be done",
   "boxes.back": "Back",
   "boxes.cut-off.waits": "Boxes can be added or replaced once the connection is back.",
-  "boxes.observes": "To manage the cluster, open the console of a main box.",
 
   "boxes.begin": "Start a cluster with this box",
   "box.figure.unknown": "Unknown",

@@ -36,7 +36,6 @@ export const boxes: Translation<typeof english> = {
   "boxes.acts": "Ce qu'on peut faire",
   "boxes.back": "Retour",
   "boxes.cut-off.waits": "L'ajout et le remplacement de boîtiers attendent le retour de la connexion.",
-  "boxes.observes": "Pour gérer l'ensemble, ouvrez la console d'un boîtier principal.",
 
   "boxes.begin": "Commencer un ensemble ici",
   "box.figure.unknown": "Inconnu",

@@ -1,6 +1,5 @@
 // Describes and tests the services for directories, sign-in, guests, vouchers and online payment.
 
-import { isSecretElsewhere } from "#access/record-secrets.ts";
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { money } from "#domain/money/money.ts";
 import type { Source } from "#domain/people/user-source.ts";
@@ -64,7 +63,6 @@ export const directory: ServiceEntry<DiagnosisContext> = {
     if (sources.length === 0) return undefined;
     return {
       setup: sources,
-      needsVoter: sources.some((source) => isSecretElsewhere(context, source)),
       run: () =>
         tryEach(
           sources,
@@ -100,7 +98,6 @@ export const signIn: ServiceEntry<DiagnosisContext> = {
     if (providers.length === 0) return undefined;
     return {
       setup: providers.map(({ name, address, client, secret }) => [name, address, client, secret]),
-      needsVoter: providers.some((provider) => isSecretElsewhere(context, provider)),
       run: () =>
         tryEach(
           providers,

@@ -39,8 +39,6 @@ export interface TrialCard {
 interface TestPlan {
   /** The settings under test. The box shows a stored result only while they are unchanged. */
   readonly setup: unknown;
-  /** The test needs a secret that this box is not given. */
-  readonly needsVoter?: boolean;
   /** `by` is whoever asked for the test. */
   readonly run: (by: Actor, card?: TrialCard) => Promise<TestOutcome>;
 }

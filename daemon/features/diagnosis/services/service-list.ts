@@ -4,7 +4,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import { isAmong } from "#words/finding-codes.ts";
 import { toFullLanguage } from "#words/index.ts";
 import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
@@ -40,7 +40,6 @@ export async function testService(
   const entry = entryOf(context, name);
   const plan = entry.isOn(context) ? entry.planTest(context) : undefined;
   if (!plan) return badInput("name", "nothing-to-test");
-  if (plan.needsVoter) return refuse("box-observes");
   const setup = hashSetup(context, plan.setup);
   let read: ServiceFact[] | undefined;
   await context.testResults.record(

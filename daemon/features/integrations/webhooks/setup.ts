@@ -2,7 +2,7 @@
 
 import { isSecretElsewhere } from "#access/record-secrets.ts";
 import type { Actor } from "#domain/access/actor.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Webhook } from "#domain/reports/webhook.ts";
 import type { Call } from "#http/handler.ts";
 import { uuidv7 } from "#runtime/random.ts";
@@ -56,7 +56,6 @@ export async function sendWebhookNow(
 ) {
   const hook = context.accounting.query({ name: "webhooks" }).find(({ id }) => id === name);
   if (!hook) return notFound("webhook", name);
-  if (isSecretElsewhere(context, hook)) return refuse("box-observes");
   const event = delivery === undefined ? buildTestEvent(context) : rebuildEvent(context, hook, delivery);
   if (isRefusal(event)) return event;
   const { url, secret } = openReceiver(context, hook);

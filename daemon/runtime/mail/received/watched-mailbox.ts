@@ -17,6 +17,12 @@ interface MailboxParts {
   readonly log: Pick<Log, "warn">;
 }
 
+type MailboxState = AccountState & {
+  readonly server: string;
+  readonly user: string;
+  readonly isReadElsewhere?: true;
+};
+
 export class WatchedMailbox {
   readonly #parts: MailboxParts;
   readonly #health: AccountHealth;
@@ -30,9 +36,11 @@ export class WatchedMailbox {
   }
 
   /** Returns undefined if the settings name no mailbox. */
-  state(): (AccountState & { readonly server: string; readonly user: string }) | undefined {
+  state(): MailboxState | undefined {
     const account = findMailbox(this.#parts.config);
-    return account && { server: account.server, user: account.user, ...this.#health.stateOf(account) };
+    if (!account) return undefined;
+    const state = { server: account.server, user: account.user, ...this.#health.stateOf(account) };
+    return this.#parts.isReadElsewhere?.() ? { ...state, isReadElsewhere: true } : state;
   }
 
   /** Runs `work` on the inbox. Returns its result, or why the mailbox could not be read. */

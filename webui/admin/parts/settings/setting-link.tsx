@@ -4,6 +4,7 @@ import type { Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { wizardUrl } from "../first-steps.ts";
+import { MainBoxLink } from "../main-box.tsx";
 import { usePermissions } from "../permissions.tsx";
 import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { findRefusalLink, findSettingLink } from "./setting-links.ts";
@@ -48,6 +49,11 @@ function LinkTo({ at }: { readonly at: string | undefined }) {
 /** Link to the setting that a text mentions. `after` is the translation key of that text. */
 export const SettingLink = ({ after }: { readonly after: string }) => <LinkTo at={findSettingLink(after)} />;
 
-export const RefusalLink = ({ problem }: { readonly problem: Problem }) => (
-  <LinkTo at={findRefusalLink(problem.code, problem.with)} />
-);
+export const RefusalLink = ({ problem }: { readonly problem: Problem }) =>
+  problem.code === "box-observes" ? (
+    <div>
+      <MainBoxLink />
+    </div>
+  ) : (
+    <LinkTo at={findRefusalLink(problem.code, problem.with)} />
+  );
