@@ -200,6 +200,8 @@ export const buildJustEndedView = (
   language: Language,
 ): JobView => ({
   ...buildCommonJobFields(core, job),
+  // The job's last record says why it waited.
+  reasons: [],
   held: false,
   ...outcome,
   ...describeDoubt(core, { job: job.id, ...defined({ reservation: job.reservation, review }) }, language),

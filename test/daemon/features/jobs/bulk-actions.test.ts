@@ -46,6 +46,14 @@ test("an operator can reassign, move, release or delete several jobs in one requ
   assert.equal(again.json.failed.length, 1);
 });
 
+test("a deleted job no longer says that it waits for its release", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = it.box.hold("one", await idOf(it, "ann"));
+  await post(it, "jobs", { jobs: [id], what: { act: "delete" } });
+  const { state, reasons } = (await requestApi(it.socket, "GET", `/api/v1/jobs/${id}`)).json;
+  assert.deepEqual({ state, reasons }, { state: "canceled", reasons: [] });
+});
+
 test("undoing a bulk deletion restores jobs, and reports those already destroyed", async () => {
   await using it = await startFurnishedApi();
   const ann = await idOf(it, "ann");
