@@ -372,7 +372,7 @@ export class BoxAccounting implements Accounting {
   }
 
   /** Rewrites the ended jobs that are still cached for clients. */
-  amendEndedJobs(change: (ended: EndedJob) => EndedJob): void {
+  amendEndedJobs(change: (ended: EndedJob) => EndedJob | undefined): void {
     this.#index.amendEnded(change);
   }
 

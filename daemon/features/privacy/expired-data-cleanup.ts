@@ -172,6 +172,7 @@ export class PrivacyUpkeep {
     await this.#parts.ledgerCaughtUp();
     const rows = await this.#deleteWords({ retention, erased, now });
     accounting.amendEndedJobs((ended) => {
+      if (ended.endedAt < daysAgo(now, retention.history)) return undefined;
       const title = ended.endedAt < daysAgo(now, retention.titles) ? "" : ended.job.title;
       const isOwn = erased.has(ended.job.sender.user, ended.endedAt);
       const sender = isOwn ? { ...ended.job.sender, address: "" } : ended.job.sender;

@@ -99,15 +99,24 @@ export class JobIndex {
       ...(row.restJob ? { restJob: row.restJob } : {}),
     });
     if (this.#isOwn(last)) this.#endedByNumber.set(last.number, last.id);
-    for (const [id, { job }] of this.#ended) {
+    for (const { job } of this.#ended.values()) {
       if (this.#ended.size <= maxEndedJobs) break;
-      this.#ended.delete(id);
-      if (this.#endedByNumber.get(job.number) === id) this.#endedByNumber.delete(job.number);
+      this.#forgetEnded(job);
     }
   }
 
-  amendEnded(change: (ended: EndedJob) => EndedJob): void {
-    for (const [id, ended] of this.#ended) this.#ended.set(id, change(ended));
+  /** A job for which `change` returns undefined is forgotten. */
+  amendEnded(change: (ended: EndedJob) => EndedJob | undefined): void {
+    for (const [id, ended] of this.#ended) {
+      const changed = change(ended);
+      if (changed) this.#ended.set(id, changed);
+      else this.#forgetEnded(ended.job);
+    }
+  }
+
+  #forgetEnded({ id, number }: Job): void {
+    this.#ended.delete(id);
+    if (this.#endedByNumber.get(number) === id) this.#endedByNumber.delete(number);
   }
 
   job(id: JobId): Job | undefined {

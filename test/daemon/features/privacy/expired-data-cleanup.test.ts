@@ -28,6 +28,7 @@ import { createLog } from "#runtime/logs/log.ts";
 import { openLogFiles } from "#runtime/logs/log-files.ts";
 import type { Command } from "#state/commands.ts";
 import { type BooksFixture, incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { buildDocumentFacts, jobOf } from "#test/daemon/state/school.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 
@@ -285,6 +286,21 @@ test("names are deleted from audit rows after a year and from money rows after t
   await place.upkeepAt(start + 370 * day);
   assert.deepEqual(new Set(names("top-up")), new Set([""]));
   assert.equal(books.verify().ok, true);
+  await place.close();
+});
+
+test("a box that has run for a year forgets the ended jobs whose names the ledger has deleted", async () => {
+  const place = await withZoe("remembered");
+  const { accounting } = place;
+  const job = jobOf("j1", buildDocumentFacts(2), "named", zoe);
+  await accounting.execute({ name: "accept-job", by: { kind: "box", name: "box" }, job });
+  await accounting.execute({ name: "cancel-job", by, job: job.id, reason: "old" });
+  await place.keep();
+  const readOwners = () => accounting.query({ name: "ended-jobs" }).map((ended) => ended.job.sender.user);
+  await place.upkeepAt(start + 360 * day);
+  assert.deepEqual(readOwners(), [zoe]);
+  await place.upkeepAt(start + 370 * day);
+  assert.deepEqual(readOwners(), []);
   await place.close();
 });
 
