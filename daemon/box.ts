@@ -27,6 +27,7 @@ import {
   runPendingRestore,
   startFeatures,
 } from "./features.ts";
+import type { Inspection } from "./printing/documents/inspect/inspector-pool.ts";
 import { startPrinting } from "./printing/start.ts";
 import { createCatchUp } from "./runtime/catch-up.ts";
 import { type Clock, systemClock } from "./runtime/clock.ts";
@@ -74,6 +75,10 @@ export interface BoxOptions extends ListenFlags {
   readonly hashCost?: HashCost;
   /** Replaces the machine's clock, for tests only. No flag, setting or environment variable sets it. */
   readonly time?: { readonly clock: Clock; readonly machine: MachineTime };
+  /** Inspectors that outlast the box, for tests that start many. No flag, setting or environment variable sets it. */
+  readonly inspection?: Inspection;
+  /** Shows a test the services and the state of each start. No flag, setting or environment variable sets it. */
+  readonly onOpened?: (core: StartupCore, replica: Engine["replica"]) => void;
 }
 
 export interface Box {
@@ -232,7 +237,7 @@ async function build(
   before?: RestartState,
 ): Promise<Box | "raised"> {
   const { settings, money, logFiles, restored } = parts;
-  const { data, hashCost } = options;
+  const { data, hashCost, inspection } = options;
   const { clock = systemClock, machine } = options.time ?? {};
   const next = createRestartControl(clock);
   const { waitSeconds } = settings.config.cluster;
@@ -247,15 +252,17 @@ async function build(
   if (!raising) await repeatErasuresAfterRestore(base);
   recordSettingChanges(engine, settings, { ...base, keys });
   await encryptStoredSecrets(base);
-  const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books: ledger.books });
+  const { books } = ledger;
+  const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books, inspection });
   shutdown.add("presence", prefetchAllowances(access, accounting, printing.spool, box));
   const catchUp = createCatchUp([() => printing.arrivals.caughtUp(), () => ledger.keeper.caughtUp()], clock);
   const core: StartupCore = { ...base, catchUp };
+  options.onOpened?.(core, engine.replica);
   const cluster = await openCluster({
     ...core,
     ...next.acts,
     engine,
-    books: ledger.books,
+    books,
     keys,
     rename: createRenamer(settings, box, clock),
     isInUse: () => money.moved() || accounting.query({ name: "jobs" }).length > 0,

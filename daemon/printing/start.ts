@@ -110,7 +110,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   });
   shutdown.add("releases", () => releases.close());
 
-  const inspection = startInspection(parts);
+  const inspection = parts.inspection ?? startInspection(parts);
   const reads = inspection.formats(); // not awaited yet, so that it runs while the spool is being checked
   shutdown.add("deletions", () => deletions.finish());
   const pools = new Pools({ accounting, releases, monitor });

@@ -69,6 +69,12 @@ export class ManualClock implements Clock {
     return this.#timers.size;
   }
 
+  /** Jumps ahead as a machine that sleeps does: each timer that fell due fires once, at the new time. */
+  leap(ms: number): void {
+    this.#now += ms;
+    this.advance(0);
+  }
+
   /** Advances the time, firing the timers that fall due in order. */
   advance(ms: number): void {
     const until = this.#now + ms;

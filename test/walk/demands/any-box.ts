@@ -1,0 +1,60 @@
+// A person cannot tell which box they are at. A connected ordinary box refuses only what the main box refuses too, and
+// a cut-off one says why it refuses. While the boxes reach each other, their books agree.
+import { isDeepStrictEqual } from "node:util";
+import { systemClock } from "#runtime/clock.ts";
+import type { Demand } from "../demand.ts";
+import type { Site } from "../site.ts";
+import { isDone, isRequest, type Json } from "../steps.ts";
+import { readLedger } from "./totals.ts";
+
+/** At the main box these would be another screen, visitor or machine, and so another request. */
+const localCallers = ["kiosk", "visitor", "owner"];
+/** What these name stands at one box. */
+const localThings = /\/(terminals|tills|report-files)\//;
+const maxLooks = 50;
+
+const isForMainBox = (_route: string): boolean => false;
+
+async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
+  const { users } = await site.read("GET /users", {}, callers);
+  return {
+    rows: (await readLedger(site, callers)).map(({ id }) => id).sort(),
+    balances: users.map(({ login, balance }: Json) => `${login} ${balance}`),
+    isSound: (await site.read("GET /ledger/verification", {}, callers)).ok,
+  };
+}
+
+export const anyBox: Demand = {
+  watch: (site, action, complain) => async (answer) => {
+    if (site.place === "alone" || !isRequest(action) || isDone(answer)) return;
+    const { as, route } = action;
+    const { code, detail } = answer.json;
+    if (site.isCut) {
+      if (!detail || code === "store-ambiguous")
+        complain(`${route} is refused without its reason while cut off`, answer.json);
+      return;
+    }
+    if (localCallers.includes(as) || localThings.test(route) || isForMainBox(route) || code === "bad-input")
+      return;
+    const atMain = await site.insist(action, site.mainCallers);
+    if (isDone(atMain) || (code !== atMain.json.code && !atMain.json.code.startsWith("approval-")))
+      complain(`${route} is refused as ${code} only at an ordinary box`, {
+        detail,
+        atMain: atMain.json.code ?? atMain.status,
+      });
+  },
+  async audit(site, complain) {
+    if (site.place === "alone" || site.isCut) return;
+    // A box copies the other's rows a moment later.
+    for (let looks = 1; ; looks++) {
+      const [here, there] = [await readBooks(site, site.callers), await readBooks(site, site.mainCallers)];
+      if (here.isSound && isDeepStrictEqual(here, there)) return;
+      if (looks === maxLooks)
+        return complain(
+          "the books of the two boxes differ",
+          [here, there].map((books) => ({ ...books, rows: books.rows.length })),
+        );
+      await systemClock.sleep(100);
+    }
+  },
+};

@@ -1,0 +1,111 @@
+// A total is the sum of the rows behind it. The ledger's rows are added up here, without the product's code.
+import { sumBy } from "#domain/sum.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { Complain, Demand } from "../demand.ts";
+import type { Site } from "../site.ts";
+import type { Json } from "../steps.ts";
+
+/** In these reports every job stands in exactly one line. */
+const reports = ["users", "printers", "departments", "activities"];
+const daysCompared = 90;
+
+export const readLedger = async (site: Site, callers = site.callers): Promise<Json[]> =>
+  (await site.read("GET /ledger/rows", {}, callers)).lines;
+
+const sumLegs = (rows: readonly Json[], isCounted: (account: string) => boolean): number =>
+  sumBy(
+    rows.flatMap(({ legs = [] }) => legs),
+    (leg: Json) => (leg.currency === "money" && isCounted(leg.account) ? leg.amount : 0),
+  );
+
+const createCheck = (complain: Complain) => (what: string, shown: number, sum: number, about?: unknown) => {
+  if (shown !== sum) complain(`${what} is not the sum of its rows`, { shown, sum, about });
+};
+
+async function checkBalances(site: Site, rows: readonly Json[], complain: Complain): Promise<void> {
+  const check = createCheck(complain);
+  for (const { id, login, balance, own, debt = 0, grants } of (await site.read("GET /users")).users) {
+    check(
+      "a balance",
+      balance,
+      sumLegs(rows, (account) => account === `user.${id}`),
+      login,
+    );
+    check("a balance by its parts", balance, own - debt + sumBy(grants, ({ amount }: Json) => amount), login);
+    if (!rows.some(({ user, legs }) => legs && user === id)) continue;
+    const statement = await site.read("GET /ledger/statements/{login}", {
+      params: { login },
+      query: { limit: 1_000 },
+    });
+    check(
+      "a statement's balance",
+      balance,
+      sumBy(statement.rows, ({ amount }: Json) => amount),
+      login,
+    );
+  }
+  for (const { kind, name, balance } of (await site.read("GET /budgets")).budgets)
+    check(
+      "a budget's balance",
+      balance,
+      sumLegs(rows, (account) => account.endsWith(`${kind}.${encodeURIComponent(name.toLowerCase())}`)),
+      name,
+    );
+  for (const route of ["GET /debts", "GET /pay-outs"]) {
+    const { people, total } = await site.read(route);
+    check(
+      `the total of ${route}`,
+      total,
+      sumBy(people, ({ amount }: Json) => amount),
+    );
+  }
+}
+
+async function checkPeriod(site: Site, ledger: readonly Json[], complain: Complain): Promise<void> {
+  const check = createCheck(complain);
+  const { days } = await site.read("GET /overview", { query: { days: daysCompared } });
+  const query = { from: days[0]?.day ?? site.dayOf(site.now - daysCompared * dayMs), to: site.dayOf() };
+  const rows = ledger.filter(({ at }) => site.dayOf(at) >= query.from);
+  const pages = sumBy(rows, ({ kind, service, impressions }) =>
+    kind === "job" && service !== "scan" ? impressions : 0,
+  );
+  const charged = sumLegs(rows, (account) => account === "revenue");
+  check(
+    "the overview's pages",
+    sumBy(days, ({ mono, color }: Json) => mono + color),
+    pages,
+  );
+  check(
+    "the overview's charges",
+    sumBy(days, (day: Json) => day.charged),
+    charged,
+  );
+  for (const report of reports) {
+    const {
+      columns,
+      rows: lines,
+      total,
+    } = await site.read("GET /reports/{report}", { params: { report }, query });
+    const figures = columns.filter(({ kind }: Json) => kind !== "text");
+    for (const [n, { key, kind }] of figures.entries()) {
+      if (kind === "count" || kind === "money")
+        check(
+          `${key} in the report ${report}`,
+          total.values[n] ?? 0,
+          sumBy(lines, ({ values }: Json) => values[n] ?? 0),
+        );
+      if (key === "total") check(`the pages of the report ${report}`, total.values[n], pages);
+      if (key === "charged") check(`the charges of the report ${report}`, total.values[n], charged);
+    }
+  }
+}
+
+export const totals: Demand = {
+  async audit(site, complain) {
+    // A cut-off box adds its journal to what it shows, and has it in no ledger yet.
+    if (site.isCut) return;
+    const rows = await readLedger(site);
+    await checkBalances(site, rows, complain);
+    await checkPeriod(site, rows, complain);
+  },
+};

@@ -1,0 +1,48 @@
+// No list is cut without saying so, and its pages together are the whole list. Any route with a `limit` is tried.
+import type { Demand } from "../demand.ts";
+import { fieldsOf, findRoute, isReading } from "../routes.ts";
+import { isDone, isRequest, type Json } from "../steps.ts";
+
+const pageSize = 2;
+const maxPages = 6;
+
+/** An answer says that there is more by a cursor, a mark, or a count above its rows. */
+const saysMore = (page: Json, shown: number): boolean =>
+  page.next !== undefined ||
+  page.more === true ||
+  page.left > 0 ||
+  (page.total ?? page.outline?.found) > shown;
+
+export const wholeLists: Demand = {
+  watch: (site, action, complain) => async (answer) => {
+    if (!isRequest(action) || !isReading(action.route) || !isDone(answer)) return;
+    const { route } = action;
+    const parameters = fieldsOf(route, "query");
+    // The log grows by being read.
+    if (!("limit" in parameters) || route === "GET /log" || findRoute(route)?.file) return;
+    const read = async (more: object): Promise<Json> =>
+      (await site.perform({ ...action, query: { ...action.query, ...more } })).json;
+    const whole = await read({ limit: Math.min(100, parameters["limit"]?.maximum ?? 100) });
+    let page = await read({ limit: pageSize });
+    const field = Object.keys(whole).find(
+      (key) => Array.isArray(whole[key]) && whole[key].length > page[key]?.length,
+    );
+    if (field === undefined) return;
+    if (!saysMore(page, page[field].length)) complain(`${route} is cut without saying so`, Object.keys(page));
+    if (typeof whole.total === "number" && whole.total !== page.total)
+      complain(`${route} has a total that depends on the page`, [whole.total, page.total]);
+    const cursor = ["after", "before"].find((name) => name in parameters);
+    if (cursor === undefined || page.next === undefined) return;
+    const rows = [...page[field]];
+    for (let n = 1; n < maxPages && page.next !== undefined; n++) {
+      page = await read({ limit: pageSize, [cursor]: page.next });
+      rows.push(...(page[field] ?? []));
+    }
+    const expected = page.next === undefined ? whole[field] : whole[field].slice(0, rows.length);
+    if (JSON.stringify(rows) !== JSON.stringify(expected))
+      complain(`the pages of ${route} are not the whole list`, {
+        rows: rows.length,
+        expected: expected.length,
+      });
+  },
+};

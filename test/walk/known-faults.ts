@@ -1,0 +1,6 @@
+// Faults of the product that the walk has found and that are not mended yet. A walk reports them and goes on.
+
+/** By the kind of the fault, as the walk names it. */
+const knownFaults: readonly (readonly [kind: RegExp, what: string])[] = [];
+
+export const isKnown = (kind: string): boolean => knownFaults.some(([known]) => known.test(kind));

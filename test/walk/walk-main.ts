@@ -1,0 +1,105 @@
+// `npm run walk`: walks lives from seeds, or replays a file of steps. The boxes' log goes to stderr.
+import { readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { minuteMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { prepareGround } from "./ground.ts";
+import { isKnown } from "./known-faults.ts";
+import type { Life } from "./life.ts";
+import { plants } from "./plants.ts";
+import { aimFromSeed, type Conditions, demandOf, replay, shrinkFault, walkFromSeed } from "./runs.ts";
+import type { Place } from "./site.ts";
+import { describeAction } from "./steps.ts";
+import { neverSucceeding } from "./unwalked.ts";
+import { walkedRoutes } from "./walker.ts";
+
+const { values: options } = parseArgs({
+  options: {
+    /** The first seed. Further lives take the next ones. */
+    seed: { type: "string", default: "1" },
+    lives: { type: "string", default: "1" },
+    /** Begins new lives for this long. */
+    minutes: { type: "string", default: "0" },
+    steps: { type: "string", default: "1000" },
+    at: { type: "string", default: "alone" },
+    /** The most replays that are spent on shrinking a fault. */
+    replays: { type: "string", default: "150" },
+    replay: { type: "string" },
+    /** First replays the planted faults of the place, and fails if one is not found. */
+    plants: { type: "boolean", default: false },
+    /** Goes on after a fault, and reports each kind once. */
+    all: { type: "boolean", default: false },
+    /** Demands that every route succeeds, and spends up to so many further lives on those that have not. */
+    routes: { type: "string" },
+  },
+});
+
+const recorded = options.replay && JSON.parse(readFileSync(options.replay, "utf8"));
+const conditions: Conditions = { ground: prepareGround(), place: (recorded?.at ?? options.at) as Place };
+const reported = new Set<string>();
+const refusals = new Map<string, string>();
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+async function report(life: Life, name: string): Promise<void> {
+  for (const [route, refusal] of life.routes) if (refusals.get(route) !== "") refusals.set(route, refusal);
+  for (const fault of life.faults) {
+    if (reported.has(fault.kind)) continue;
+    reported.add(fault.kind);
+    say(`${isKnown(fault.kind) ? "known" : "FAULT"} ${fault.kind} (${name}, step ${fault.after})`);
+    if (isKnown(fault.kind)) continue;
+    process.exitCode = 1;
+    const steps = await shrinkFault(conditions, life, fault, Number(options.replays));
+    const file = join(tmpdir(), `quoin-walk-${name.replace(/\W+/g, "-")}-${reported.size}.json`);
+    writeFileSync(file, JSON.stringify({ at: conditions.place, steps }, undefined, 1));
+    say(`  ${fault.evidence}`);
+    for (const step of steps.slice(steps.length > 40 || options.replays === "0" ? -1 : 0))
+      say(`  ${step.n}. ${describeAction(step)}`);
+    say(`  ${steps.length} steps: npm run walk -- --replay ${file}`);
+  }
+}
+
+const listLacking = (): string[] =>
+  walkedRoutes.filter((route) => refusals.get(route) !== "" && !(route in neverSucceeding));
+
+/** Gives the routes that have not succeeded yet some lives of their own, and then fails for those that still have not. */
+async function demandEveryRoute(): Promise<void> {
+  for (let n = 0; n < Number(options.routes) && listLacking().length > 0; n++) {
+    const seed = Number(options.seed) + n;
+    await report(await aimFromSeed(conditions, seed, listLacking()), `routes ${seed}`);
+  }
+  for (const route of listLacking()) {
+    say(`FAULT ${route} never succeeded (${refusals.get(route)})`);
+    process.exitCode = 1;
+  }
+}
+
+async function tryPlants(): Promise<void> {
+  for (const [name, { found, place = "alone", plant, actions }] of Object.entries(plants)) {
+    if (place !== conditions.place) continue;
+    const steps = actions.map((action, index) => ({ n: index + 1, ...action }));
+    const { faults } = await replay({ ...conditions, plant, only: demandOf(found) }, steps);
+    const isFound = faults.some(({ kind }) => kind.startsWith(found));
+    say(isFound ? `found ${name}` : `MISSED ${name}: ${JSON.stringify(faults)}`);
+    if (!isFound) process.exitCode = 1;
+  }
+}
+
+if (options.plants) await tryPlants();
+if (recorded) await report(await replay(conditions, recorded.steps), "replay");
+else {
+  const endAt = systemClock.monotonic() + Number(options.minutes) * minuteMs;
+  let steps = 0;
+  for (let n = 0; n < Number(options.lives) || systemClock.monotonic() < endAt; n++) {
+    const seed = Number(options.seed) + n;
+    const life = await walkFromSeed(conditions, seed, Number(options.steps), options.all);
+    steps += life.steps.length;
+    await report(life, `seed ${seed}`);
+    if (process.exitCode && !options.all) break;
+  }
+  if (options.routes) await demandEveryRoute();
+  const succeeded = [...refusals.values()].filter((refusal) => refusal === "").length;
+  say(`${steps} steps at ${conditions.place}: ${refusals.size} routes sent, ${succeeded} succeeded`);
+}
+process.exit();
