@@ -20,6 +20,7 @@ import type { Account } from "./domain/money/account.ts";
 import type { Row } from "./domain/money/ledger.ts";
 import type { Domains } from "./domain/people/login.ts";
 import { isRefusal, type RefusalCode } from "./domain/refusal.ts";
+import { findCallerProof } from "./runtime/caller-proof.ts";
 import { yieldToEventLoop } from "./runtime/event-loop.ts";
 import { Fault } from "./runtime/faults.ts";
 import { sendGuarded } from "./state/access/request-safeguards.ts";
@@ -38,14 +39,14 @@ import { type DecideLocally, startRehearsal } from "./state/storage/rehearsal.ts
 export interface Accounting {
   /**
    * Commits a command and returns its outcome. If the command is refused, the refusal is returned only after
-   * checking that the stored data it was based on has not changed. `browserToken` is the token of the
-   * requesting browser and is never stored. Throws a store-unavailable or store-ambiguous Fault.
+   * checking that the stored data it was based on has not changed. Within a request, the command goes
+   * with its caller's proof. Throws a store-unavailable or store-ambiguous Fault.
    */
-  execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>>;
+  execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N>>;
   /** Answers a query synchronously from this box's copy of the state. */
   query<N extends QueryName>(query: Query<N>): Answer<N>;
   /** Begins a rehearsal, whose commands are decided as real ones are, and stored nowhere. */
-  rehearse(browserToken?: string): Accounting;
+  rehearse(): Accounting;
   /**
    * Calls `listener` for every change committed from now on, and returns an unsubscribe function. The
    * listener must not throw or block.
@@ -59,18 +60,6 @@ export interface Accounting {
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
 }
-
-/** Wraps `accounting` so that every command carries the given browser token. */
-export const withBrowserToken = (accounting: Accounting, browserToken: string): Accounting => ({
-  execute: (command) => accounting.execute(command, browserToken),
-  query: (query) => accounting.query(query),
-  rehearse: () => accounting.rehearse(browserToken),
-  follow: (listener) => accounting.follow(listener),
-  rows: (limit) => accounting.rows(limit),
-  get revision() {
-    return accounting.revision;
-  },
-});
 
 /**
  * A ledger row that is committed to the store and waits there (in the outbox) to be copied to the ledger
@@ -196,10 +185,10 @@ export class BoxAccounting implements Accounting {
     this.#unfollow = deps.replica.follow((changes) => this.#apply(changes));
   }
 
-  async execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>> {
+  async execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N>> {
     try {
       const { outcome, revision } = await sendGuarded(command as Command, (guarded) =>
-        this.#deps.propose(guarded, browserToken),
+        this.#deps.propose(guarded, findCallerProof(command.by)),
       );
       // A refusal writes nothing, so there is no revision to wait for.
       if (isRefusal(outcome)) this.#deps.onRefusal?.(command as Command, outcome.refused);
@@ -218,7 +207,7 @@ export class BoxAccounting implements Accounting {
     return answerQuery(query, this.#reader);
   }
 
-  rehearse(browserToken?: string): Accounting {
+  rehearse(): Accounting {
     const { replica, booked = replica, decide } = this.#deps;
     assert(decide !== undefined, "a box that rehearses can decide");
     const rehearsal = startRehearsal(this.#reader, (key) => booked.get(key), decide);
@@ -228,10 +217,10 @@ export class BoxAccounting implements Accounting {
       execute: async <N extends CommandName>(command: Command<N>) => {
         turn = turn.then(yieldToEventLoop);
         await turn;
-        return rehearsal.execute(command as Command, browserToken) as Outcome<N>;
+        return rehearsal.execute(command as Command, findCallerProof(command.by)) as Outcome<N>;
       },
       query: (query) => answerQuery(query, rehearsal.reader),
-      rehearse: () => this.rehearse(browserToken),
+      rehearse: () => this.rehearse(),
       follow: () => () => undefined,
       rows: () => [],
       revision: this.revision,

@@ -4,6 +4,7 @@
 import type { Config } from "#config/index.ts";
 import type { Accounting, BoxAccounting } from "./accounting.ts";
 import type { LedgerReader } from "./books/ledger-reader.ts";
+import type { VoterActs } from "./boxes/voters/voter-acts.ts";
 import type { BoxRole } from "./domain/boxes/box.ts";
 import type { CutOff } from "./domain/boxes/offline-status.ts";
 import type { BoxId, UserId } from "./domain/ids.ts";
@@ -81,6 +82,8 @@ export interface Core {
   readonly indexed: Promise<void>;
   /** Tells whether this box is cut off from its cluster. */
   readonly cutOff: CutOff;
+  /** Has a voter do what an observer may not. Absent at a box that works alone. */
+  readonly voterActs?: VoterActs;
   readonly secrets: Pick<
     Secrets,
     | "cardIndex"

@@ -280,6 +280,7 @@ async function startBoxFeatures(
     signIn: earlier.signIn,
     printers: earlier.printers.printers,
     cardClaims: earlier.people.cardClaims,
+    pins: earlier.lists.pins,
     payments: earlier.payments.payments,
     copiers: earlier.copiers.copiers,
     panels: earlier.copiers.panels,

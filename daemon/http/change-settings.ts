@@ -21,7 +21,7 @@ export async function changeSettings(
   change: Omit<SettingsChange, "at">,
   language: Language,
 ): Promise<Refusal | undefined> {
-  const { settings, sharedSettings, accounting, clock, log } = core;
+  const { settings, sharedSettings, clock, log } = core;
   const refuseSettings = (errors: FieldsRefusal["errors"]): Refusal =>
     refuseFields(errors, findSettingLabel(settings.list(), errors[0]?.field, language));
   const before = (change.box ? await sharedSettings.of(change.box) : settings).list();
@@ -29,7 +29,7 @@ export async function changeSettings(
   const [masked] = Object.entries(values).find(([, text]) => text?.includes(credentialsMask)) ?? [];
   if (masked !== undefined)
     return refuseSettings([{ field: masked, detail: settingProblem(language, "type-again", {}) }]);
-  const refused = await settings.change({ ...change, values, accounting, at: clock.now() });
+  const refused = await settings.change({ ...change, values, at: clock.now() });
   if (refused?.problems)
     return refuseSettings(
       refused.problems.map((problem) => toFieldError(language, settings.list(), problem)),

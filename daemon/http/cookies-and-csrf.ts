@@ -1,7 +1,6 @@
 // Identifies browsers by their cookies (user sessions and kiosks), and checks the CSRF header of their
 // requests.
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { withBrowserToken } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
 import {
@@ -166,14 +165,8 @@ function findByCookie<T>(
   return token === undefined ? undefined : find(core.secrets.tokenHash(token));
 }
 
-/**
- * Attaches the browser's session token to the commands that the request issues. An observer (non-voting) box
- * forwards commands to a voting box, and the token is its only way to prove which user sent them.
- */
-export function withSessionToken(core: Core, request: BrowserRequest): Core {
-  const token = readCookie(request, "session");
-  return token === undefined ? core : { ...core, accounting: withBrowserToken(core.accounting, token) };
-}
+export const readSessionToken = (request: BrowserRequest): string | undefined =>
+  readCookie(request, "session");
 
 /**
  * Updates the session's last-seen time without delaying the request. If that fails, the next request tries

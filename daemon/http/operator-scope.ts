@@ -135,15 +135,13 @@ function scopeAccounting(accounting: Accounting, scope: OperatorScope): Accounti
     return found !== undefined && !isTillInScope(found.till, scope);
   };
   return {
-    execute: async (command, token) => {
+    execute: async (command) => {
       const till = tillNamedBy(command as Command);
-      return till !== undefined && isHidden(till)
-        ? notFound("till", till)
-        : accounting.execute(command, token);
+      return till !== undefined && isHidden(till) ? notFound("till", till) : accounting.execute(command);
     },
     query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),
-    rehearse: (token) => {
-      const rehearsed = accounting.rehearse(token);
+    rehearse: () => {
+      const rehearsed = accounting.rehearse();
       return scopeAccounting(rehearsed, buildScope({ accounting: rehearsed }, scope));
     },
     follow: (listener) => accounting.follow(listener),

@@ -4,7 +4,6 @@
 import { Readable } from "node:stream";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { ZodError } from "zod";
-import { withBrowserToken } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { callerNameOf, identityOf } from "#domain/access/actor.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
@@ -12,6 +11,7 @@ import { defined } from "#domain/defined.ts";
 import { type CommandId, requestCommandId } from "#domain/ids.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
+import { withCallerProof } from "#runtime/caller-proof.ts";
 import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
 import { type Language, say } from "#words/say.ts";
@@ -21,7 +21,7 @@ import {
   needsSecondFactor,
   passesCsrfCheck,
   readBrowserRequest,
-  withSessionToken,
+  readSessionToken,
 } from "./cookies-and-csrf.ts";
 import {
   accessProblem,
@@ -221,8 +221,7 @@ function mountRoute(
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
       const passphrase = route.sealed ? readPassphrase(request) : {};
-      const callerContext = method === "GET" ? context : withCallerToken(context, principal, request);
-      const scopedContext = restrictToCaller(callerContext, principal, permissionOf(request));
+      const scopedContext = restrictToCaller(context, principal, permissionOf(request));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
       // The console gives way to printing, after a start and during a release.
@@ -231,9 +230,7 @@ function mountRoute(
       await context.catchUp();
       const handle = (_: Core, admitted: Call<Route>) =>
         watchRequest(context, request).serve(() =>
-          handleAndAudit(withCallerToken(context, principal, request), route, admitted, () =>
-            endpoint.handle(scopedContext, admitted),
-          ),
+          handleAndAudit(context, route, admitted, () => endpoint.handle(scopedContext, admitted)),
         );
       const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
       const respond = async (): Promise<unknown> => {
@@ -243,9 +240,10 @@ function mountRoute(
         if (act !== undefined) reply.header(undoHeader, act);
         return answer;
       };
+      const respondWithProof = () => withCallerProof(caller.by, tokenOf(principal, request), respond);
       const answer = await (route.document && !route.hasOwnLimit
-        ? web.uploads.admit(identityOf(caller.by), request.raw, respond)
-        : respond());
+        ? web.uploads.admit(identityOf(caller.by), request.raw, respondWithProof)
+        : respondWithProof());
       if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(scopedContext, answer, language));
       if (route.file) return sendFile(reply, answer as FileAnswer);
       if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
@@ -254,15 +252,10 @@ function mountRoute(
   });
 }
 
-/**
- * Attaches the caller's API key or session token to the commands that the request issues. A box without a
- * vote in the cluster (an observer) forwards its commands to a voting box. The token is its only proof of who
- * sent them.
- */
-function withCallerToken(core: Core, principal: Principal, request: FastifyRequest): Core {
-  if (principal.kind === "key")
-    return { ...core, accounting: withBrowserToken(core.accounting, principal.token) };
-  return principal.kind === "person" ? withSessionToken(core, request) : core;
+/** Returns the API key or session token that the caller presented. */
+function tokenOf(principal: Principal, request: FastifyRequest): string | undefined {
+  if (principal.kind === "key") return principal.token;
+  return principal.kind === "person" ? readSessionToken(request) : undefined;
 }
 
 /** Limits a request to what its caller may read. `permission` is undefined on routes that are not for operators. */

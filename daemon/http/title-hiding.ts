@@ -55,12 +55,12 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
     messages: (messages, { user }) => (hidesTitlesOf(user) ? messages.map(withHiddenTitle) : messages),
   };
   return {
-    execute: (command, token) => accounting.execute(command, token),
+    execute: (command) => accounting.execute(command),
     query: <N extends QueryName>(query: Query<N>): Answer<N> => {
       const hide: TitledQueries[N] = titled[query.name as N];
       return hide ? hide(accounting.query(query), query) : accounting.query(query);
     },
-    rehearse: (token) => hideTitlesInState(accounting.rehearse(token), hidesTitlesOf),
+    rehearse: () => hideTitlesInState(accounting.rehearse(), hidesTitlesOf),
     follow: (listener) => accounting.follow(listener),
     rows: (limit) => accounting.rows(limit),
     get revision() {

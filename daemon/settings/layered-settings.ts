@@ -4,7 +4,6 @@
 
 import assert from "node:assert";
 import { basename, join } from "node:path";
-import type { Accounting } from "#accounting.ts";
 import {
   type Config,
   type ConfigProblem,
@@ -95,8 +94,6 @@ export interface SettingsChange extends Signed {
   readonly at: number;
   /** The box whose settings are meant, if not this one. */
   readonly box?: BoxId;
-  /** Sends commands with the request's session, by which an observer proves to the voters who is asking. */
-  readonly accounting?: Pick<Accounting, "execute">;
 }
 
 interface Sharing {

@@ -157,10 +157,7 @@ export class SharedSettings {
   }
 
   /** Makes one box's value of a setting the site's, or without a box confirms the site's. */
-  choose(
-    setting: string,
-    request: Pick<SettingsChange, "box" | keyof Signed | "accounting">,
-  ): Promise<Refusal | undefined> {
+  choose(setting: string, request: Pick<SettingsChange, "box" | keyof Signed>): Promise<Refusal | undefined> {
     return this.#enqueue(() => this.#write(request, (state) => planChoice(state, setting, request.box)));
   }
 
@@ -207,11 +204,7 @@ export class SharedSettings {
   }
 
   async #write(
-    {
-      accounting,
-      box = this.#parts.box,
-      ...author
-    }: Pick<SettingsChange, "box" | keyof Signed | "accounting">,
+    { box = this.#parts.box, ...author }: Pick<SettingsChange, "box" | keyof Signed>,
     plan: (state: SettingsInState) => Promise<SharedWrites | SettingsRefusal>,
   ): Promise<SettingsRefusal | undefined> {
     const { box: here, clock, findFixedCurrency } = this.#parts;
@@ -224,7 +217,7 @@ export class SharedSettings {
       if (isRefusal(writes)) return writes;
       if (writes.currency !== undefined && writes.currency !== (findFixedCurrency() ?? writes.currency))
         return refuse("currency-fixed");
-      const outcome = await (accounting ?? this.#parts).execute({
+      const outcome = await this.#parts.execute({
         name: "change-settings",
         by: this.#actorOf(author),
         ...writes,

@@ -15,6 +15,7 @@ import { LedgerRepair } from "#boxes/ledger/ledger-repair.ts";
 import { startLedgerReplication } from "#boxes/ledger/ledger-replication-timer.ts";
 import { createCutOffStatus, type EngineAccess, openEngineAccess } from "#boxes/offline-adapter.ts";
 import { followOtherClocks } from "#boxes/other-clocks.ts";
+import { VoterActs } from "#boxes/voters/voter-acts.ts";
 import type { StartupCore } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
@@ -142,11 +143,23 @@ export async function openCore(parts: CoreParts) {
     indexed: accounting.learnPeople(),
     books: createLedgerReader({ ...ledger, reporting, accounting }),
     cutOff: createCutOffStatus(access),
+    ...openVoterActs(engine, { ...base, accounting }),
     secrets,
     time,
     newId,
   };
   return { core, engine, access, ledger, failed, isClockRight, unwatched };
+}
+
+function openVoterActs(
+  { clustered, role, link }: Engine,
+  parts: Pick<StartupCore, "accounting" | "data" | "clock" | "random">,
+): Pick<StartupCore, "voterActs"> {
+  if (!clustered) return {};
+  const isCutOff = (): boolean => link().cutOffSince !== undefined;
+  return {
+    voterActs: new VoterActs({ ...parts, cluster: clustered, isObserver: role === "observer", isCutOff }),
+  };
 }
 
 /** No command is decided before the other boxes could contradict this one's clock. */

@@ -43,6 +43,7 @@ interface DiagnosisNeeds
     DiagnosisService,
     | "printers"
     | "cardClaims"
+    | "pins"
     | "payments"
     | "copiers"
     | "panels"

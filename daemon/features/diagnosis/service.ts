@@ -7,6 +7,7 @@ import type { OptionalTab } from "#domain/boxes/place-kind.ts";
 import type { BackupService } from "#features/backup/index.ts";
 import type { CopiersService } from "#features/copiers/index.ts";
 import type { DirectoriesService } from "#features/directories/index.ts";
+import type { ListsService } from "#features/lists/index.ts";
 import type { NetworkService } from "#features/network/index.ts";
 import type { PaymentsService } from "#features/payments/index.ts";
 import type { PeopleService } from "#features/people/index.ts";
@@ -32,6 +33,7 @@ export interface DiagnosisService
     Pick<NetworkService, "certificates" | "network" | "isHttpsReachable">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
+    Pick<ListsService, "pins">,
     Pick<PaymentsService, "payments">,
     Pick<CopiersService, "copiers" | "panels">,
     Pick<TerminalsService, "terminals">,

@@ -58,7 +58,7 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
     setUpFirstTerminal(context, body.printer, { by, language }),
 
   "POST /api/v1/first-run/test-print": async (context, { body, by, language, browser }) => {
-    const job = await submitTestPrint(context, body.login, { address: browser.address, language });
+    const job = await submitTestPrint(context, body.login, { address: browser.address, language, by });
     if (isRefusal(job)) return job;
     const refusal = body.printer && (await releaseTestPrint(context, job.id, body.printer, by));
     return refusal || { job: job.number };

@@ -11,7 +11,7 @@ import type { FirstRunContext } from "./service.ts";
 export async function submitTestPrint(
   context: FirstRunContext,
   login: string,
-  { address, language }: { readonly address: string; readonly language: Language },
+  { address, language, by }: { readonly address: string; readonly language: Language; readonly by: Actor },
 ): Promise<Job | Refusal> {
   const user = context.accounting.query({ name: "user-by-login", login });
   if (!user || user.closed) return notFound("user", login);
@@ -26,20 +26,35 @@ export async function submitTestPrint(
     document: context.testDocument(),
     declared: undefined,
   });
-  if (!isRefusal(job)) await context.refundTest({ job: job.id, reason: title, at: context.clock.now() });
-  return job;
+  if (isRefusal(job)) return job;
+  const refusal = await context.refundTest({ job: job.id, reason: title, by });
+  if (refusal?.refused !== "box-cut-off") {
+    if (refusal) context.log.warn("test print not refunded", { job: job.id, refused: refusal.refused });
+    return job;
+  }
+  await deleteTestPrint(context, job.id);
+  return refusal;
 }
+
+const deleteTestPrint = ({ accounting, box }: FirstRunContext, job: JobId): Promise<unknown> =>
+  accounting.execute({
+    name: "cancel-job",
+    by: { kind: "box", name: box },
+    job,
+    reason: defaultDeletionReason,
+  });
 
 const pollMs = 100;
 const pricingTimeoutMs = 60_000;
 
 /** Prints the test once it is priced. If that is refused, the job is deleted, so that nothing is left waiting. */
 export async function releaseTestPrint(
-  { accounting, clock, release, box }: FirstRunContext,
+  context: FirstRunContext,
   job: JobId,
   printer: PrinterName,
   by: Actor,
 ): Promise<Refusal | undefined> {
+  const { accounting, clock, release } = context;
   const until = clock.monotonic() + pricingTimeoutMs;
   // An uploaded job reaches the state a moment after the upload has answered.
   const isBeingPriced = (): boolean => {
@@ -52,7 +67,6 @@ export async function releaseTestPrint(
   // A direct or tracked queue may have released the job first.
   const isReleased = live ? !isHeld(live) : accounting.query({ name: "ended-job", id: job })?.impressions;
   if (!isRefusal(outcome) || isReleased) return undefined;
-  const byBox = { kind: "box", name: box } as const;
-  await accounting.execute({ name: "cancel-job", by: byBox, job, reason: defaultDeletionReason });
+  await deleteTestPrint(context, job);
   return outcome;
 }

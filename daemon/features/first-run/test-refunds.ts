@@ -1,12 +1,16 @@
 // Refunds the wizard's test prints once they have ended. They are noted in a file, since neither the browser nor this
-// process need still be there by then.
+// process need still be there by then. An observer may refund nothing without a session, so it has a voter note them.
+
 import { join } from "node:path";
 import { z } from "zod";
+import { operatorShape } from "#access/operator-shape.ts";
+import { actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { StartupCore } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import type { JobId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { testPageCount } from "#domain/printers/counting-rules.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { refundJob } from "#features/credit/index.ts";
 import { replaceFile } from "#runtime/files.ts";
@@ -25,8 +29,33 @@ const checkIntervalMs = 1_000;
 /** A job can vanish without an end, as when a backup is restored. */
 const giveUpMs = 7 * dayMs;
 
-/** Returns the function that notes a test print. */
-export async function openTestRefunds(core: StartupCore): Promise<(refund: DueRefund) => Promise<void>> {
+const testPrint = z.object({ job: storedText<JobId>(), reason: z.string().max(200), by: operatorShape });
+
+/** Returns the function that notes an operator's test print. */
+export async function openTestRefunds(
+  core: StartupCore,
+): Promise<(test: { job: JobId; reason: string; by: Actor }) => Promise<Refusal | undefined>> {
+  const note = await watchTestPrints(core);
+  const act: VoterAct<StartupCore, { job: JobId; reason: string; by: Actor }, { done: true }> = {
+    path: "note-test-print",
+    request: testPrint,
+    callerOf: ({ by }) => by,
+    async carryOut({ accounting, clock, box }, { job, reason, by }, from) {
+      const refusal =
+        from !== box && accounting.query({ name: "operator-refusal", by, permission: "settings.change" });
+      if (refusal) return refusal;
+      await note({ job, reason, at: clock.now() });
+      return { done: true };
+    },
+  };
+  core.voterActs?.serve(act, core);
+  return async (test) => {
+    const noted = await actAtVoter(act, core, test);
+    return isRefusal(noted) ? noted : undefined;
+  };
+}
+
+async function watchTestPrints(core: StartupCore): Promise<(refund: DueRefund) => Promise<void>> {
   const file = join(core.data, "test-prints.json");
   const due = new Set(await readDispensableFile(file, z.array(dueRefund), core.log));
   let timer: ScheduledTask | undefined;

@@ -1,25 +1,29 @@
 // Sets the initial PINs from imported user lists. Hashing a PIN takes 200 ms, so the PINs wait in an
-// encrypted form in a file and are set one by one in the background.
+// encrypted form in a file and are set one by one in the background. Those that are refused are remembered for
+// the diagnosis.
+
 import { createHash } from "node:crypto";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "#accounting.ts";
+import { z } from "zod";
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { isFault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, storedText } from "#runtime/formats/json-file.ts";
+import { findPinRefusal, type MandateParts, sealPinMandate, usePinMandate } from "./pin-mandates.ts";
 import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
 
-interface ImportedPinsParts extends Pick<Core, "log" | "data"> {
-  readonly accounting: Pick<Accounting, "query" | "execute">;
+interface ImportedPinsParts extends Pick<Core, "log" | "data">, MandateParts {
   readonly secrets: Pick<Secrets, "encrypt" | "decrypt" | "hashSecret">;
-  readonly clock: Pick<Clock, "sleep">;
-  readonly box: string;
+  readonly clock: Pick<Clock, "sleep" | "now">;
+  readonly cutOff?: Pick<Core["cutOff"], "since">;
 }
 
 interface WaitingPin {
@@ -30,11 +34,13 @@ interface WaitingPin {
   readonly from?: string;
   /** Whose list gave the PIN. It is set with their rights of that moment. Earlier releases did not store this. */
   readonly by?: WaitingSender;
-  /** Not stored: after a restart a refusal is only logged. */
+  /** At an observer, a voter's leave to set it. */
+  readonly mandate?: string;
+  /** Tells the sender of a refusal. Without it, as after a restart, the diagnosis does. */
   readonly onRefusal?: (refusal: Refusal) => void;
 }
 
-type PinOrigin = Pick<WaitingPin, "from" | "onRefusal"> & { readonly by: Actor };
+type PinOrigin = Pick<WaitingPin, "from" | "onRefusal" | "mandate"> & { readonly by: Actor };
 
 interface AssignedPin {
   readonly user: UserId;
@@ -42,17 +48,18 @@ interface AssignedPin {
   readonly mark: string;
 }
 
-/** Delay before retrying when the hasher is overloaded, so that sign-ins get priority. */
+/** Delay before retrying when the hasher is overloaded, so that sign-ins get priority, or no voter decides. */
 const retryDelayMs = 1_000;
+const refusalShownMs = 30 * dayMs;
 
-export const findPinRefusal = (accounting: Pick<Accounting, "query">, user: UserId, by: Actor) =>
-  accounting.query({ name: "operator-refusal", by, permission: "cards.change", user });
+const refusedPins = z.array(z.object({ user: storedText<UserId>(), at: z.number() }));
 
 export class ImportedPins {
   readonly #parts: ImportedPinsParts;
   readonly #by: Actor;
   /** The latest queued PIN of each user. */
   readonly #waiting = new Map<UserId, WaitingPin>();
+  #refused: z.infer<typeof refusedPins> = [];
   #work: Promise<void> | undefined;
   #written: Promise<unknown> = Promise.resolve();
   #isStopped = false;
@@ -60,11 +67,16 @@ export class ImportedPins {
   constructor(parts: ImportedPinsParts) {
     this.#parts = parts;
     this.#by = { kind: "box", name: parts.box };
+    parts.voterActs?.serve(sealPinMandate, parts);
+    parts.voterActs?.serve(usePinMandate, parts);
   }
 
   /** Resumes the queue saved before the last shutdown. Returns a function that stops it. */
   start(): () => Promise<void> {
     this.#write(async (file) => {
+      this.#refused = [
+        ...((await readDispensableFile(this.#refusedFile, refusedPins, this.#parts.log)) ?? []),
+      ];
       const lines = await readFile(file, "utf8").catch(() => "");
       for (const each of lines.split("\n").flatMap(parseLine<WaitingPin>))
         if (!this.#waiting.has(each.user)) this.#waiting.set(each.user, each);
@@ -82,11 +94,27 @@ export class ImportedPins {
     return this.#waiting.size;
   }
 
+  /** Lists the people whose PIN was refused in the last month, and who still have none. */
+  listRefused(): readonly User[] {
+    const { accounting, clock } = this.#parts;
+    return this.#refused
+      .filter(({ user, at }) => clock.now() - at < refusalShownMs && !this.#waiting.has(user))
+      .flatMap(({ user }) => accounting.query({ name: "user", id: user }) ?? [])
+      .filter(({ closed, pin }) => !closed && pin === undefined);
+  }
+
   /** Queues a PIN for a user who has none, unless it is clear by now that it will be refused. */
-  add(user: UserId, pin: string, origin: PinOrigin): Refusal | undefined {
+  add(user: UserId, pin: string, origin: PinOrigin): Promise<Refusal | undefined> | Refusal | undefined {
+    const { accounting, voterActs } = this.#parts;
+    const { by } = origin;
+    if (!voterActs?.isObserver) return findPinRefusal(accounting, user, by) ?? this.#queue(user, pin, origin);
+    return voterActs
+      .forward(sealPinMandate, { user, by })
+      .then((sealed) => (isRefusal(sealed) ? sealed : this.#queue(user, pin, { ...origin, ...sealed })));
+  }
+
+  #queue(user: UserId, pin: string, origin: PinOrigin): undefined {
     const { accounting, secrets } = this.#parts;
-    const refused = findPinRefusal(accounting, user, origin.by);
-    if (refused) return refused;
     const waiting = { user, pin: secrets.encrypt(pin), ...origin, by: rememberSender(accounting, origin.by) };
     this.#waiting.delete(user);
     this.#waiting.set(user, waiting);
@@ -131,6 +159,10 @@ export class ImportedPins {
    */
   #assignedPinsFile = (from: string): string => join(this.#parts.data, "imports", `${from}.pins`);
 
+  get #refusedFile(): string {
+    return join(this.#parts.data, "list-pins-refused.json");
+  }
+
   #write(action: (file: string) => Promise<unknown>): void {
     const file = join(this.#parts.data, "list-pins.jsonl");
     const failed = (error: unknown): void =>
@@ -163,8 +195,9 @@ export class ImportedPins {
   }
 
   /** Sets one PIN, unless the user has one by now. Returns false if it must be retried later. */
-  async #set({ user: id, pin: sealed, from, by, onRefusal }: WaitingPin): Promise<boolean> {
-    const { accounting, secrets } = this.#parts;
+  async #set(waiting: WaitingPin): Promise<boolean> {
+    const { user: id, pin: sealed, from, by } = waiting;
+    const { accounting, secrets, cutOff } = this.#parts;
     const isDue = (): boolean => {
       const user = accounting.query({ name: "user", id });
       if (user === undefined || user.closed || user.pin !== undefined) return false;
@@ -173,6 +206,7 @@ export class ImportedPins {
     };
     const pin = secrets.decrypt(sealed);
     if (pin === undefined || !isDue()) return true;
+    if (cutOff?.since() !== undefined) return false;
     try {
       const hash = await secrets.hashSecret(pin);
       const isWanted = isDue() && this.#waiting.has(id);
@@ -182,20 +216,33 @@ export class ImportedPins {
           this.#assignedPinsFile(from),
           `${JSON.stringify({ user: id, mark: fingerprintOf({ pin: hash }) })}\n`,
         );
-      const set = await accounting.execute({
-        name: "change-user",
-        by: by ? recallSender(accounting, by) : this.#by,
-        user: id,
-        change: { pin: hash },
-      });
+      const set = await this.#send(waiting, hash);
       if (!isRefusal(set)) return true;
-      this.#parts.log.warn("a PIN of a list was refused", { user: id, refused: set.refused });
-      onRefusal?.(set);
+      if (set.refused === "box-cut-off") return false;
+      this.#report(waiting, set);
       return true;
     } catch (error) {
-      if (isFault(error, "overloaded")) return false;
+      if (isFault(error) && error.retry !== "never") return false;
       throw error;
     }
+  }
+
+  #send({ user, by, mandate }: WaitingPin, hash: string): Promise<object> {
+    const { accounting, voterActs } = this.#parts;
+    if (voterActs?.isObserver && mandate !== undefined)
+      return voterActs.forward(usePinMandate, { mandate, hash });
+    const sender = by ? recallSender(accounting, by) : this.#by;
+    return accounting.execute({ name: "change-user", by: sender, user, change: { pin: hash } });
+  }
+
+  #report({ user, onRefusal }: WaitingPin, refusal: Refusal): void {
+    const { log, clock } = this.#parts;
+    log.warn("a PIN of a list was refused", { user, refused: refusal.refused });
+    if (onRefusal) return onRefusal(refusal);
+    const at = clock.now();
+    const others = this.#refused.filter((each) => each.user !== user && at - each.at < refusalShownMs);
+    this.#refused = [...others, { user, at }];
+    this.#write(() => replaceFile(this.#refusedFile, JSON.stringify(this.#refused)));
   }
 }
 

@@ -30,8 +30,9 @@ import {
   takeBackCredit,
 } from "./credit/credit-import.ts";
 import { type CreditPlan, type CreditSource, planCredit } from "./credit/credit-plan.ts";
-import { findPinRefusal, type ImportedPins } from "./imported-pins.ts";
+import type { ImportedPins } from "./imported-pins.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
+import { findPinRefusal } from "./pin-mandates.ts";
 import { lacksRight, toRefusedRow } from "./reading/refused-rows.ts";
 import {
   type CodeChange,
@@ -264,7 +265,8 @@ export class PeopleImporter {
         const outcome = await accounting.execute({ name: "add-card", by, ...card });
         accept(step, outcome, undefined, number);
       }
-      if (pin && accept(step, this.#deps.pins.add(user, pin, { by, ...(isNew ? {} : { from: id }) }))) pins++;
+      const origin = { by, ...(isNew ? {} : { from: id }) };
+      if (pin && accept(step, await this.#deps.pins.add(user, pin, origin))) pins++;
     });
     return { done, refused, pins };
   }

@@ -9,8 +9,8 @@ export interface ListsService {
   readonly importer: Pick<PeopleImporter, "within">;
   readonly schoolYear: Pick<SchoolYear, "within">;
   readonly accountImporter: Pick<AccountImporter, "within">;
-  /** PINs from imported lists that have not been hashed yet. */
-  readonly pins: Pick<ImportedPins, "waiting">;
+  /** PINs from imported lists that have not been hashed yet, or were refused. */
+  readonly pins: Pick<ImportedPins, "waiting" | "listRefused">;
 }
 
 export type ListsContext = Core & ListsService;

@@ -31,27 +31,24 @@ export const handlers: Handlers<typeof routes, NetworkContext> = {
   },
 
   "PUT /api/v1/certificate": (context, { body, by, language }) => {
-    const { certificates, accounting } = context;
+    const { certificates } = context;
     const upload = toUpload(body);
     return changeCertificate(context, language, upload, () =>
-      certificates.upload(upload.files, upload.passphrase, { by, accounting }),
+      certificates.upload(upload.files, upload.passphrase, by),
     );
   },
 
   "DELETE /api/v1/certificate": (context, { by, language }) =>
-    changeCertificate(context, language, { source: "own" }, () =>
-      context.certificates.backToOwn({ by, accounting: context.accounting }),
-    ),
+    changeCertificate(context, language, { source: "own" }, () => context.certificates.backToOwn(by)),
 
   "PUT /api/v1/certificate/acme": (context, { body: { agreed: _yes, ...settings }, by, language }) =>
     validateAcmeSettings(context, settings) ??
     changeCertificate(context, language, { source: "acme", names: settings.names }, () =>
-      context.certificates.order(settings, { by, accounting: context.accounting }),
+      context.certificates.order(settings, by),
     ),
 
   "POST /api/v1/certificate/acme/order": async (context, { by, language }) =>
-    (await context.certificates.orderAgain({ by, accounting: context.accounting })) ??
-    buildCertificateView(context, language),
+    (await context.certificates.orderAgain(by)) ?? buildCertificateView(context, language),
 
   "GET /api/v1/trust": async (context) => {
     const { source, authority } = context.certificates.state();

@@ -1,11 +1,15 @@
 // When an unknown card is tapped at a terminal, offers it to the user who signs in there right afterwards.
 // Once that user shows it again, the card is theirs on all boxes, and replaces their other cards unless they keep them.
+import { z } from "zod";
+import { type ActingBox, actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
 import type { Clock } from "#runtime/clock.ts";
+import { storedText } from "#runtime/formats/json-file.ts";
 import { addCard, type CardParts } from "./cards.ts";
 
 /**
@@ -15,8 +19,50 @@ import { addCard, type CardParts } from "./cards.ts";
 const signInWindowMs = 60_000;
 const offerWindowMs = 120_000;
 
-interface BindingParts extends CardParts {
-  readonly clock: Pick<Clock, "now" | "monotonic">;
+interface BindingParts extends CardParts, ActingBox {
+  readonly signIn: Pick<SignIn, "byCode" | "checkPin" | "byPasswordOrPin">;
+  readonly clock: Pick<Clock, "now" | "monotonic" | "after">;
+}
+
+const typed = z.string().max(1_024);
+const typedProof = z.union([
+  z.strictObject({ code: typed }),
+  z.strictObject({ pin: typed }),
+  z.strictObject({ login: typed, secret: typed }),
+]);
+
+/** What a user typed last, to sign in at a terminal. */
+export type TypedProof = z.infer<typeof typedProof>;
+
+const newCard = z.object({
+  user: storedText<UserId>(),
+  terminal: typed,
+  proof: typedProof,
+  number: typed.min(1),
+  replace: z.boolean(),
+});
+type NewCard = z.infer<typeof newCard>;
+
+/** Adds a card that was shown at a terminal. A voter checks again what was typed at another box. */
+const addShownCard: VoterAct<BindingParts, NewCard, User> = {
+  path: "add-shown-card",
+  request: newCard,
+  async carryOut(parts, request, from) {
+    const { number, replace } = request;
+    const user = parts.accounting.query({ name: "user", id: request.user });
+    if (!user) return refuse("sign-in-failed");
+    const proven = from === parts.box ? user : await checkProof(parts, user, request);
+    if (isRefusal(proven)) return proven;
+    if (proven.id !== user.id) return refuse("sign-in-failed");
+    return addCard(parts, user, actorOfUser("user", user), { number, replace });
+  },
+};
+
+async function checkProof({ signIn }: BindingParts, user: User, { proof, terminal }: NewCard) {
+  if ("pin" in proof) return signIn.checkPin(user, proof.pin, terminal);
+  if ("login" in proof) return signIn.byPasswordOrPin(proof.login, proof.secret, terminal);
+  // A code is not enough for a user who has a PIN.
+  return user.pin === undefined ? signIn.byCode(proof.code, terminal) : refuse("sign-in-failed");
 }
 
 interface TappedCard {
@@ -27,6 +73,7 @@ interface TappedCard {
 interface Offer extends TappedCard {
   readonly user: UserId;
   readonly at: number;
+  readonly proof: TypedProof;
 }
 
 /**
@@ -40,6 +87,7 @@ export class CardBinding {
 
   constructor(parts: BindingParts) {
     this.#parts = parts;
+    parts.voterActs?.serve(addShownCard, parts);
   }
 
   /** Records that an unknown card was tapped at a terminal, replacing any earlier one. */
@@ -58,17 +106,22 @@ export class CardBinding {
    * Called when a user signs in at a terminal with more than just a card. If an unknown card was tapped there
    * just before, the user is offered that card as their own.
    */
-  signedIn(terminal: TerminalName, user: UserId): void {
+  signedIn(terminal: TerminalName, user: UserId, proof: TypedProof): void {
     const { clock } = this.#parts;
     const card = this.#tapped.get(terminal);
     this.forget(terminal);
-    if (card && card.until > clock.monotonic())
-      this.#offered.set(terminal, {
-        ...card,
-        user,
-        until: clock.monotonic() + offerWindowMs,
-        at: clock.now(),
-      });
+    if (!card || card.until <= clock.monotonic()) return;
+    this.#offered.set(terminal, {
+      ...card,
+      user,
+      proof,
+      until: clock.monotonic() + offerWindowMs,
+      at: clock.now(),
+    });
+    // What was typed stays in memory no longer than the offer lasts.
+    clock.after(offerWindowMs + 1_000, () => {
+      if ((this.#offered.get(terminal)?.until ?? 0) <= clock.monotonic()) this.#offered.delete(terminal);
+    });
   }
 
   /** Returns the invitation to show the card again, as a message for the user. */
@@ -99,15 +152,14 @@ export class CardBinding {
    */
   async shownAgain(
     terminal: TerminalName,
-    { id, login, keepsOldCards }: Pick<User, "id" | "login"> & { readonly keepsOldCards?: true },
+    { id, keepsOldCards }: Pick<User, "id"> & { readonly keepsOldCards?: true },
     number: string,
   ): Promise<User | Refusal | undefined> {
-    if (this.#findOffer(terminal, id)?.number !== number) return undefined;
+    const offer = this.#findOffer(terminal, id);
+    if (offer?.number !== number) return undefined;
     this.forget(terminal);
-    return addCard(this.#parts, { id }, actorOfUser("user", { id, login }), {
-      number,
-      replace: !keepsOldCards,
-    });
+    const request = { user: id, terminal, proof: offer.proof, number, replace: !keepsOldCards };
+    return actAtVoter(addShownCard, this.#parts, request);
   }
 
   #findOffer(terminal: TerminalName, user: UserId): Offer | undefined {

@@ -3,7 +3,7 @@
 
 import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { StartupCore } from "#core.ts";
-import type { SignInService } from "#features/sign-in/index.ts";
+import type { SignIn, SignInService } from "#features/sign-in/index.ts";
 import { startClosingEndedUsers } from "./account-closing.ts";
 import { CardClaims } from "./card-conflicts.ts";
 import { CardBinding } from "./card-enrolment-at-terminal.ts";
@@ -14,7 +14,7 @@ import type { PeopleService } from "./service.ts";
 import { Visits } from "./visits.ts";
 
 export { closeForErasure, closeUser } from "./account-closing.ts";
-export type { CardBinding } from "./card-enrolment-at-terminal.ts";
+export type { CardBinding, TypedProof } from "./card-enrolment-at-terminal.ts";
 export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";
 export type { PeopleService } from "./service.ts";
@@ -24,7 +24,7 @@ export { giveRestAsVoucher, listVouchers, maxVisitRows } from "./visit-voucher.t
 export { findVisitorByCode, type Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {
-  readonly signIn: SignInService;
+  readonly signIn: SignInService & { readonly signIn: SignIn };
 }
 
 export interface StartedPeople extends PeopleService {
@@ -36,7 +36,7 @@ export interface StartedPeople extends PeopleService {
 }
 
 export function start(core: StartupCore, { signIn, printers, documentFormats }: PeopleNeeds): StartedPeople {
-  const { accounting, secrets, clock, log, shutdown } = core;
+  const { clock, log, shutdown } = core;
   shutdown.add("ended accounts", startClosingEndedUsers(core).stop);
   const cardClaims = new CardClaims(clock, log.child("people"));
   const visits = new Visits(core);
@@ -46,7 +46,7 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
     documentFormats,
     cardClaims,
     cardReading: new CardReading(clock),
-    binding: new CardBinding({ accounting, secrets, clock, cardClaims }),
+    binding: new CardBinding({ ...core, cardClaims, signIn: signIn.signIn }),
     cardNumberAttempts: new SignInAttempts(core),
     registration: new Registration(core),
     visits,

@@ -1,17 +1,19 @@
 // Self-registration: users prove that they own an email address by entering a code sent to it. Nothing is
 // stored until then. Instead, the form data and the code go to the browser in an encrypted token, so any box
-// can finish the registration.
+// can finish the registration. An observer leaves both steps to a voter, and can neither read nor forge the token.
 
+import { z } from "zod";
 import {
   type AttemptParts,
   countOfUnknown,
   listAddressCounts,
   SignInAttempts,
 } from "#access/sign-in-rate-limit.ts";
+import { type ActingBox, actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { Config } from "#config/index.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
-import type { CommandId, UserId } from "#domain/ids.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
 import { isLogin, normalizeEmail, normalizeLogin } from "#domain/people/login.ts";
 import { mailboxOf } from "#domain/people/mailbox.ts";
 import type { User } from "#domain/people/user.ts";
@@ -20,13 +22,15 @@ import { dayMs } from "#domain/time-units.ts";
 import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
 import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
 import { type Language, say } from "#words/index.ts";
-import type { registrationRoutes } from "./routes/registration.ts";
+import { allLanguages } from "#words/languages.ts";
+import { registrationRoutes } from "./routes/registration.ts";
 import { randomDigits } from "./sign-in-code-generator.ts";
 
-interface RegistrationParts extends AttemptParts {
+interface RegistrationParts extends AttemptParts, ActingBox {
   readonly secrets: Pick<Secrets, "encrypt" | "decrypt" | "hashSecret" | "bucket" | "mac">;
   readonly mailer: Pick<Mailer, "send" | "isSetUp">;
   /** The self-registration settings. They are read at each use rather than copied at startup. */
@@ -50,13 +54,35 @@ const codeDigits = 6;
 /** How long a code is valid: enough to find the email even in a spam folder. */
 const codeValidityMs = 30 * 60_000;
 
+/** A step of the form, with the browser's network address and language. */
+interface Step<Body> {
+  readonly body: Body;
+  readonly address: string;
+  readonly language: Language;
+}
+
+const stepOf = <Body>(body: z.ZodType<Body>): z.ZodType<Step<Body>> =>
+  z.object({ body, address: z.string().max(100), language: z.enum(allLanguages) });
+
 export class Registration {
   readonly #parts: RegistrationParts;
   readonly #tries: SignInAttempts;
+  readonly #beginning: VoterAct<ActingBox, Step<RegistrationRequest>, { readonly token: string }> = {
+    path: "begin-registration",
+    request: stepOf(registrationRoutes["POST /api/v1/registration"].body),
+    carryOut: (_, step, from) => this.#begin(step, from),
+  };
+  readonly #finishing: VoterAct<ActingBox, Step<RegistrationProof>, User> = {
+    path: "finish-registration",
+    request: stepOf(registrationRoutes["POST /api/v1/registration/confirmation"].body),
+    carryOut: (_, step) => this.#finish(step),
+  };
 
   constructor(parts: RegistrationParts) {
     this.#parts = parts;
     this.#tries = new SignInAttempts(parts);
+    parts.voterActs?.serve(this.#beginning, parts);
+    parts.voterActs?.serve(this.#finishing, parts);
   }
 
   /** Says whether people may make their own accounts here. */
@@ -71,12 +97,24 @@ export class Registration {
   }
 
   /** Emails a code to the address, and returns the token that the browser must send back with that code. */
-  async begin(
-    request: RegistrationRequest,
+  begin(
+    body: RegistrationRequest,
     address: string,
     language: Language,
   ): Promise<{ readonly token: string } | Refusal> {
-    const { accounting, secrets, mailer, clock, random, box } = this.#parts;
+    return actAtVoter(this.#beginning, this.#parts, { body, address, language });
+  }
+
+  /** Makes the account once the code is right. */
+  finish(body: RegistrationProof, address: string, language: Language): Promise<User | Refusal> {
+    return actAtVoter(this.#finishing, this.#parts, { body, address, language });
+  }
+
+  async #begin(
+    { body: request, address, language }: Step<RegistrationRequest>,
+    box: BoxId,
+  ): Promise<{ readonly token: string } | Refusal> {
+    const { accounting, secrets, mailer, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
     const login = normalizeLogin(request.login);
     if (!isLogin(login)) return badInput("login", "login");
@@ -119,18 +157,14 @@ export class Registration {
       code: existingUser ? "" : code,
       until,
     };
-    return { token: secrets.encrypt(JSON.stringify(sealed)) };
+    return { token: (await this.#openCipher()).encrypt(JSON.stringify(sealed)) };
   }
 
-  /** Makes the account once the code is right. */
-  async finish(
-    { token, code, password }: RegistrationProof,
-    address: string,
-    language: Language,
-  ): Promise<User | Refusal> {
+  async #finish({ body, address, language }: Step<RegistrationProof>): Promise<User | Refusal> {
+    const { token, code, password } = body;
     const { accounting, secrets, config, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
-    const request = this.#decryptRequest(token);
+    const request = await this.#decryptRequest(token);
     if (!request) return refuse("registration-over");
     const count = countOfUnknown(secrets, `registration ${mailboxOf(request.email)}`);
     const right = await this.#tries.attempt([count], { way: "web", proof: "code", address }, () =>
@@ -171,8 +205,14 @@ export class Registration {
     return domains.length === 0 || domains.some((each) => each.toLowerCase() === domain);
   }
 
-  #decryptRequest(token: string): EncryptedRequest | undefined {
-    const text = this.#parts.secrets.decrypt(token);
+  /** A box of the previous release opens only what the site's key has sealed. */
+  async #openCipher(): Promise<TextCipher> {
+    const { voterActs, secrets } = this.#parts;
+    return voterActs?.areAvailable ? voterActs.openCipher() : secrets;
+  }
+
+  async #decryptRequest(token: string): Promise<EncryptedRequest | undefined> {
+    const text = (await this.#openCipher()).decrypt(token);
     try {
       const request = text === undefined ? undefined : (JSON.parse(text) as EncryptedRequest);
       return request && this.#parts.clock.now() < request.until ? request : undefined;

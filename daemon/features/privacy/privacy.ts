@@ -70,7 +70,7 @@ export class Privacy {
     const { data, clock } = this.#parts;
     const accounting: Pick<Accounting, "query" | "execute"> = {
       query: (query) => this.#parts.accounting.query(query),
-      execute: (command, token) => caller.execute(command, token),
+      execute: (command) => caller.execute(command),
     };
     const joined = this.#listJoined(user);
     // The account that leads to the others goes last, so that a refused erasure can be repeated. Its money is

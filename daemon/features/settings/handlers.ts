@@ -46,7 +46,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   }),
 
   "PUT /api/v1/place": async (context, { body, by }) => {
-    const changed = await context.locale.change(body, { ...signatureOf(by), accounting: context.accounting });
+    const changed = await context.locale.change(body, signatureOf(by));
     return isRefusal(changed) ? changed : { restarts: changed.restarts };
   },
 
@@ -72,10 +72,10 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   "POST /api/v1/settings/choice": {
     needsReauthentication: (_, { body }) => isSensitiveSetting(body.setting),
     handle: async (context, { body: { setting, box }, by, language }) => {
-      const { sharedSettings, accounting } = context;
+      const { sharedSettings } = context;
       const meant = findMeantBox(context, box);
       if (isRefusal(meant)) return meant;
-      const refused = await sharedSettings.choose(setting, { ...meant, ...signatureOf(by), accounting });
+      const refused = await sharedSettings.choose(setting, { ...meant, ...signatureOf(by) });
       return refused ?? buildSettingsView(context, language);
     },
   },

@@ -4,7 +4,7 @@ import type { Config } from "#config/index.ts";
 import type { Signed } from "#domain/access/actor.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
-import type { BoxSettings, SettingsChange } from "#settings/layered-settings.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
 
 interface LocaleParts {
   readonly config: Pick<Config, "language" | "currency" | "timeZone">;
@@ -55,6 +55,6 @@ export interface LocaleService {
    */
   change(
     place: { readonly language: string; readonly currency: string; readonly zone: string },
-    asker: Pick<SettingsChange, keyof Signed | "accounting">,
+    asker: Signed,
   ): Promise<Refusal | { readonly restarts: boolean }>;
 }

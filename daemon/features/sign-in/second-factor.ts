@@ -2,13 +2,14 @@
 // only once, even on a box that is cut off from the cluster.
 
 import { type AttemptParts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { SecondFactor } from "#domain/access/identity-provider.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Random } from "#runtime/random.ts";
 import type { Command } from "#state/commands.ts";
@@ -28,6 +29,13 @@ const recoveryCodeCount = 8;
 const maxRememberedCodes = 1_000;
 /** A recovery code has 60 bits, shown as three groups of four characters. */
 const recoveryLetters = 12;
+
+/** The refusals for a box that is cut off, or for an observer that has no session of a voter's to show. */
+const unrecorded: ReadonlySet<string> = new Set<RefusalCode>([
+  "box-cut-off",
+  "box-observes",
+  "browser-needed",
+]);
 
 /** Normalises a recovery code for comparison. */
 const normalizeRecoveryCode = (typed: string): string => typed.toLowerCase().replaceAll(/[^a-z2-7]/g, "");
@@ -87,8 +95,10 @@ export class SecondFactors {
       user,
       address: origin.address,
     } as const;
+    const by: Actor =
+      origin.at === "session" ? actorOfUser("user", user) : { kind: "box", name: this.#parts.box };
     const found = await this.#tries.attempt([count], description, async () =>
-      (await (isCode ? this.#spendCode(factor, answer) : this.#spendPasskey(factor, answer)))
+      (await (isCode ? this.#spendCode(factor, answer, by) : this.#spendPasskey(factor, answer, by)))
         ? true
         : undefined,
     );
@@ -141,27 +151,27 @@ export class SecondFactors {
     };
   }
 
-  async #spendPasskey({ user, passkeys = [] }: SecondFactor, answer: PasskeyAnswer): Promise<boolean> {
+  async #spendPasskey(
+    { user, passkeys = [] }: SecondFactor,
+    answer: PasskeyAnswer,
+    by: Actor,
+  ): Promise<boolean> {
     const passkey = await this.webAuthn.verifyAssertion(user, passkeys, answer);
-    return passkey !== undefined && this.#recordUse({ user, passkey });
+    return passkey !== undefined && this.#recordUse({ by, user, passkey });
   }
 
   /** Returns false if the shared state refuses the answer. A box that cannot record it there accepts it. */
   async #recordUse(
-    use: Pick<Command<"spend-second-factor">, "user" | "period" | "recovery" | "passkey">,
+    use: Pick<Command<"spend-second-factor">, "by" | "user" | "period" | "recovery" | "passkey">,
   ): Promise<boolean> {
-    const { accounting, box } = this.#parts;
-    const spent = await accounting.execute({
-      name: "spend-second-factor",
-      by: { kind: "box", name: box },
-      ...use,
-    });
-    return !isRefusal(spent) || spent.refused === "box-cut-off" || spent.refused === "box-observes";
+    const spent = await this.#parts.accounting.execute({ name: "spend-second-factor", ...use });
+    return !isRefusal(spent) || unrecorded.has(spent.refused);
   }
 
   async #spendCode(
     { user, secret: sealed, period: last = 0, recovery }: SecondFactor,
     typed: string,
+    by: Actor,
   ): Promise<boolean> {
     const { clock, secrets } = this.#parts;
     const secret = fromBase32((sealed && secrets.decrypt(sealed)) ?? "");
@@ -173,7 +183,7 @@ export class SecondFactors {
     const isRecovery = period === undefined && recovery.includes(hash);
     const key = `${user} ${isRecovery ? hash : period}`;
     if (this.#usedHere.has(key) || (!isRecovery && (period === undefined || period <= last))) return false;
-    if (!(await this.#recordUse({ user, ...(isRecovery ? { recovery: hash } : defined({ period })) })))
+    if (!(await this.#recordUse({ by, user, ...(isRecovery ? { recovery: hash } : defined({ period })) })))
       return false;
     this.#usedHere.add(key);
     const [oldest] = this.#usedHere;

@@ -1,5 +1,6 @@
 // The API handlers of the terminals feature.
 
+import { actAtVoter } from "#boxes/voters/voter-acts.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { toCents } from "#domain/money/money.ts";
@@ -57,11 +58,11 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
 
   // The phone of a visitor who photocopies.
 
-  "GET /api/v1/me/visit/copier": (context, { query }) => useCopierTicket(context, query),
+  "GET /api/v1/me/visit/copier": (context, { query, by }) => useCopierTicket(context, query.ticket, by),
 
-  "POST /api/v1/me/visit/copier": async (context, { me, body }) => {
+  "POST /api/v1/me/visit/copier": async (context, { me, body, by }) => {
     if (me.visit === undefined) return notFound("visit", me.login);
-    const outcome = await useCopierTicket(context, { ...body, user: me.id });
+    const outcome = await useCopierTicket(context, body.ticket, by, "opens");
     return isRefusal(outcome) ? outcome : { done: true };
   },
 
@@ -80,7 +81,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     me.visit === undefined ? notFound("visit", me.login) : describeOwnReceipt(context, me.id),
 
   "POST /api/v1/visits/receipt/voucher": (context, { body, browser }) =>
-    giveVoucherByKey(context, body, browser.address),
+    actAtVoter(giveVoucherByKey, context, { ...body, address: browser.address }),
 
   // Kiosks: touch screens beside a printer that run a web page bound to one terminal.
 
@@ -203,7 +204,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     if (isRefusal(other)) return other;
     const added = await actOnDevice("add", context, { ...call, query: { box } });
     if (!isRefusal(added) && (body.kind || body.options))
-      await context.paymentDevices.addTill(params.terminal, context.accounting, by, other?.id);
+      await context.paymentDevices.addTill(params.terminal, by, other?.id);
     return added;
   },
 

@@ -23,6 +23,7 @@ import { createTerminalService } from "./terminal-backend.ts";
 import { serveCopierTickets } from "./walk-up/phone-tickets.ts";
 import type { WalkUpParts } from "./walk-up/walk-up-point.ts";
 import { WalkUpPoints } from "./walk-up/walk-up-points.ts";
+import { giveVoucherByKey } from "./walk-up/whole-visit.ts";
 
 export { listDeviceProblems } from "#terminals/device-plan.ts";
 export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
@@ -128,5 +129,6 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     stay: (terminal) => running.handle(terminal)?.stay(),
   };
   for (const serve of [serveReports, serveDeviceActs, serveCopierTickets]) serve({ ...core, ...started });
+  core.voterActs?.serve(giveVoucherByKey, { ...core, ...started });
   return started;
 }

@@ -15,7 +15,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isMessageCurrent, type Message } from "#domain/reports/user-notification.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import type { Copiers } from "#features/copiers/index.ts";
-import type { CardBinding, CardReading } from "#features/people/index.ts";
+import type { CardBinding, CardReading, TypedProof } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
 import { mayKeepColor } from "#printing/jobs/color-exemption.ts";
@@ -91,8 +91,12 @@ export function createTerminalService({
    * found or lent.
    */
   const verifiedUsers = new Map<TerminalName, UserId>();
-  const recordVerifiedUser = (place: TerminalName, found: User | Refusal): User | Refusal => {
-    if (!isRefusal(found)) binding.signedIn(place, found.id);
+  const recordVerifiedUser = (
+    place: TerminalName,
+    found: User | Refusal,
+    proof?: TypedProof,
+  ): User | Refusal => {
+    if (!isRefusal(found) && proof) binding.signedIn(place, found.id, proof);
     if (!isRefusal(found)) verifiedUsers.set(place, found.id);
     return found;
   };
@@ -140,15 +144,15 @@ export function createTerminalService({
       if (isRefusal(found) && found.refused === "sign-in-failed" && signIn.mayBeBarcode(code))
         return refuse("patron-needs-pin");
       // A user who has a PIN is not signed in until they have typed it.
-      if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id);
+      if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id, { code });
       return found;
     },
     signInByLogin: async (login, secret, place) =>
-      recordVerifiedUser(place, await signIn.byPasswordOrPin(login, secret, place)),
+      recordVerifiedUser(place, await signIn.byPasswordOrPin(login, secret, place), { login, secret }),
     checkPin: async (id, pin, place) => {
       const user = accounting.query({ name: "user", id });
       return user
-        ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place))
+        ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place), { pin })
         : refuse("sign-in-failed");
     },
     // Lists the held jobs that the user owns or that are shared with the user. A PIN-protected job is listed

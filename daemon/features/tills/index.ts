@@ -33,9 +33,7 @@ export function start(
   const paymentDevices = new PaymentDevices({
     ...core,
     nameOf: (number) => say(config.language, "coins.card", { number }),
-    // A box that has no vote in the cluster (an observer) sells no cards, so it gets no way to create their
-    // visitor accounts.
-    ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(chooseLanguage(core)) }),
+    beginVisit: () => visits.beginAtTerminal(chooseLanguage(core)),
     beforeCredit: (user) => walkUpVisits.begin(user),
     log: log.child("cash"),
     titleOf: (terminal, kind) =>

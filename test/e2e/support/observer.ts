@@ -14,13 +14,21 @@ import { params, password } from "./browser/console.ts";
  * Sends a command straight to the box at `address`, as a thief could: it authenticates with the private key
  * from the given box's disk, and bypasses that box's daemon.
  */
-export async function sendCommandAs(
-  { data, box }: BoxPlan,
+export const sendCommandAs = (
+  thief: BoxPlan,
   address: string,
   command: Command,
-): Promise<{ outcome?: { refused?: string } }> {
+): Promise<{ outcome?: { refused?: string } }> => callAs(thief, address, "propose", { command });
+
+/** Like {@link sendCommandAs}, for any call between boxes. */
+export async function callAs<Answer>(
+  { data, box }: BoxPlan,
+  address: string,
+  path: string,
+  sent: object,
+): Promise<Answer> {
   const { key, certificate, ca } = await readIdentity(data, box.ready.box);
-  const body = JSON.stringify({ command });
+  const body = JSON.stringify(sent);
   return new Promise((resolve, reject) => {
     const how = {
       method: "POST",
@@ -29,7 +37,7 @@ export async function sendCommandAs(
       rejectUnauthorized: false,
       agent: false,
     } as const;
-    const asking = request(`https://${address}/propose`, how, (answer) => {
+    const asking = request(`https://${address}/${path}`, how, (answer) => {
       const chunks: Buffer[] = [];
       answer.on("data", (chunk: Buffer) => chunks.push(chunk));
       answer.on("end", () => resolve(JSON.parse(Buffer.concat(chunks).toString())));

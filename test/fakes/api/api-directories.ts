@@ -79,7 +79,7 @@ export function createDirectoryServices({
       currency: "EUR",
       language: "en",
     }),
-    pins: { waiting: 0 },
+    pins: { waiting: 0, listRefused: () => [] },
     pushes: { runSoon: () => undefined },
     pushedSources,
     sources: new SourceRuns({

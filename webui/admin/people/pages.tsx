@@ -19,7 +19,7 @@ export const peoplePages: readonly ConsolePage[] = [
     fixes: [
       { codes: ["codes-short"], label: "admin.fix.code", at: accountUrl },
       {
-        codes: ["credentials-untrusted", "delegate-untrusted", "leaver-role", "login-shared"],
+        codes: ["credentials-untrusted", "delegate-untrusted", "leaver-role", "login-shared", "pins-refused"],
         label: "admin.fix.person",
         at: accountUrl,
       },

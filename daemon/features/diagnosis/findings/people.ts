@@ -81,6 +81,15 @@ export function* checkClaimedCards({ accounting, cardClaims }: DiagnosisContext)
   }
 }
 
+/** Reports the PINs of lists that were refused after their import had answered. */
+export function* checkRefusedPins({ pins }: DiagnosisContext): Iterable<FindingFacts> {
+  const people = pins.listRefused();
+  const [first] = people;
+  if (!first) return;
+  const facts = { n: people.length, name: first.name || first.login };
+  yield { level: "advice", code: "pins-refused", subject: first.login, facts };
+}
+
 /** Reports people who are not asked which of their activities pays, whichever way they got the second one. */
 export function* checkUnaskedActivities({ accounting }: Core): Iterable<FindingFacts> {
   const { total: n } = accounting.query({

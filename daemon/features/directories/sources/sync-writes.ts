@@ -137,7 +137,8 @@ async function giveSecretsAndCredit(
   }
   const notePin = (refusal: Refusal | undefined): void =>
     refusal && note(refusal, rowProblemOf(refusal, "not-now"));
-  if (pin !== undefined && pinBefore === undefined) notePin(pins.add(user, pin, { by, onRefusal: notePin }));
+  if (pin !== undefined && pinBefore === undefined)
+    notePin(await pins.add(user, pin, { by, onRefusal: notePin }));
   if (credit) {
     // The id is built from the source and the user, so the balance is booked once, whatever the list says later.
     const id = creditId(source, user);

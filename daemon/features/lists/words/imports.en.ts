@@ -20,6 +20,11 @@ export const imports = {
   "import.field.pin": "PIN",
   "import.pin.hint": "Anyone who has a PIN keeps it.",
   "import.pins": { one: "{n} PIN being set up.", other: "{n} PINs being set up." },
+  "doctor.pins-refused": {
+    one: "The PIN that a list gave {name} could not be set.",
+    other: "{n} PINs of a list could not be set, such as that of {name}.",
+  },
+  "doctor.pins-refused.remedy": "Import the list again, with the right to change these people's cards.",
   "import.why.bad-pin": "A PIN has 4 to 16 digits. Format the column as text.",
   "import.field.limited": "Limited credit",
   "import.field.id": "ID number",

@@ -23,6 +23,11 @@ export const imports: Translation<typeof english> = {
   "import.field.pin": "Code PIN de la carte",
   "import.pin.hint": "Les personnes qui ont déjà un code PIN le gardent.",
   "import.pins": { one: "{n} code PIN en préparation.", other: "{n} codes PIN en préparation." },
+  "doctor.pins-refused": {
+    one: "Le code PIN qu'une liste donnait à {name} n'a pas pu être enregistré.",
+    other: "{n} codes PIN d'une liste n'ont pas pu être enregistrés, dont celui de {name}.",
+  },
+  "doctor.pins-refused.remedy": "Réimportez la liste, avec le droit de modifier les cartes de ces personnes.",
   "import.why.bad-pin": "Un code PIN a 4 à 16 chiffres. Mettez la colonne au format texte.",
   "import.field.limited": "Crédit limité",
   "import.field.id": "Numéro ou matricule",

@@ -1,6 +1,8 @@
 // Schedules ACME certificate orders, records their results and backs off after failures. One box orders for all.
+
 import { isDeepStrictEqual } from "node:util";
 import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
@@ -18,7 +20,6 @@ import { renewalTimeOf } from "./authority.ts";
 import type { CertificateBundle } from "./bundle.ts";
 import type { AcmeAccount, Choice } from "./certificate-files.ts";
 import type { ChosenCertificate } from "./chosen-certificate.ts";
-import type { Asker } from "./site-certificate.ts";
 import type { AcmeState } from "./state.ts";
 import { readCertificateFiles } from "./upload.ts";
 
@@ -83,7 +84,7 @@ export class AcmeOrders {
   }
 
   /** Saves the settings, and starts an order in the background unless the certificate is there already. */
-  async configure(typed: AcmeSettings, asker?: Asker): Promise<Refusal | undefined> {
+  async configure(typed: AcmeSettings, asker?: Actor): Promise<Refusal | undefined> {
     const { chosen, clock } = this.#parts;
     if (this.#step !== undefined) return underWay;
     const refusal = await chosen.choose((current) => {
@@ -107,7 +108,7 @@ export class AcmeOrders {
   }
 
   /** Orders now, for use after the cause of a failure has been fixed. */
-  async orderAgain(asker?: Asker): Promise<Refusal | undefined> {
+  async orderAgain(asker?: Actor): Promise<Refusal | undefined> {
     const { chosen, clock } = this.#parts;
     if (!chosen.current.acme) return refuse("no-such-thing", { kind: "acme" });
     if (this.state()?.step !== undefined) return underWay;

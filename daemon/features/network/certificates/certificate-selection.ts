@@ -1,9 +1,11 @@
 // Chooses the TLS certificate for each client. An uploaded or ACME certificate is used for the host names
 // that it covers, until it expires. Otherwise the certificate from the box's own authority is used. Either can be
 // replaced without restarting the listeners.
+
 import { X509Certificate } from "node:crypto";
 import { localNameOfBox } from "#boxes/finding/addresses.ts";
 import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import type { ClientHello } from "#runtime/network/client-hello.ts";
@@ -27,7 +29,6 @@ import {
 } from "./cups-computers.ts";
 import { coversHost } from "./host-names.ts";
 import { OwnCertificates, type OwnCertificatesParts } from "./own-certificates.ts";
-import type { Asker } from "./site-certificate.ts";
 import type { CertificateState } from "./state.ts";
 import { readUpload } from "./upload.ts";
 
@@ -300,7 +301,7 @@ export class Certificates {
   async upload(
     files: readonly Uint8Array[],
     passphrase: string,
-    asker?: Asker,
+    asker?: Actor,
   ): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
     const bundles = await this.#readUpload(files, passphrase);
@@ -318,15 +319,15 @@ export class Certificates {
   }
 
   /** Deletes the uploaded or ACME certificate. */
-  async backToOwn(asker?: Asker): Promise<Refusal | undefined> {
+  async backToOwn(asker?: Actor): Promise<Refusal | undefined> {
     return this.#own ? this.#chosen.remove(asker) : noTls;
   }
 
-  async order(settings: AcmeSettings, asker?: Asker): Promise<Refusal | undefined> {
+  async order(settings: AcmeSettings, asker?: Actor): Promise<Refusal | undefined> {
     return this.#own ? this.#orders.configure(settings, asker) : noTls;
   }
 
-  orderAgain(asker?: Asker): Promise<Refusal | undefined> {
+  orderAgain(asker?: Actor): Promise<Refusal | undefined> {
     return this.#orders.orderAgain(asker);
   }
 

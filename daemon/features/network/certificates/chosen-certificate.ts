@@ -1,13 +1,15 @@
 // Holds the uploaded or ACME certificate of a box, and decides whether that is the site's or one of the box alone.
+
 import { isDeepStrictEqual } from "node:util";
 import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CertificateBundle } from "./bundle.ts";
 import type { CertificateFiles, Choice } from "./certificate-files.ts";
 import { type CupsComputers, listRefusing, toOffered } from "./cups-computers.ts";
 import { coversHost } from "./host-names.ts";
-import type { Asker, SiteCertificate } from "./site-certificate.ts";
+import type { SiteCertificate } from "./site-certificate.ts";
 
 export interface ChosenCertificateParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly names: () => readonly string[];
@@ -73,7 +75,7 @@ export class ChosenCertificate {
    * Makes an operator's choice the site's. If the box is cut off, or is an observer that cannot prove who is asking,
    * it holds at this box only. `build` returns undefined to change nothing.
    */
-  choose(build: (current: Choice) => Choice | undefined, asker?: Asker): Promise<Refusal | undefined> {
+  choose(build: (current: Choice) => Choice | undefined, asker?: Actor): Promise<Refusal | undefined> {
     return this.#enqueue(async () => {
       const ofSite = await this.#follow();
       // An order that is placed here must not take away the certificate that the other boxes have.
@@ -93,7 +95,7 @@ export class ChosenCertificate {
   }
 
   /** Changes the choice wherever it holds: at the site or at this box. `build` returns undefined to change nothing. */
-  update(build: (current: Choice) => Choice | undefined, asker?: Asker): Promise<Refusal | undefined> {
+  update(build: (current: Choice) => Choice | undefined, asker?: Actor): Promise<Refusal | undefined> {
     return this.#enqueue(async () => {
       await this.#follow();
       const choice = build(this.#current);
@@ -105,7 +107,7 @@ export class ChosenCertificate {
   }
 
   /** Deletes the site's certificate. A box that has one of its own deletes that, and takes the site's. */
-  remove(asker?: Asker): Promise<Refusal | undefined> {
+  remove(asker?: Actor): Promise<Refusal | undefined> {
     return this.update(() => noChoice, asker);
   }
 
@@ -158,7 +160,7 @@ export class ChosenCertificate {
     return certified.length > 0 && certified.every(isLost);
   }
 
-  async #share(choice: Choice, asker?: Asker): Promise<Refusal | undefined> {
+  async #share(choice: Choice, asker?: Actor): Promise<Refusal | undefined> {
     const refusal = await this.#parts.site?.write(choice, asker);
     if (refusal) return refusal;
     this.#isApart = false;

@@ -1,22 +1,15 @@
 // Shares the uploaded or ACME certificate among all boxes, as an encrypted setting of the site.
+
 import type { StartupCore } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { acmeAccountSetting, siteCertificateSetting } from "#settings/setting-secrets.ts";
-import type { Command } from "#state/commands.ts";
 import { type Choice, formatChoice, parseChoice } from "./certificate-files.ts";
 
-type Executor = Pick<StartupCore["accounting"], "execute">;
-
 export interface SharingCore extends Pick<StartupCore, "box" | "role" | "sharedSettings"> {
-  readonly accounting: Executor;
+  readonly accounting: Pick<StartupCore["accounting"], "execute">;
   readonly secrets: Pick<StartupCore["secrets"], "encrypt" | "decrypt">;
-}
-
-/** The operator who asks for a change, with the accounting that proves it to the voters. */
-export interface Asker {
-  readonly by: Command<"change-settings">["by"];
-  readonly accounting: Executor;
 }
 
 export class SiteCertificate {
@@ -61,9 +54,9 @@ export class SiteCertificate {
   }
 
   /** Makes a choice the site's. Without an asker, that is refused if another box has written since the last `read`. */
-  async write(choice: Choice, asker?: Asker): Promise<Refusal | undefined> {
-    const { box, sharedSettings, secrets } = this.#core;
-    const { by, accounting }: Asker = asker ?? { ...this.#core, by: { kind: "box", name: box } };
+  async write(choice: Choice, asker?: Actor): Promise<Refusal | undefined> {
+    const { box, sharedSettings, secrets, accounting } = this.#core;
+    const by: Actor = asker ?? { kind: "box", name: box };
     const revision = sharedSettings.state.find("site", siteCertificateSetting)?.revision ?? 0;
     const account = { accountKey: choice.acme?.accountKey, hmac: choice.acme?.settings.hmac };
     // An observer never has the keys of the site's ACME account, and leaves them as they are.

@@ -1,9 +1,14 @@
-// Serves the phone that scanned a copier's QR code. It may reach any box, which then asks the terminal's box.
+// Serves the phone that scanned a copier's QR code. It may reach any box, which then asks the terminal's box. An
+// observer asks through a voter, which checks the phone's session.
+import { z } from "zod";
+import { actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import { readJson } from "#boxes/voters/voter-calls.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Reply } from "#http/handler.ts";
+import { storedText } from "#runtime/formats/json-file.ts";
 import type { routes } from "../routes.ts";
 import type { TerminalsContext } from "../service.ts";
 import { readCopierTicket } from "./links.ts";
@@ -18,8 +23,36 @@ type Prices = Reply<(typeof routes)["GET /api/v1/me/visit/copier"]>;
 const path = "copier-ticket";
 const timeoutMs = 5_000;
 
-/** Returns the prices of the ticket's copier, unless that cannot be used now. */
-export async function useCopierTicket(context: TerminalsContext, use: TicketUse): Promise<Prices | Refusal> {
+const ticketRequest = z.object({
+  ticket: z.string().max(1_024),
+  name: z.string(),
+  user: storedText<UserId>(),
+  opens: z.boolean(),
+});
+
+const relayTicket: VoterAct<TerminalsContext, z.infer<typeof ticketRequest>, Prices> = {
+  path: "relay-copier-ticket",
+  request: ticketRequest,
+  callerOf: ({ name, user }) => ({ kind: "user", name, user }),
+  carryOut: (context, { ticket, user, opens }) => askCopier(context, opens ? { ticket, user } : { ticket }),
+};
+
+/** Returns the prices of the ticket's copier, unless that cannot be used now, and opens it for `by` if asked. */
+export async function useCopierTicket(
+  context: TerminalsContext,
+  ticket: string,
+  { name, user }: Actor,
+  opens?: "opens",
+): Promise<Prices | Refusal> {
+  if (user === undefined) return refuse("copier-unavailable");
+  const request = { ticket, name, user, opens: opens !== undefined };
+  const { box = context.box } = readCopierTicket(context, ticket) ?? {};
+  return box === context.box
+    ? relayTicket.carryOut(context, request, box)
+    : actAtVoter(relayTicket, context, request);
+}
+
+async function askCopier(context: TerminalsContext, use: TicketUse): Promise<Prices | Refusal> {
   const { accounting, deviceBoxes, walkUps } = context;
   const unavailable = refuse("copier-unavailable");
   const { terminal, box = context.box } = readCopierTicket(context, use.ticket) ?? {};
@@ -38,10 +71,11 @@ export async function useCopierTicket(context: TerminalsContext, use: TicketUse)
 
 /** Only a voter is believed about who is asking. */
 export function serveCopierTickets(context: TerminalsContext): void {
-  const { deviceBoxes } = context;
+  const { deviceBoxes, voterActs } = context;
+  voterActs?.serve(relayTicket, context);
   deviceBoxes?.peers.serve(path, async ({ node, body }) => {
     const use = await readJson<TicketUse>(body);
     const isVoter = deviceBoxes.voters().includes(node);
-    return { body: isVoter ? await useCopierTicket(context, use) : refuse("copier-unavailable") };
+    return { body: isVoter ? await askCopier(context, use) : refuse("copier-unavailable") };
   });
 }

@@ -1,7 +1,10 @@
 // The receipt of a whole visit. Its key outlasts the visitor's session, perhaps in a shared browser, so all that is
 // worth money also takes the visit's code: reading its vouchers, and turning the unused rest into one.
+import { z } from "zod";
+import type { VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { Core } from "#core.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
 import { listVat, mergeVat } from "#domain/money/vat.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import { notFound } from "#domain/refusal.ts";
@@ -60,25 +63,33 @@ export async function buildWholeReceipt(
           ? [till.receipt]
           : [],
       ),
-      // An observer has no session to show for an ended visit, so the voters would refuse its voucher.
-      givesVoucher: core.accounting.query({ name: "box", id: core.box })?.role !== "observer",
+      givesVoucher: !core.voterActs?.isObserver || core.voterActs.areAvailable,
     },
   };
 }
 
-export async function giveVoucherByKey(
-  core: TerminalsContext,
-  { key, code }: { readonly key: string; readonly code: string },
-  address: string,
-) {
-  const user = readVisitKey(core, key);
-  if (!user) return notFound("receipt", "QR");
-  const refusal = await core.visits.checkCode(user, code, address);
-  if (refusal) return refusal;
-  return giveRestAsVoucher(
-    core,
-    user,
-    { kind: "box", name: core.box },
-    uuidv7(core.clock.now(), core.random),
-  );
-}
+const text = z.string().max(1_024);
+const voucherRequest = z.object({ key: text, code: text, address: text });
+
+/** Turns the rest of a visit into a voucher. The visit's session may have ended, so its code is the proof. */
+export const giveVoucherByKey: VoterAct<
+  TerminalsContext,
+  z.infer<typeof voucherRequest>,
+  { readonly code: string; readonly amount: Money }
+> = {
+  path: "give-visit-voucher",
+  request: voucherRequest,
+  async carryOut(core, { key, code, address }) {
+    const user = readVisitKey(core, key);
+    if (!user) return notFound("receipt", "QR");
+    const refusal = await core.visits.checkCode(user, code, address);
+    if (refusal) return refusal;
+    await core.catchUp();
+    return giveRestAsVoucher(
+      core,
+      user,
+      { kind: "box", name: core.box },
+      uuidv7(core.clock.now(), core.random),
+    );
+  },
+};

@@ -5,7 +5,8 @@
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { DispenserControls, DispenserReports } from "#devices/index.ts";
-import type { CommandId, UserId } from "#domain/ids.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, TillName, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
@@ -18,6 +19,8 @@ export interface CardSalesParts extends Pick<Core, "clock" | "random" | "log"> {
   readonly file: Pick<CashFile, "record" | "change">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
+  /** The terminal's till, at an observer, which has to name it with each sale. */
+  readonly soldAt?: TillName;
   /** The text shown for the card's price on account statements. */
   readonly title: string;
   /** Builds the initial display name of a new card's account. */
@@ -201,11 +204,10 @@ export class CardSales {
 
   /** Debits the price (`sign` -1) or refunds it (`sign` 1). Idempotent. */
   async #pay({ n, user, amount }: CardSale, sign: 1 | -1): Promise<unknown> {
-    const { accounting, by, title: reason, file } = this.#parts;
+    const { accounting, by, title: reason, file, soldAt } = this.#parts;
     const id = `card.${file.record.id}.${n}${sign > 0 ? ".back" : ""}` as CommandId;
-    return amount === 0
-      ? undefined
-      : accounting.execute({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
+    const purchase = { by, id, user, amount: money(sign * amount), reason, ...defined({ soldAt }) };
+    return amount === 0 ? undefined : accounting.execute({ name: "adjust", ...purchase, own: true });
   }
 
   /**
@@ -251,10 +253,10 @@ export class CardSales {
   }
 
   async #openAccount(user: UserId, card: NonNullable<CardSale["card"]>): Promise<User | Refusal> {
-    const { accounting, by, random, nameOf } = this.#parts;
+    const { accounting, by, random, nameOf, soldAt } = this.#parts;
     for (let attempt = 0; ; attempt++) {
       const digits = randomDigits(random, loginDigits);
-      const named = { login: `card-${digits}`, displayName: nameOf(digits) };
+      const named = { login: `card-${digits}`, displayName: nameOf(digits), ...defined({ soldAt }) };
       const sold = await accounting.execute({ name: "sell-card", by, user, ...named, ...card });
       if (!isRefusal(sold) || sold.refused !== "already-exists" || attempt === maxLoginAttempts) return sold;
     }

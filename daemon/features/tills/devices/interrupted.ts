@@ -16,6 +16,8 @@ export interface CashlessParts extends Pick<Core, "clock" | "log"> {
   readonly by: Actor;
   readonly till: TillName;
   readonly title: string;
+  /** The till again, at an observer, which has to name it with each sale. */
+  readonly soldAt?: TillName;
   /**
    * Creates the till (cash register) that this device's payments are booked to, if needed. Returns whether
    * this box is allowed to use that till.

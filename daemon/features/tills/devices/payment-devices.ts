@@ -39,9 +39,9 @@ interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "cl
   readonly nameOf: (number: string) => string;
   /**
    * Creates a temporary anonymous user (a visit) for a card buyer. That user later becomes the buyer's
-   * account. Absent if this box sells no cards.
+   * account.
    */
-  readonly beginVisit?: () => Promise<User | Refusal>;
+  readonly beginVisit: () => Promise<User | Refusal>;
   readonly beforeCredit?: (user: UserId) => Promise<unknown>;
 }
 
@@ -103,7 +103,7 @@ export class PaymentDevices {
   }
 
   dispenser(device: string, terminal: TerminalName): CardSales["reports"] {
-    const { titleOf, beginVisit = async () => refuse("card-not-given") } = this.#parts;
+    const { titleOf, beginVisit } = this.#parts;
     const changed = (): void => {
       for (const follower of this.#followers) follower();
     };
@@ -134,7 +134,7 @@ export class PaymentDevices {
   ): Promise<CoinTrial | Refusal> {
     const point = findDeviceAt(this.#cash, terminal);
     if (!point?.isReady || !(await this.#mayTakeMoney(terminal))) return refuse("coins-not-ready");
-    const user = tester ?? (await this.#parts.beginVisit?.()) ?? refuse("coin-trial-needs-person");
+    const user = tester ?? (await this.#parts.beginVisit());
     if (isRefusal(user)) return user;
     if (point.hasCustomer) return refuse("terminal-in-use");
     const inserted = await takeTrialCoin(point, user.id, this.#parts.clock, signal);
@@ -143,13 +143,8 @@ export class PaymentDevices {
   }
 
   /** Adds a terminal's till in the name of an operator, because a box without a vote may not do so itself. */
-  async addTill(
-    terminal: TerminalName,
-    accounting: PaymentDevicesParts["accounting"],
-    by: Actor,
-    box = this.#parts.box,
-  ): Promise<void> {
-    await ensureTill({ ...this.#parts, accounting, box }, terminal, by);
+  async addTill(terminal: TerminalName, by: Actor, box = this.#parts.box): Promise<void> {
+    await ensureTill({ ...this.#parts, box }, terminal, by);
   }
 
   get #isOpen(): boolean {
@@ -180,9 +175,13 @@ export class PaymentDevices {
 
   /** The price of a card at this terminal, or undefined if none can be bought now. */
   cardPrice(terminal: TerminalName): Money | undefined {
-    const takesCoins =
-      this.#parts.beginVisit !== undefined && findDeviceAt(this.#cash, terminal)?.isReady === true;
-    return takesCoins && this.#isOpen ? findDeviceAt(this.#dispensers, terminal)?.price : undefined;
+    const price = findDeviceAt(this.#dispensers, terminal)?.price;
+    if (price === undefined || !this.#isOpen || !findDeviceAt(this.#cash, terminal)?.isReady)
+      return undefined;
+    // A voter of the previous release would refuse an observer's sale, after the coins were taken.
+    return !this.#isObserver || this.#parts.accounting.query({ name: "every-box-updated" })
+      ? price
+      : undefined;
   }
 
   /**
@@ -218,7 +217,13 @@ export class PaymentDevices {
     const by: Actor = { kind: "box", name: box };
     const hasTill = (): Promise<boolean> => ensureTill(this.#parts, terminal);
     const mayTakeMoney = (): Promise<boolean> => this.#mayTakeMoney(terminal);
-    return { ...this.#parts, file, by, till, title, hasTill, mayTakeMoney };
+    const soldAt = this.#isObserver ? { soldAt: till } : {};
+    return { ...this.#parts, file, by, till, title, hasTill, mayTakeMoney, ...soldAt };
+  }
+
+  get #isObserver(): boolean {
+    const { accounting, box } = this.#parts;
+    return accounting.query({ name: "box", id: box })?.role === "observer";
   }
 
   /**
@@ -262,8 +267,7 @@ export class PaymentDevices {
     const { accounting, box } = this.#parts;
     const till = accounting.query({ name: "till", till: tillOf(terminal) })?.till;
     if (till && (till.box !== box || !till.automatic)) return false;
-    if (accounting.query({ name: "box", id: box })?.role !== "observer") return true;
-    return till !== undefined;
+    return !this.#isObserver || till !== undefined;
   }
 
   coinAcceptorAt(terminal: TerminalName): CashPoint | undefined {

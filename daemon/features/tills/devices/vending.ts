@@ -1,7 +1,9 @@
 // Lets a vending machine charge the user signed in at its terminal. The user is debited before the machine
 // vends and refunded if nothing came out. A sale with an unknown result stays charged and is listed on the
 // till.
+
 import type { DeviceFault, VendingControls, VendingOutcome, VendingReports } from "#devices/index.ts";
+import { defined } from "#domain/defined.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { creditOf } from "#domain/money/account.ts";
 import { sumOfGrants } from "#domain/money/grant.ts";
@@ -94,7 +96,7 @@ export class VendingPoint {
 
   /** Debits the buyer's account, idempotently. Returns false if the debit was refused. */
   async #debit(sale: VendingSale): Promise<boolean> {
-    const { accounting, by } = this.#parts;
+    const { accounting, by, soldAt } = this.#parts;
     const { user, amount, reason } = sale;
     return !isRefusal(
       await accounting.execute({
@@ -105,6 +107,7 @@ export class VendingPoint {
         amount: money(-amount),
         reason,
         own: true,
+        ...defined({ soldAt }),
       }),
     );
   }
@@ -144,7 +147,7 @@ export class VendingPoint {
    * been booked, so it is sent again before the refund. That is safe, because the debit is idempotent.
    */
   async #refund(sale: VendingSale): Promise<boolean> {
-    const { accounting, by } = this.#parts;
+    const { accounting, by, soldAt } = this.#parts;
     const { user, amount, reason } = sale;
     if (!(await this.#debit(sale))) return true;
     return !isRefusal(
@@ -156,6 +159,7 @@ export class VendingPoint {
         amount,
         reason,
         own: true,
+        ...defined({ soldAt }),
       }),
     );
   }

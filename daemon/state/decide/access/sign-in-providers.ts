@@ -94,8 +94,8 @@ export const signInProviderCommands: CommandTable<SignInProviderCommands> = {
   "remove-second-factor": { decide: removeSecondFactor, ...usualRules.person("people.change") },
   "spend-second-factor": {
     decide: spendSecondFactor,
-    // Only a voter verifies the codes of a second factor.
-    observer: "voter",
+    // Only a voter verifies the code of a sign-in. Within a session, a person uses up their own codes at any box.
+    observer: ({ by }) => (by.kind === "user" ? "person" : "voter"),
     permission: "administrator",
     offline: "journal-sign-in",
     repeat: "by-id",

@@ -43,9 +43,13 @@ export interface CreditCommands {
   };
   /**
    * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is
-   * left alone. That is used, for example, for a purchase at a machine.
+   * left alone. That is used, for example, for a purchase at a machine. An observer names its machine's till in
+   * `soldAt`.
    */
-  adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
+  adjust: {
+    input: { user: UserId; amount: Money; reason: string; own?: true; soldAt?: TillName };
+    answer: { balance: Money };
+  };
   /**
    * Reverses the payment that the command `payment` booked without a till, and its VAT. The command's id is
    * derived from the payment, so that happens only once. A named list reverses only a `part`, which follows the

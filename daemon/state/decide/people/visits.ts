@@ -1,9 +1,11 @@
 // Decides the commands for visits. A visit creates a temporary user with a print code, and ends in the same
 // way as any user account that expires.
 
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { defined } from "#domain/defined.ts";
-import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
+import { type PrinterName, type TillName, type UserId, userAccount } from "#domain/ids.ts";
 import { openAccount } from "#domain/money/account.ts";
+import { currencyUnit, money } from "#domain/money/money.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { maxVisitHours, visitDigits, visitMs } from "#domain/people/visit.ts";
@@ -12,6 +14,7 @@ import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { addCard } from "../access/credentials.ts";
+import { countObserverTakings } from "../boxes/observers.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
@@ -45,10 +48,18 @@ export interface VisitCommands {
   "choose-visit-printer": { input: { user: UserId; printer: PrinterName }; answer: User };
   /**
    * Turns a visitor's temporary user into a permanent one when the visitor buys a card. The balance is kept,
-   * and the card signs that user in. Repeating the command with the same card changes nothing.
+   * and the card signs that user in. Repeating the command with the same card changes nothing. An observer names
+   * its machine's till in `soldAt`.
    */
   "sell-card": {
-    input: { user: UserId; login: string; displayName: string; index: string; ends?: string };
+    input: {
+      user: UserId;
+      login: string;
+      displayName: string;
+      index: string;
+      ends?: string;
+      soldAt?: TillName;
+    };
     answer: User;
   };
 }
@@ -57,7 +68,11 @@ export const visitCommands: CommandTable<VisitCommands> = {
   // Anyone can start a visit at any box, since it gives access to nothing else.
   "begin-visit": { decide: beginVisit, ...usualRules.anyBox("none") },
   "choose-visit-printer": { decide: chooseVisitPrinter, ...usualRules.anyBox("none") },
-  "sell-card": { decide: sellCard, ...usualRules.voter("none") },
+  "sell-card": {
+    decide: sellCard,
+    ...usualRules.voter("administrator"),
+    observer: ({ soldAt }) => (soldAt === undefined ? "voter" : "administrator"),
+  },
 };
 
 type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
@@ -132,6 +147,10 @@ function sellCard(command: Command<"sell-card">, view: View): User | Refusal {
   if (holder && isCardValid(holder, view.at)) return refuse("card-taken");
   if (!isLogin(login)) return badInput("login", "login");
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
+  // Each account counts like a payment of 1.00, so that a stolen observer cannot add them without end.
+  const takingsLimit = (command.soldAt && view.get(keys.till(command.soldAt))?.mostADay) ?? dailyTakingsLimit;
+  const tooMany = countObserverTakings(view, { amount: money(currencyUnit), now: view.at, takingsLimit });
+  if (tooMany) return tooMany;
   const {
     visit,
     visitOffered: _offered,

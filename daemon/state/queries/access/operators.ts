@@ -1,4 +1,5 @@
 // Queries about an operator's rights, for acts that are no command or that become one only later.
+
 import type { Actor } from "#domain/access/actor.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import type { UserId } from "#domain/ids.ts";
@@ -7,6 +8,7 @@ import { normalizeEmail } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { Ownership } from "#state/access/ownership.ts";
+import { findProvenStanding } from "#state/access/session-proof.ts";
 import {
   checkNotAbove,
   findOperator,
@@ -28,6 +30,8 @@ export interface OperatorQueries {
     input: { by: Actor; permission: Permission; user?: UserId };
     answer: Refusal | undefined;
   };
+  /** Whether the hash of a session token or API key proves that `by` is asking, as staff if they claim to be. */
+  "is-proven": { input: { by: Actor; session: string }; answer: boolean };
   /** Tells what lies wholly within these sites and departments. */
   ownership: { input: { reach: LimitedReach }; answer: Ownership };
   /** The names of the departments that name a user as their head. */
@@ -46,6 +50,13 @@ export const operatorQueries: QueryTable<OperatorQueries> = {
     scope: {
       whole: "It says only whether the operator may act, and has to judge people outside the scope too.",
     },
+  },
+  "is-proven": {
+    answer: (state, { by, session }) => {
+      const standing = findProvenStanding(state, by, session);
+      return by.kind === "user" ? standing !== undefined : standing === "staff";
+    },
+    scope: { whole: "It says only whether a token is the caller's." },
   },
   ownership: {
     answer: (state, { reach }) => new Ownership(state, reach),

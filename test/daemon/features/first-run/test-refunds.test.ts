@@ -28,7 +28,7 @@ test("a test print is refunded, unless it was printed in more copies or as an or
   const note = await openTestRefunds({ ...deps, data, clock, shutdown } as unknown as StartupCore);
   const user = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const print = async (job: JobId): Promise<void> => {
-    await note({ job, reason: "Test page", at: clock.now() });
+    await note({ job, reason: "Test page", by });
     const printer = "hall" as PrinterName;
     const { id, quote } = world.must({ name: "reserve", by, job, printer, settler: deps.box });
     const evidence = printedEvidence(quote.impressions);
@@ -68,7 +68,7 @@ test("a refused refund of a test print is tried again only after an outage", asy
   const job = it.box.hold("plain", user).id;
   const { id } = world.must({ name: "reserve", by, job, printer: "hall" as PrinterName, settler: deps.box });
   await deps.accounting.execute({ name: "settle", by, reservation: id, evidence: printedEvidence(3) });
-  await note({ job, reason: "Test page", at: clock.now() });
+  await note({ job, reason: "Test page", by });
   const readAfterPass = (): Promise<string> => {
     clock.advance(1_000);
     return readFile(join(data, "test-prints.json"), "utf8");

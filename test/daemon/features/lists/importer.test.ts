@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Accounting } from "#accounting.ts";
-import type { CommandId } from "#domain/ids.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { ImportedPins } from "#features/lists/imported-pins.ts";
@@ -56,7 +56,7 @@ async function setUp(t: TestContext) {
     secrets: encryption,
     clock,
     log: createLog({ level: "error" }),
-    box: "box",
+    box: "box" as BoxId,
     data,
   });
   const stop = pins.start();

@@ -81,6 +81,7 @@ function startTerminal({ it, clock, copiers }: Awaited<ReturnType<typeof startCo
     ...core,
     titleOf: () => "Hall",
     nameOf: String,
+    beginVisit: () => visits.beginAtTerminal("en"),
     beforeCredit: (user) => walkUpVisits.begin(user),
   });
   const points = new WalkUpPoints({

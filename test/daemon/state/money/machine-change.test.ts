@@ -1,4 +1,4 @@
-// Tests that an observer's machine gives back what a person paid into it, and nothing else.
+// Tests that an observer's machine gives back what a person paid into it, sells, and does nothing else.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "#domain/ids.ts";
@@ -47,6 +47,8 @@ function createMachine() {
   pay(amelie, 9_000, "cash");
   const batch = { id: till, title: "Hall" };
   return {
+    world,
+    send,
     pay,
     /** Types a voucher of this batch at the machine's terminal. */
     redeem(id: string, amount: number) {
@@ -92,4 +94,48 @@ test("an observer's terminal takes only change, up to its daily limit, and can g
     [redeem("coins-hall", 500), voucher(600), voucher(500)],
     ["done", "browser-needed", "done"],
   );
+});
+
+test("an observer's machine charges a purchase, and refunds only that purchase, once and within a day", () => {
+  const { world, send, pay, voucher } = createMachine();
+  const sale = { name: "adjust", by, user: amelie, reason: "Snack", own: true, soldAt: till } as const;
+  const book = (id: string, amount: number, fields = {}): string =>
+    send({ ...sale, id: id as CommandId, amount: money(amount), ...fields });
+  const { soldAt: _till, ...nowhere } = sale;
+  assert.equal(send({ ...nowhere, id: "s0" as CommandId, amount: money(-100) }), "browser-needed");
+  assert.deepEqual([book("s1", -1_000), book("s2", -1_000)], ["done", "done"]);
+  pay(user, 2_000, "cash");
+  assert.equal(voucher(500), "done");
+  const forged = [
+    book("gift", 1_000),
+    book("s3.back", 1_000),
+    book("s1.back", 1_001),
+    book("s1.back", 1_000, { user }),
+    // The voucher's row is a debit by this box too.
+    book("c-4.back", 500, { user }),
+  ];
+  assert.deepEqual(new Set(forged), new Set(["browser-needed"]));
+  assert.equal(book("s1.back", 1_000), "done");
+  world.now += 25 * 60 * 60_000;
+  assert.equal(book("s2.back", 1_000), "browser-needed");
+});
+
+test("an observer gives a card to a terminal's visit that holds only its own coins, and closes only an empty one", () => {
+  const { world, send, pay } = createMachine();
+  const begin = (id: string, address: string): UserId => {
+    const visit = { user: id as UserId, login: id, displayName: id, language: "en", index: id, digits: 8 };
+    return world.must({ name: "begin-visit", by, ...visit, session: { hash: id, address, agent: "" } }).id;
+  };
+  const sell = (buyer: UserId, login = "card-1"): string =>
+    send({ name: "sell-card", by, user: buyer, login, displayName: "Card", index: "1.c", soldAt: till });
+  const close = (id: UserId): string => send({ name: "close-user", by, user: id, jobs: [], reason: "ended" });
+  const [buyer, onPhone, leaver] = [begin("buyer", ""), begin("phone", "192.0.2.7"), begin("leaver", "")];
+  pay(buyer, 2_000, "cash");
+  const forged = [
+    ...[user, onPhone, amelie].flatMap((id) => [sell(id), close(id)]),
+    sell(buyer, "head"),
+    close(buyer),
+  ];
+  assert.deepEqual(new Set(forged), new Set(["browser-needed"]));
+  assert.deepEqual([sell(buyer), sell(buyer), close(leaver)], ["done", "done", "done"]);
 });
