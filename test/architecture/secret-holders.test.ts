@@ -41,7 +41,6 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
     "features/lists/imported-pins.ts",
     "features/network/certificates/kept-certificate.ts",
     "features/payments/notification-inbox.ts",
-    "features/people/registration.ts",
     "features/printers/printer-setup.ts", // a removed printer, for the undo
     "http/approvals/hold-back.ts",
     "runtime/mail/outgoing-mail-queue.ts",
