@@ -120,6 +120,13 @@ export interface UsableAmount {
   readonly reason: (typeof usableReasons)[number];
 }
 
+/**
+ * Returns the account by which a refusal of `amount` is worded. What is set aside for boxes comes back when it is
+ * needed, so it is not missing. It matters only if the money exists, since the refusal then asks for it back.
+ */
+export const toRefusedAccount = <A extends Account>(account: A, amount: number): A =>
+  account.lent || amount <= fundsOf(account) ? account : { ...account, allowances: money(0) };
+
 /** Refuses more than an account can spend now. The refusal has `lent` if the money exists. */
 export function checkSpendable(
   account: Account,
@@ -127,8 +134,9 @@ export function checkSpendable(
 ): Refusal<"account-limit-reached"> | undefined {
   if (!account.limited || amount <= spendableCredit(account)) return undefined;
   // A payment pays off any debt first, so the missing amount includes the debt.
+  const has = account.lent ? spendableCredit(account) : availableCredit(toRefusedAccount(account, amount));
   return refuse("account-limit-reached", {
-    missing: money(amount - (account.lent ? spendableCredit(account) : availableCredit(account))),
+    missing: money(amount - has),
     account: account.id,
     ...(amount <= fundsOf(account) && { lent: account.allowances, spendable: spendableCredit(account) }),
   });

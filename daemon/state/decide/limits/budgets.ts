@@ -3,7 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import { type Budget, type BudgetAccount, postAllocation } from "#domain/limits/budget.ts";
 import { type BudgetOwner, budgetAccount, namesBudget } from "#domain/limits/purse.ts";
-import { availableCredit, spendableCredit } from "#domain/money/account.ts";
+import { availableCredit, spendableCredit, toRefusedAccount } from "#domain/money/account.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
@@ -124,14 +124,15 @@ export function allocateBudget(
   if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const budget = reopenBudget(view, owner);
   const before = bookDueRefill(view, budgetAccount(owner)) as BudgetAccount;
-  const missing = -amount - availableCredit(before);
+  const account = toRefusedAccount(before, -amount);
+  const missing = -amount - availableCredit(account);
   if (amount < 0 && missing > 0)
     return refuse("account-limit-reached", {
       account: before.id,
       missing: money(Math.min(missing, -amount)),
-      spendable: spendableCredit(before),
+      spendable: spendableCredit(account),
       // Tells the box to recall what is lent, and to try again.
-      ...(missing <= before.allowances ? { lent: before.allowances } : {}),
+      ...(missing <= account.allowances ? { lent: account.allowances } : {}),
     });
   const after = postAllocation(before, amount);
   bookAllocation(view, budget, { act, by, reason, before, after });

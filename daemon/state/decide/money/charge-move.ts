@@ -20,7 +20,7 @@ import {
   toPurseField,
 } from "#domain/limits/purse.ts";
 import { type CountedUse, noUse, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
-import { type Account, availableCredit, checkSpendable } from "#domain/money/account.ts";
+import { type Account, availableCredit, checkSpendable, toRefusedAccount } from "#domain/money/account.ts";
 import { ownPartOf } from "#domain/money/charge-funding.ts";
 import { type JobRow, type MoneyRow, tallyReportedSides } from "#domain/money/ledger.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
@@ -302,7 +302,8 @@ interface Shortfall {
 }
 
 /** With `lent`, the box recalls what other boxes hold and tries again. */
-function refuseShortfall(view: View, { user, purse, account, total }: Shortfall): Refusal {
+function refuseShortfall(view: View, { user, purse, account: stored, total }: Shortfall): Refusal {
+  const account = toRefusedAccount(stored, total);
   const owner = budgetOwnerOf(purse);
   const missing = money(total - availableCredit(account));
   return refuse(owner ? "budget-reached" : "account-limit-reached", {

@@ -20,6 +20,7 @@ import {
   fundsOf,
   reserve,
   spendableCredit,
+  toRefusedAccount,
   unreserve,
 } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
@@ -233,7 +234,8 @@ export function checkShare(
 }
 
 /** Gives the facts of a budget that cannot pay. Names the budget and its head, and says if the user may pay instead. */
-function describeShortage(view: View, user: User, { owner, account, amount }: Shortfall) {
+function describeShortage(view: View, user: User, { owner, account: stored, amount }: Shortfall) {
+  const account = toRefusedAccount(stored, amount);
   const unit = unitOfBudget(view, owner);
   const head = findPresentHead(view, unit);
   const left = spendableCredit(account);

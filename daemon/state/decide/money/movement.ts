@@ -168,10 +168,12 @@ function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Re
       ? -(freeOwnBalance(account) + overdraft)
       : Math.min(-availableCredit(account), account.reserved + account.allowances);
   };
-  const missing = missingAfter(after);
-  if (missing <= 0) return undefined;
+  if (missingAfter(after) <= 0) return undefined;
   const amount = before.balance - after.balance;
-  const isLent = missingAfter({ ...after, allowances: money(0) }) <= 0;
+  const recalled = { ...after, allowances: money(0) };
+  const isLent = missingAfter(recalled) <= 0;
+  // What boxes hold would come back, so it is not missing (see `toRefusedAccount`).
+  const missing = missingAfter(isLent || before.lent ? after : recalled);
   return refuse("account-limit-reached", {
     missing: money(Math.min(missing, amount)),
     spendable: money(Math.max(0, amount - missing)),
