@@ -1,6 +1,7 @@
 // Lists the printers for a held job, each with its price or the reason why it cannot print the job.
 
 import type { Core } from "#core.ts";
+import { isAtSites, listSitesOfBox } from "#domain/boxes/cut-plan.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
@@ -27,7 +28,7 @@ import type { JobPlace } from "./routes/jobs.ts";
 
 /**
  * Lists a job's printers, best first. First come those that can print the job now and exactly as
- * requested, cheapest first. Printers that cannot print the job come last, each with the reason.
+ * requested: those of this box's site, then the others, each cheapest first. Printers that cannot print the job come last, each with the reason.
  */
 export function printersForJob(
   core: Core,
@@ -53,6 +54,8 @@ export function printersForJob(
         quotes.map((quote, n) => ({ quote, title: printerDisplayName(core, printers[n] as PrinterName) })),
       )
     : undefined;
+  const far = listFarPrinters(core, printers);
+  const distanceOf = ({ printer }: JobPlace): number => Number(far.has(printer));
   // The layout is the same at every printer, so it is added after they are ranked.
   const reflow = reflowSentences(language, job.document?.facts?.reflow);
   const withReflow = (place: JobPlace): JobPlace =>
@@ -85,8 +88,16 @@ export function printersForJob(
             ...(quote.ruled?.approvers ? describeApproval(core, job, printer, language) : {}),
           };
     })
-    .sort((a, b) => rankOf(a) - rankOf(b) || (a.price ?? 0) - (b.price ?? 0))
+    .sort((a, b) => rankOf(a) - rankOf(b) || distanceOf(a) - distanceOf(b) || (a.price ?? 0) - (b.price ?? 0))
     .map(withReflow);
+}
+
+/** Lists the printers that stand at another site than this box. */
+function listFarPrinters({ accounting, box }: Core, printers: readonly PrinterName[]): ReadonlySet<string> {
+  const sites = listSitesOfBox(accounting.query({ name: "sites-with-boxes" }), box);
+  return new Set(
+    printers.filter((printer) => !isAtSites(sites, accounting.query({ name: "printer", printer })?.site)),
+  );
 }
 
 /** Returns the black-and-white price, if the printer refuses the job only because of its colour. */

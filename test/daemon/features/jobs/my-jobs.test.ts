@@ -478,3 +478,22 @@ test("the rest of a print is in colour only if a page that is still to come is",
     [true, false],
   );
 });
+
+test("a box proposes the printer of its own building first", async () => {
+  await using it = await startFurnishedApi();
+  const send = async (path: string, body: object): Promise<void> => {
+    const { status, text } = await requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
+    assert.equal(status, 200, text);
+  };
+  await send("printers/hall", { uri: "folder:/srv/hall", site: "north" });
+  await send("printers/lab", { uri: "folder:/srv/lab", site: "south" });
+  await send("queues/main", { mode: "pull", printers: ["hall", "lab"] });
+  const ann = await signInBrowser(it, "ann");
+  it.box.hold("Essay", userOf(it, "ann"));
+  const proposed = async () =>
+    (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].places[0].printer;
+  assert.equal(await proposed(), "hall");
+  const unit = { kind: "site", name: "south", boxes: [it.box.deps.box] } as const;
+  it.box.world.must({ name: "set-unit", by: { kind: "operator", name: "cli" }, unit });
+  assert.equal(await proposed(), "lab");
+});
