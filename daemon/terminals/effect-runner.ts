@@ -54,7 +54,7 @@ export interface EffectRunnerParts {
 const maxPricesAtOnce = 30;
 
 export class EffectRunner {
-  readonly reserved = new ReservedJobs();
+  readonly reserved = new ReservedJobs((job) => this.#dispatch({ name: "stopped-elsewhere", job }));
   readonly #parts: EffectRunnerParts;
   readonly #dispatch: (input: Input, place?: "first") => void;
   /**

@@ -9,12 +9,19 @@ interface Entry {
   readonly release: Promise<TerminalRelease | undefined>;
   isReserved?: boolean;
   isTaken?: true;
+  isStopped?: true;
 }
 
 export class ReservedJobs {
   readonly #entries = new Map<JobId, Entry>();
   readonly #freeing = new Map<UserId, Promise<unknown>>();
+  readonly #stopped: (job: JobId) => void;
   #wanted: ReadonlySet<JobId> = new Set();
+
+  /** `stopped` is called when somebody stops a job from elsewhere before its turn. */
+  constructor(stopped: (job: JobId) => void = () => undefined) {
+    this.#stopped = stopped;
+  }
 
   /** Reserves jobs in the order in which they were priced. `reserve` must not reject. */
   add<Order extends { readonly job: JobId }>(
@@ -28,6 +35,13 @@ export class ReservedJobs {
       const release = previous.then(async () => {
         const reserved = this.#wanted.has(order.job) ? await reserve(order) : undefined;
         entry.isReserved = reserved !== undefined;
+        const noteEnd = (): void => {
+          if (this.#entries.get(order.job) !== entry || entry.isTaken) return;
+          entry.isStopped = true;
+          this.#stopped(order.job);
+        };
+        // A reservation that was lost is reported at the job's turn.
+        reserved?.done.then(noteEnd, () => undefined);
         return reserved;
       });
       const entry: Entry = { user, release };
@@ -54,9 +68,10 @@ export class ReservedJobs {
   /** Frees the reservations of all other jobs, which are then held again. */
   keepOnly(wanted: ReadonlySet<JobId>): void {
     this.#wanted = wanted;
-    for (const [job, { user, release, isTaken }] of this.#entries) {
+    for (const [job, { user, release, isTaken, isStopped }] of this.#entries) {
       if (wanted.has(job) || isTaken) continue;
       this.#entries.delete(job);
+      if (isStopped) continue;
       const freed = release.then((reserved) => {
         reserved?.stop();
         return reserved?.done;

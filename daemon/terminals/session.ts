@@ -61,6 +61,7 @@ import { payerMoves } from "./transitions/payer-transitions.ts";
 import { ticketMoves } from "./transitions/print-option-transitions.ts";
 import {
   applyToBackgroundRuns,
+  dropQueuedJob,
   isDeserted,
   releasingMoves,
   resultEndOf,
@@ -137,6 +138,7 @@ export function stepSession(
     return finishStep(turn, applyInput(turn, signOut(turn), input));
   if (input.name === "stay") return finishStep(turn, keepAlive(session.state, now));
   if (input.name === "photocopy") return finishStep(turn, startCopying(turn, session.state, input));
+  if (input.name === "stopped-elsewhere") return finishStep(turn, dropQueuedJob(turn, input.job));
   if (isCoinInput(input)) return finishStep(turn, applyCoinInput(turn, session.state, input));
   if (applyToBackgroundRuns(turn, input)) return finishStep(turn, session.state);
   const next = repriceTogether(turn, replayTypedAhead(turn, applyInput(turn, session.state, input)));

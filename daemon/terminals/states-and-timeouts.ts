@@ -334,6 +334,8 @@ export type Input =
   /** The bank card payment was approved and credited. */
   | { readonly name: "paid"; readonly id: number }
   | { readonly name: "progress"; readonly id: number; readonly progress: Progress }
+  /** A job that waited for its turn was stopped in the portal or by an operator. */
+  | { readonly name: "stopped-elsewhere"; readonly job: JobId }
   /** `settled` is absent if the job was stopped from elsewhere before its turn. */
   | { readonly name: "ended"; readonly id: number; readonly settled?: SettlementAnswer }
   | { readonly name: "failed"; readonly id: number; readonly problem: Problem };

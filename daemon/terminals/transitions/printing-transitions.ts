@@ -2,7 +2,7 @@
 // result, as well as prints that continue after their user has left. Pure.
 import { unreachable } from "#domain/bug.ts";
 import { defined } from "#domain/defined.ts";
-import type { QueueName } from "#domain/ids.ts";
+import type { JobId, QueueName } from "#domain/ids.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import { hasStrength } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
@@ -329,6 +329,16 @@ const encryptSession = ({ now }: Transition, { person, coins }: UserSession): Us
   ...defined({ coins: person.guest && coins }),
   sealed: true,
 });
+
+/** Takes a job that has not begun out of its run, so that the terminal no longer counts it or says that it waits. */
+export function dropQueuedJob(turn: Transition, job: JobId): State {
+  const drop = (run: PrintRun): PrintRun => ({ ...run, left: run.left.filter((order) => order.job !== job) });
+  const dropIn = <S extends State>(state: S): S =>
+    "run" in state ? { ...state, run: drop(state.run) } : state;
+  turn.background = turn.background.map(drop);
+  const { state } = turn.session;
+  return state.name === "countdown" ? { ...state, under: dropIn(state.under) } : dropIn(state);
+}
 
 const withoutCurrent = ({ current: _, ...run }: PrintRun): PrintRun => run;
 

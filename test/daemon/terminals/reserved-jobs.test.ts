@@ -126,6 +126,15 @@ for (const leaves of [true, false])
     assert.deepEqual(shown, leaves ? [] : ["a", "c"]);
   });
 
+test("a document that is stopped from elsewhere is not reported as waiting when the others are freed", async () => {
+  const { releases, terminal, look } = await confirmThree();
+  releases.get("b")?.stop();
+  await nextTurn();
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "releasing", of: 2 });
+  await terminal.close();
+  assert.deepEqual(look(), { printing: ["a"], reserved: 500, told: late("c") });
+});
+
 test("the owner is told why a reserved document is refused at its turn", async () => {
   const { service, keys, end, look } = await confirmThree();
   await keys("*");
@@ -169,7 +178,8 @@ test("a result that nobody reads is sent as a message", async () => {
 
 test("a document counts as reserved while it begins, so that change does not keep its price twice", async () => {
   const [reserved, job] = [new ReservedJobs(), "b" as JobId];
-  const release = { stop: () => assert.fail("it is freed") } as unknown as TerminalRelease;
+  const done = Promise.withResolvers().promise;
+  const release = { done, stop: () => assert.fail("it is freed") } as unknown as TerminalRelease;
   reserved.keepOnly(new Set([job]));
   reserved.add("hugo" as UserId, [{ job }], async () => release);
   assert.equal(await reserved.take(job), release);
