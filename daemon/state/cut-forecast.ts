@@ -18,7 +18,7 @@ import { type AccountId, type BoxId, isUserAccount, type UserId } from "#domain/
 import type { LongWork } from "#domain/long-work.ts";
 import { type Account, fundsOf } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
-import { isUserActive } from "#domain/people/user.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
 import { sumBy } from "#domain/sum.ts";
 import { toUsableAccount } from "./money/usable-accounts.ts";
 import { groupsOf } from "./people/groups.ts";
@@ -37,6 +37,8 @@ export interface BoxForecast {
   /** The amount that most of those could print for, and how many of them have less. */
   readonly upTo?: number;
   readonly withLess: number;
+  /** How many of the people can sign in there only through a directory, which the cut may put out of reach. */
+  readonly needDirectory?: number;
   /** Set for the only voter, which goes on deciding. */
   readonly decidesAlone?: true;
   /** The most that one outage can leave uncovered there, by the plan and the `cutOff` overdraft. */
@@ -47,6 +49,8 @@ export interface ForecastRequest {
   readonly here: BoxId;
   /** This box's settings. They also stand in for those of a box that has not reported its own. */
   readonly limits: CutOffLimits;
+  /** The boxes at which a card or a code can be shown. */
+  readonly withReader?: readonly BoxId[];
 }
 
 /** Boxes with the same terms differ only in what they were lent. */
@@ -69,6 +73,8 @@ interface Prospect extends PayablePages {
   readonly id: UserId;
   readonly price: number;
   readonly overdraft: number;
+  /** Set if only a directory can check their password: `with-card` if they also have a card or a code. */
+  readonly directory: "with-card" | "only" | undefined;
   /** The accounts that the trials read, if some box was lent a part of them. */
   readonly lentAccounts: readonly AccountId[];
 }
@@ -95,7 +101,10 @@ export function* forecastCuts(state: StateReader, request: ForecastRequest): Lon
       const bounds = terms.decidesAlone
         ? { decidesAlone: true as const, withLess: 0, worstCase: 0 }
         : { ...amounts, worstCase };
-      forecasts.push({ id, name, people: prospects.length, able, ...bounds });
+      const hasReader = request.withReader?.includes(id) === true;
+      const needing = prospects.filter(({ directory }) => directory === "only" || (directory && !hasReader));
+      const needDirectory = needing.length || undefined;
+      forecasts.push({ id, name, people: prospects.length, able, ...bounds, ...defined({ needDirectory }) });
     }
   }
   return forecasts.sort((a, b) => a.name.localeCompare(b.name));
@@ -147,12 +156,16 @@ class SiteTrials {
   readonly #state: StateReader;
   readonly #terms: BoxTerms;
   readonly #lentInAll: Amounts;
+  /** The sources whose people sign in at a server. A list is none. */
+  readonly #directories: ReadonlySet<string>;
   #trials = new PageTrials();
 
   constructor(state: StateReader, terms: BoxTerms, lentInAll: Amounts) {
     this.#state = state;
     this.#terms = terms;
     this.#lentInAll = lentInAll;
+    const sources = [...state.scan("/q/source/")];
+    this.#directories = new Set(sources.flatMap(({ name, kind }) => (kind === "list" ? [] : name)));
   }
 
   /**
@@ -199,7 +212,13 @@ class SiteTrials {
     });
     const max = price === 0 || this.#terms.decidesAlone ? 1 : maxPages;
     const { pages = 0, shared = [] } = user ? this.#trials.find(state, units, { user, price, max }) : {};
-    return { id, price, overdraft, pages, shared, lentAccounts: [...lentAccounts] };
+    const directory = user && this.#findDirectoryNeed(user);
+    return { id, price, overdraft, directory, pages, shared, lentAccounts: [...lentAccounts] };
+  }
+
+  #findDirectoryNeed({ password, sources = [], cards, code }: User): Prospect["directory"] {
+    if (password !== undefined || !sources.some(({ name }) => this.#directories.has(name))) return undefined;
+    return cards.length > 0 || code !== undefined ? "with-card" : "only";
   }
 
   #imagineCut(overdraft: number, lentOf: (account: AccountId) => number): TrialState {

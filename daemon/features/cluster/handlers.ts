@@ -11,8 +11,8 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { Handlers } from "#http/handler.ts";
+import { listActsElsewhere, listMainBoxes } from "#http/main-box-acts.ts";
 import { describeRefusedRows, describeUnused, refuseUnusableList } from "#http/refused-rows.ts";
-import { offlinePolicy } from "#offline/index.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
@@ -21,10 +21,10 @@ import { describeContents, inspectStolenBox } from "./box-contents.ts";
 import { describeForecast } from "./forecast-sentence.ts";
 import { listInvitations, parseInvitedBoxes } from "./invitation-list.ts";
 import { buildJudgedView } from "./judged-view.ts";
+import { readForecast } from "./recent-forecast.ts";
 import { type HeldPaymentView, maxListedPayments } from "./routes/held-payments.ts";
 import type { routes } from "./routes.ts";
 import type { ClusterContext } from "./service.ts";
-import { listActsElsewhere, listMainBoxes } from "#http/main-box-acts.ts";
 
 export const handlers: Handlers<typeof routes, ClusterContext> = {
   // The cluster: list its boxes and start the operations in `daemon/boxes/`, which log who requested
@@ -102,10 +102,10 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
 
   // The plan for a cut.
 
-  "GET /api/v1/cluster/cut-plan": async ({ accounting, box, config }, { language, signal }) => {
+  "GET /api/v1/cluster/cut-plan": async (context, { language }) => {
+    const { accounting, config } = context;
     const plan = { each: 0, version: 0, ...accounting.query({ name: "cut-plan" }) };
-    const work = accounting.query({ name: "cut-forecast", here: box, limits: offlinePolicy(config.cutOff) });
-    const boxes = (await finishInTurns(work, signal)).map((forecast) => ({
+    const boxes = (await readForecast(context)).map((forecast) => ({
       ...forecast,
       sentence: describeForecast(language, config.currency, forecast),
     }));

@@ -48,7 +48,8 @@ export const signIn = {
   "sign-in.card-number": "Card number or login",
   "sign-in.card-pin": "PIN or password",
   "patrons.hint": "Ask your catalogue's provider for a SIP2 account, as for a self-checkout.",
-  "refused.directory-away": "Your directory doesn't answer. Use your card at the printer.",
+  "refused.directory-away":
+    "Your directory doesn't answer. Try later, or use your card if the printer has a reader.",
   "refused.directory-locked": "Your network account is locked. Try later, or ask your administrator.",
   "refused.directory-must-change":
     "Your password must be changed first. Change it where you usually sign in.",
@@ -61,8 +62,10 @@ export const signIn = {
   "refused.provider-refused.named": "{name} didn't confirm who you are. Try again.",
   "refused.provider-unapproved":
     "Google doesn't allow Quoin for your account. Ask your Google administrator to allow it.",
-  "refused.provider-silent": "The sign-in service doesn't answer. Use your card at the printer.",
-  "refused.provider-silent.named": "{name} doesn't answer. Use your card at the printer.",
+  "refused.provider-silent":
+    "The sign-in service doesn't answer. Try later, or use your card if the printer has a reader.",
+  "refused.provider-silent.named":
+    "{name} doesn't answer. Try later, or use your card if the printer has a reader.",
   "refused.provider-unknown-person": "You don't have an account here yet. Ask at the front desk.",
   "refused.provider-unknown-person.named": "“{login}” doesn't have an account here. Ask at the front desk.",
   "refused.public-name-needed": "First choose a name for the boxes, under Settings.",

@@ -52,7 +52,8 @@ export const signIn: Translation<typeof english> = {
   "sign-in.card-number": "Numéro de carte ou identifiant",
   "sign-in.card-pin": "PIN ou mot de passe",
   "patrons.hint": "Demandez un compte SIP2 à qui gère votre catalogue, comme pour un automate de prêt.",
-  "refused.directory-away": "Votre annuaire ne répond pas. Utilisez votre carte à l'imprimante.",
+  "refused.directory-away":
+    "Votre annuaire ne répond pas. Réessayez plus tard, ou utilisez votre carte si l'imprimante a un lecteur.",
   "refused.directory-locked":
     "Votre compte réseau est verrouillé. Réessayez plus tard, ou voyez votre administrateur.",
   "refused.directory-must-change":
@@ -66,8 +67,10 @@ export const signIn: Translation<typeof english> = {
   "refused.provider-refused.named": "{name} n'a pas confirmé votre identité. Réessayez.",
   "refused.provider-unapproved":
     "Google n'autorise pas Quoin pour votre compte. Demandez à votre administrateur Google de l'autoriser.",
-  "refused.provider-silent": "Le service de connexion ne répond pas. Utilisez votre carte à l'imprimante.",
-  "refused.provider-silent.named": "{name} ne répond pas. Utilisez votre carte à l'imprimante.",
+  "refused.provider-silent":
+    "Le service de connexion ne répond pas. Réessayez plus tard, ou utilisez votre carte si l'imprimante a un lecteur.",
+  "refused.provider-silent.named":
+    "{name} ne répond pas. Réessayez plus tard, ou utilisez votre carte si l'imprimante a un lecteur.",
   "refused.provider-unknown-person": "Vous n'avez pas encore de compte ici. Adressez-vous à l'accueil.",
   "refused.provider-unknown-person.named": "« {login} » n'a pas de compte ici. Adressez-vous à l'accueil.",
   "refused.public-name-needed": "Donnez d'abord un nom aux boîtiers, dans les réglages.",

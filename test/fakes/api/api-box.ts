@@ -327,6 +327,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     overview: new Overview(),
     recentFindings: new RecentResults(),
     headlineFindings: (language) => listHeadlineFindings(deps, language),
+    forecasts: new RecentResults(),
+    countImportsElsewhere: async () => [],
     findOrigin: async () => undefined,
     otherBoxes: { fetchReport: async () => undefined, fetchDiagnostics: async () => undefined },
     checkDataDirectory: async () => [],

@@ -18,6 +18,10 @@ const boxForecast = z.object({
   able: z.int(),
   upTo: moneyOut.exactOptional().describe("The amount that most of those who are `able` could print for."),
   withLess: z.int().describe("How many of them have less than `upTo`."),
+  needDirectory: z
+    .int()
+    .exactOptional()
+    .describe("How many people can sign in there only through a directory."),
   decidesAlone: optionalFlag.describe("Set for the only voter, which works as usual when cut off."),
   worstCase: moneyOut.describe("The most that one outage can leave unpaid."),
   sentence: z.string(),

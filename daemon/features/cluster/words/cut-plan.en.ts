@@ -9,6 +9,11 @@ export const cutPlan = {
   },
   "cut-plan.others.up-to": "The others can, most of them for {amount} or more.",
   "cut-plan.all": "If the network goes down, everybody can print here.",
+  "cut-plan.all.signed-in": "If the network goes down, whoever can sign in can print here.",
+  "cut-plan.need-directory": {
+    one: "{n} person can't use a card here, and needs this box to reach the directory.",
+    other: "{n} people can't use a card here, and need this box to reach the directory.",
+  },
   "cut-plan.all.up-to": "Most can spend {amount} or more.",
   "cut-plan.able.as-usual": {
     one: "If the network goes down, {n} person of {people} can print here, as usual.",

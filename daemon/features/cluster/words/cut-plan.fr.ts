@@ -9,6 +9,12 @@ export const cutPlan = {
   },
   "cut-plan.others.up-to": "Les autres le peuvent, la plupart pour {amount} ou plus.",
   "cut-plan.all": "Si le réseau tombe, tout le monde peut imprimer ici.",
+  "cut-plan.all.signed-in": "Si le réseau tombe, qui peut se connecter peut imprimer ici.",
+  "cut-plan.need-directory": {
+    one: "{n} personne ne peut pas utiliser de carte ici, et dépend de l'accès de ce boîtier à l'annuaire.",
+    other:
+      "{n} personnes ne peuvent pas utiliser de carte ici, et dépendent de l'accès de ce boîtier à l'annuaire.",
+  },
   "cut-plan.all.up-to": "La plupart peuvent dépenser {amount} ou plus.",
   "cut-plan.able.as-usual": {
     one: "Si le réseau tombe, {n} personne sur {people} peut imprimer ici, comme d'habitude.",

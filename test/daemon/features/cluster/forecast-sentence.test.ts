@@ -18,3 +18,10 @@ test("the forecast names those who cannot print, and an amount only if most can"
   assert.match(describe({ able: 40, withLess: 3 }), /€2\.00 or more\. .*3 people/);
   assert.equal(describe({ able: 39, decidesAlone: true }), "39 of 40 people can print here, as usual.");
 });
+
+test("the forecast does not promise everybody a print if some need their directory to sign in", () => {
+  assert.equal(
+    describe({ able: 40, needDirectory: 38 }),
+    "whoever can sign in can print here. Most can spend €2.00 or more. 38 people can't use a card here, and need this box to reach the directory.",
+  );
+});
