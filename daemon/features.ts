@@ -175,7 +175,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     documentFormats: printing.reads,
   });
   credit.start(core);
-  const listsService = lists.start(core, { ledger });
+  const listsService = lists.start(core, { ledger, clustered });
   return {
     extraParts,
     network: networkService,
@@ -248,6 +248,7 @@ async function startDocumentFeatures(
     visits,
     mailedVisits: base.people.mailedVisits,
     signedInPeople: base.signIn.signedInPeople,
+    documentBoxes: engine.clustered,
     identify,
     listen,
     listening,

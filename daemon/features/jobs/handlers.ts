@@ -28,6 +28,7 @@ import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegatio
 import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
 import { describeJob } from "./job-details.ts";
 import { listJobs } from "./job-list.ts";
+import { readJobPicture } from "./job-pictures.ts";
 import { quoteJobs } from "./job-quotes.ts";
 import {
   refuseJobRef,
@@ -44,7 +45,7 @@ import { buildEndedJobView, buildJobView, toJobFieldView } from "./job-view.ts";
 import { listJobWays } from "./job-ways.ts";
 import { chargeOf, findLastPrint, summarizeUse } from "./my-history.ts";
 import { buildMyJobView } from "./my-job-view.ts";
-import { listOwnJobs, pageOwnJobs, readJobPicture } from "./own-jobs.ts";
+import { listOwnJobs, pageOwnJobs } from "./own-jobs.ts";
 import { buildPlainPrintingView } from "./plain-printing-view.ts";
 import { planRerouting } from "./rerouting/plan.ts";
 import { rerouteJobs } from "./rerouting/send.ts";
@@ -356,9 +357,14 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       keepHours: me.visit === undefined ? context.config.spool.holdHours : context.config.visits.keepHours,
     })),
 
-  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, signal }) =>
+  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, browser, signal }) =>
     withOwnJob(context, me, params.job, async (job) => {
-      const body = await readJobPicture(context, job, page, signal);
+      const body = await readJobPicture(
+        context,
+        job,
+        { page, shown: browser.shown("session") ?? "" },
+        signal,
+      );
       const name = page === 1 ? "first-page.png" : `page-${page}.png`;
       return body ? { name, type: "image/png", body } : unknownJob(params.job);
     }),

@@ -10,6 +10,7 @@ import type { Printing } from "#printing/start.ts";
 import type { Addresses } from "#runtime/network/addresses.ts";
 import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { Clouds } from "./clouds/clouds.ts";
+import { serveJobPictures } from "./job-pictures.ts";
 import { createJobListeners } from "./listeners/ipp-listeners.ts";
 import { receiveMail } from "./listeners/mail-listener.ts";
 import { createUploader } from "./listeners/uploads.ts";
@@ -25,7 +26,10 @@ export { buildJobView, describeDoubt } from "./job-view.ts";
 export type { JobsService } from "./service.ts";
 
 interface JobsNeeds
-  extends Pick<JobsService, "addresses" | "printers" | "visits" | "mailedVisits" | "scans"> {
+  extends Pick<
+    JobsService,
+    "addresses" | "printers" | "visits" | "mailedVisits" | "scans" | "documentBoxes"
+  > {
   readonly certificates: Certificates;
   readonly printing: Printing;
   readonly signIn: SignIn;
@@ -70,6 +74,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     locks: printing.locks,
     pictures: printing.spool.pictures,
     pagePictures: printing.pagePictures,
+    documentBoxes: needs.documentBoxes,
     deletions: printing.deletions,
     kept: printing.kept,
     upload: createUploader(printing, accounting),
@@ -81,6 +86,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
       addressOf: (kind) => config.clouds[kind],
     }),
   };
+  serveJobPictures({ ...core, ...service });
   if (core.role !== "observer") await receiveMail({ ...core, ...service }, tls);
   return service;
 }

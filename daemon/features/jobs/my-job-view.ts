@@ -6,7 +6,6 @@ import { layoutOf } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import { hasStrength, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
-import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
 import { finishings } from "#domain/jobs/options/finishings.ts";
 import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
@@ -19,6 +18,7 @@ import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
+import { describePictures } from "./job-pictures.ts";
 import { printersForJob } from "./job-printers.ts";
 import { buildJobView, countImpressions, describeLoss, toJobFieldView } from "./job-view.ts";
 import { listJobOptions } from "./print-options-view.ts";
@@ -56,8 +56,7 @@ export function buildMyJobView(
     ...defined({ activity: job.activity, order: job.order }),
     ...(held ? customFieldsOf(context) : {}),
     ...(held && facts ? findOpenQuestions(context, job) : {}),
-    ...(held && !lock && context.pictures.has(firstPartOf(job.id)) ? { picture: true as const } : {}),
-    ...(held && !lock && context.pagePictures.canRender(job) ? { pagePictures: true as const } : {}),
+    ...(held && !lock ? describePictures(context, job) : {}),
     colored:
       (countImpressions({ ...job, ticket: { ...job.ticket, color: "auto" } })?.impressionsColor ?? 0) > 0,
     pages: formatPageRanges(job.ticket.pageRanges),

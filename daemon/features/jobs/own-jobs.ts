@@ -2,7 +2,6 @@
 
 import type { Actor } from "#domain/access/actor.ts";
 import type { Job } from "#domain/jobs/job.ts";
-import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import type { User } from "#domain/people/user.ts";
 import { type PageQuery, pageIfAsked } from "#http/lists.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
@@ -30,14 +29,3 @@ export const pageOwnJobs = (jobs: readonly Job[], query: PageQuery) =>
       isDescending: true,
     }),
   );
-
-/** Returns the picture of one of a job's pages. A job that is locked by a password shows none. */
-export async function readJobPicture(
-  { locks, pictures, pagePictures }: JobsContext,
-  job: Job,
-  page: number,
-  signal: AbortSignal,
-): Promise<Uint8Array | undefined> {
-  if (locks.of(job)) return undefined;
-  return page === 1 ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
-}

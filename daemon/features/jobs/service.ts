@@ -1,5 +1,6 @@
 // The dependencies that the job handlers need in addition to `Core`.
 
+import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { JobId } from "#domain/ids.ts";
@@ -60,6 +61,8 @@ export interface JobsService
   /** Previews of the first page of the documents in this box's spool. */
   readonly pictures: Pick<Pictures, "has" | "read">;
   readonly pagePictures: PagePictures;
+  /** The way to the pictures of other boxes' documents. Absent if this box works alone. */
+  readonly documentBoxes?: ClusterAccess | undefined;
   /** Deletions that are delayed for a few seconds, so that they can be undone. */
   readonly deletions: Pick<PendingJobDeletions, "begin" | "has" | "canUndo" | "undo">;
   /** The printed documents that can be printed again. */

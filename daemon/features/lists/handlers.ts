@@ -135,9 +135,10 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     };
   },
 
-  "GET /api/v1/imports": async (context) => ({
+  "GET /api/v1/imports": async (context, { query }) => ({
     imports: [...(await context.importer.within(context).past())],
     pins: context.pins.waiting,
+    ...(query.elsewhere && { elsewhere: await context.countImportsElsewhere(context) }),
   }),
 
   "DELETE /api/v1/imports/{import}": {

@@ -1,12 +1,14 @@
 // Lists from spreadsheets and other products: imports of people and accounts, and the new school year.
 import { join } from "node:path";
 import type { OpenLedger } from "#books/ledger-reader.ts";
+import type { ClusterAccess } from "#boxes/engine.ts";
 import type { StartupCore } from "#core.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { AccountImporter } from "./accounts/account-importer.ts";
 import { type BookedCredit, toBooking } from "./credit/booked-lists.ts";
 import { ImportedPins } from "./imported-pins.ts";
 import { PeopleImporter } from "./importer.ts";
+import { connectImportCounts } from "./imports-elsewhere.ts";
 import type { ListsService } from "./service.ts";
 import { ImportRecords } from "./undo-records.ts";
 import { SchoolYear } from "./year/school-year.ts";
@@ -32,7 +34,12 @@ export interface StartedLists extends ListsService, Pick<BookedCredit, "findBook
   readonly pins: ImportedPins;
 }
 
-export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedger }): StartedLists {
+interface ListsNeeds {
+  readonly ledger: OpenLedger;
+  readonly clustered: ClusterAccess | undefined;
+}
+
+export function start(core: StartupCore, { ledger, clustered }: ListsNeeds): StartedLists {
   const { data, config, clock, log, shutdown } = core;
   const pins = new ImportedPins({ ...core, log: log.child("people") });
   shutdown.add("PINs of lists", pins.start());
@@ -52,5 +59,6 @@ export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedg
     schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
     pins,
     findBooking: parts.findBooking,
+    countImportsElsewhere: connectImportCounts(clustered, parts.records),
   };
 }

@@ -3,12 +3,14 @@ import type { Core } from "#core.ts";
 import type { AccountImporter } from "./accounts/account-importer.ts";
 import type { ImportedPins } from "./imported-pins.ts";
 import type { PeopleImporter } from "./importer.ts";
+import type { CountImportsElsewhere } from "./imports-elsewhere.ts";
 import type { SchoolYear } from "./year/school-year.ts";
 
 export interface ListsService {
   readonly importer: Pick<PeopleImporter, "within">;
   readonly schoolYear: Pick<SchoolYear, "within">;
   readonly accountImporter: Pick<AccountImporter, "within">;
+  readonly countImportsElsewhere: CountImportsElsewhere;
   /** PINs from imported lists that have not been hashed yet, or were refused. */
   readonly pins: Pick<ImportedPins, "waiting" | "listRefused">;
 }

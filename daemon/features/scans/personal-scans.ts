@@ -1,16 +1,15 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
+
+import { mayPeerActFor } from "#access/peer-proof.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
-import { isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
 import type { ScanTarget } from "#domain/jobs/scans/scan.ts";
-import { isUserActive } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
 import type { Clock } from "#runtime/clock.ts";
-import { tokenHash } from "#runtime/crypto/secrets.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
@@ -72,35 +71,21 @@ export class PersonalScans {
   }
 
   /**
-   * Parses a request that another box makes on a user's behalf, and authenticates that user. An observer
-   * (non-voting) box is not trusted, because it could be stolen. It must present the token of the user's
-   * browser session, and a voting box must have opened that session. Without such a token, `user` in the
-   * result is empty.
+   * Parses a request that another box makes on a user's behalf. Without proof of that user, `user` in the result
+   * is empty.
    */
   async #parsePeerRequest({
     node,
     query,
     body,
   }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAction }> {
-    const { accounting, clock } = this.#parts;
     const { shown, act } = JSON.parse(await readBodyText(body)) as {
       readonly shown: string;
       readonly act?: ScanAction;
     };
     const request = { scan: query.get("scan") as ScanId, ...defined({ act }) };
     const user = query.get("user") as UserId;
-    if (accounting.query({ name: "box", id: node as BoxId })?.role !== "observer")
-      return { user, ...request };
-    const person = accounting.query({ name: "user", id: user });
-    const session = accounting.query({ name: "session", id: tokenHash(shown) });
-    const hasValidSession =
-      person !== undefined &&
-      session?.user === user &&
-      session.onlyAt === undefined &&
-      !isSessionExpired(session, clock.now()) &&
-      isUserActive(person, clock.now()) &&
-      isSessionOfCurrentStay(session, person);
-    return { user: hasValidSession ? user : ("" as UserId), ...request };
+    return { user: mayPeerActFor(this.#parts, node, user, shown) ? user : ("" as UserId), ...request };
   }
 
   /**

@@ -10,6 +10,12 @@ import type { Spool } from "../spool/spool.ts";
 /** The inspector reads the whole document for each page, which takes too long for a larger one. */
 const maxDocumentBytes = 16 * 1024 * 1024;
 
+/** Says whether every page of a job's document can be rendered, by the box that has it. */
+export function hasRenderablePages({ document }: Job): boolean {
+  const file = document && printedFileOf(document);
+  return file?.format === "application/pdf" && file.bytes <= maxDocumentBytes;
+}
+
 export interface PagePictures {
   canRender(job: Job): boolean;
   /** Returns a page, numbered from 1, as a PNG. Throws the Fault overloaded if too many pages wait. */
@@ -25,10 +31,10 @@ export function createPagePictures(spool: Spool, inspection: Inspection, clock: 
     maxWaiting: 200,
     maxPauseMs: 0,
   });
-  const findPdf = ({ id, document }: Job) => {
-    const file = document && spool.pictures.has(firstPartOf(id)) ? printedFileOf(document) : undefined;
-    return file?.format === "application/pdf" && file.bytes <= maxDocumentBytes ? file : undefined;
-  };
+  const findPdf = (job: Job) =>
+    job.document && hasRenderablePages(job) && spool.pictures.has(firstPartOf(job.id))
+      ? printedFileOf(job.document)
+      : undefined;
   const renderNow = async (job: Job, page: number) => {
     const pdf = findPdf(job);
     return pdf && inspection.picture(() => spool.read(firstPartOf(job.id), pdf), pdf.bytes, page);

@@ -6,11 +6,13 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { cookieOf, requestApi } from "#test/daemon/http/api-fixture.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
+import { password } from "../support/browser/console.ts";
 import {
   fetchHeldJobs,
   fetchUser,
@@ -178,4 +180,49 @@ test("a job released at two boxes prints once, and one from an unreachable box o
   } finally {
     await printer.close();
   }
+});
+
+test("an ordinary box shows the pages of a document that another took, and counts the imports made there", {
+  skip,
+  timeout: timeoutMs,
+}, async (t) => {
+  await using boxes = await startBoxes(["hosted", "hosted"]);
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  const main = boxes.at(0);
+  await furnishBox(main, printer.uri);
+  await main.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
+  const list = {
+    raw: "login;name\nhugo;Hugo\n",
+    headers: { "content-type": "text/csv", "idempotency-key": "first-list" },
+  };
+  const socketPath = join(boxes.all[0]?.data ?? "", "quoin.sock");
+  const imported = await requestApi({ socketPath }, "POST", "/api/v1/imports", list);
+  assert.equal(imported.status, 200, imported.text);
+  await formCluster(boxes, 1);
+  await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Homework"));
+  await waitForPricedJobs(boxes.at(1), 1);
+
+  const url = boxes.at(1).ready.http;
+  const opened = await requestApi({ url }, "POST", "/api/v1/session", {
+    body: { login: "amelie", password },
+  });
+  const browser = { url, headers: { cookie: cookieOf(opened) } };
+  const [job] = (await requestApi(browser, "GET", "/api/v1/me/jobs")).json.jobs;
+  assert.deepEqual([job.picture, job.pagePictures], [true, true]);
+  for (const page of [1, 2]) {
+    const { status, text } = await requestApi(
+      browser,
+      "GET",
+      `/api/v1/me/jobs/${job.id}/picture?page=${page}`,
+    );
+    assert.deepEqual([status, text.slice(1, 4)], [200, "PNG"]);
+  }
+  const { imports, elsewhere } = await boxes
+    .at(1)
+    .client.call("GET /api/v1/imports", { query: { elsewhere: true } });
+  assert.deepEqual([imports, elsewhere], [[], [{ box: "box1", n: 1 }]]);
 });

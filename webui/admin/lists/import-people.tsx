@@ -17,6 +17,7 @@ import { AsideButton } from "../parts/frame/drawer.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload } from "../parts/lists/list-upload.tsx";
+import { rarely } from "../parts/queries.ts";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
@@ -81,7 +82,9 @@ export function PastImports() {
   const { data } = useApi("GET /api/v1/imports", { refetchInterval: 5_000 });
   const { ask, isPending, notice } = useImportUndo();
   const { imports = [], pins = 0 } = data ?? {};
-  if (imports.length + pins === 0) return notice;
+  const { elsewhere = [] } =
+    useApi("GET /api/v1/imports", { ...rarely, query: { elsewhere: true } }).data ?? {};
+  if (imports.length + pins + elsewhere.length === 0) return notice;
   return (
     <Stack gap="xs" component="section" aria-label={say("import.past")}>
       <Text fw={550}>{say("import.past")}</Text>
@@ -102,6 +105,11 @@ export function PastImports() {
             {say("page.undo")}
           </Button>
         </Group>
+      ))}
+      {elsewhere.map((each) => (
+        <Text key={each.box} size="sm">
+          {say("import.past.elsewhere", each)}
+        </Text>
       ))}
       {notice}
     </Stack>

@@ -13,7 +13,7 @@ import {
   refusedRow,
   unusedFields,
 } from "#http/schemas/list-files.ts";
-import { moneyOut, time, typedLogin } from "#http/schemas/shapes.ts";
+import { moneyOut, queryBoolean, time, typedLogin } from "#http/schemas/shapes.ts";
 import { keptReasons } from "#words/kept-people.ts";
 import { accountFields, accountUnits } from "../accounts/shared-accounts.ts";
 import { creditProducts, importFields } from "../reading/import-fields.ts";
@@ -254,10 +254,11 @@ export const importRoutes = defineRoutes("people", {
   },
   "GET /api/v1/imports": {
     summary: {
-      en: "Recent imports that can still be undone, newest first",
-      fr: "Les imports récents encore annulables, le plus récent d'abord",
+      en: "Recent imports that can still be undone at this box, newest first. `elsewhere`: also count those of each other box",
+      fr: "Les imports récents encore annulables sur ce boîtier, le plus récent d'abord. `elsewhere` : compter aussi ceux de chaque autre boîtier",
     },
     permission: "people.change",
+    query: z.object({ elsewhere: queryBoolean.exactOptional() }),
     answer: z.object({
       imports: z.array(
         z.object({
@@ -274,6 +275,7 @@ export const importRoutes = defineRoutes("people", {
         }),
       ),
       pins: z.int().describe("PINs that are not set yet."),
+      elsewhere: z.array(z.object({ box: z.string(), n: z.int() })).exactOptional(),
     }),
   },
   "DELETE /api/v1/imports/{import}": {

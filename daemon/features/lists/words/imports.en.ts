@@ -130,6 +130,10 @@ export const imports = {
   "import.kept.printed": "Printed since the import: {names}.",
   "import.kept.changed": "Account in use, changed since, or beyond your role: {names}.",
   "import.past": "Last imports",
+  "import.past.elsewhere": {
+    one: "{n} import was made at {box}. To undo it, use that box's console.",
+    other: "{n} imports were made at {box}. To undo one, use that box's console.",
+  },
   "import.past.counts": "{added} added, {changed} updated",
   "import.past.partial": "interrupted",
   "import.why.extra-cells":

@@ -135,6 +135,10 @@ export const imports: Translation<typeof english> = {
   "import.kept.printed": "Impressions faites depuis l'import : {names}.",
   "import.kept.changed": "Compte utilisé, modifié depuis, ou hors de votre rôle : {names}.",
   "import.past": "Derniers imports",
+  "import.past.elsewhere": {
+    one: "{n} import a été fait sur {box}. Pour l'annuler, utilisez la console de ce boîtier.",
+    other: "{n} imports ont été faits sur {box}. Pour en annuler un, utilisez la console de ce boîtier.",
+  },
   "import.past.counts": "{added} ajoutées, {changed} modifiées",
   "import.past.partial": "interrompu",
   "import.why.extra-cells":
