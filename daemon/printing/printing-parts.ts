@@ -2,6 +2,7 @@
 
 import type { Accounting } from "#accounting.ts";
 import type { Books } from "#books/index.ts";
+import type { CutOff } from "#domain/boxes/offline-status.ts";
 import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
@@ -14,6 +15,7 @@ export interface PrintingParts extends BoxBasics {
   readonly zone: string;
   readonly accounting: Accounting;
   readonly guard: Guard;
+  readonly cutOff: Pick<CutOff, "since">;
   /** Access to the other boxes; absent if this box works alone. */
   readonly others?: {
     readonly peers: DocumentPeers;

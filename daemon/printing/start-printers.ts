@@ -93,6 +93,7 @@ async function createMonitor(
 async function openPageCounts({
   data,
   accounting,
+  cutOff,
   clock,
   log,
   shutdown,
@@ -103,6 +104,7 @@ async function openPageCounts({
         const printer = accounting.query({ name: "printer", printer: name });
         return printer !== undefined && deviceOf(printer) === device;
       }),
+    isCutOff: () => cutOff.since() !== undefined,
     clock,
     log: log.child("printers"),
   });

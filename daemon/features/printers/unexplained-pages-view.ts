@@ -84,7 +84,12 @@ const cacheTtlMs = 5 * 60_000;
 
 const cache = new WeakMap<
   PrintersContext["books"],
-  { readonly at: number; readonly found: readonly UnexplainedTotal[] }
+  {
+    readonly at: number;
+    /** If set, the result holds only while the ledger has this many rows. */
+    readonly rows: number | undefined;
+    readonly found: readonly UnexplainedTotal[];
+  }
 >();
 
 /**
@@ -94,11 +99,15 @@ const cache = new WeakMap<
 export async function listUnexplainedTotals(
   context: Core & Pick<PrintersContext, "printers">,
 ): Promise<readonly UnexplainedTotal[]> {
-  const cached = cache.get(context.books);
-  if (cached && context.clock.monotonic() - cached.at < cacheTtlMs) return cached.found;
-  const totals = await computeUnexplainedTotals(context);
-  cache.set(context.books, { at: context.clock.monotonic(), found: totals });
-  return totals;
+  const { books, clock, startedAt } = context;
+  const cached = cache.get(books);
+  const isValid = cached && clock.monotonic() - cached.at < cacheTtlMs;
+  if (isValid && (cached.rows ?? books.rowCount) === books.rowCount) return cached.found;
+  // After a power cut, the ledger may still be fetching the jobs that the counters show already.
+  const rows = clock.now() - startedAt < cacheTtlMs ? books.rowCount : undefined;
+  const found = await computeUnexplainedTotals(context);
+  cache.set(books, { at: clock.monotonic(), rows, found });
+  return found;
 }
 
 async function computeUnexplainedTotals(

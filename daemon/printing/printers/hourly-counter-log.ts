@@ -51,6 +51,11 @@ export interface PageCountsDeps {
    * counter before the job is booked in the ledger.
    */
   readonly isBusy: (device: string) => boolean;
+  /**
+   * A cut-off box sees neither the other boxes' prints nor its own in the ledger. Its first reading after the outage
+   * covers the pages of the whole outage.
+   */
+  readonly isCutOff?: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -109,7 +114,7 @@ export class PageCounts {
   }
 
   note(device: string, count: LifeCount): void {
-    if (this.#printingOwn.has(device) || this.#deps.isBusy(device)) return;
+    if (this.#printingOwn.has(device) || this.#deps.isCutOff?.() || this.#deps.isBusy(device)) return;
     const now = this.#deps.clock.now();
     const known = this.#records.get(device);
     const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - retentionMs);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { CopierName, PriceName, PrinterName } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
+import { listUnexplainedTotals } from "#features/printers/unexplained-pages-view.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
@@ -118,4 +119,29 @@ test("photocopies made on a multifunction printer are not reported as prints tha
     (await requestApi(it.socket, "GET", "/api/v1/printers/hall/unexplained")).json.days[0].pages,
     20,
   );
+});
+
+test("pages whose job reaches the ledger just after a start are no longer reported", async () => {
+  await using it = await startTestApi();
+  const { world, deps, counted } = it.box;
+  world.must({
+    name: "set-printer",
+    by,
+    printer: "hall" as PrinterName,
+    uri: "ipp://hall.example/ipp/print",
+  });
+  const now = deps.clock.now();
+  counted.set("hall.example", { stretches: [{ since: now - 60_000, until: now, pages: 20, color: 0 }] });
+  const count = async () =>
+    (await listUnexplainedTotals({ ...deps, startedAt: now })).map(({ pages }) => pages);
+  assert.deepEqual(await count(), [20]);
+  world.rows.push({
+    kind: "job",
+    at: now - 10,
+    printer: "hall",
+    impressions: 20,
+    impressionsColor: 0,
+    sheets: 20,
+  } as Row);
+  assert.deepEqual(await count(), []);
 });

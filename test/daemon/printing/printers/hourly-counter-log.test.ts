@@ -13,8 +13,14 @@ const hour = 60 * 60_000;
 async function setUpCounter(t: TestContext) {
   const file = join(await createTempDirectory(t), "page-counts.json");
   const clock = new ManualClock(1_000 * hour);
-  const state = { busy: false };
-  const open = () => PageCounts.open(file, { clock, log: discardingLog, isBusy: () => state.busy });
+  const state = { busy: false, cutOff: false };
+  const open = () =>
+    PageCounts.open(file, {
+      clock,
+      log: discardingLog,
+      isBusy: () => state.busy,
+      isCutOff: () => state.cutOff,
+    });
   const pages = await open();
   const note = (count: number, color?: number): void =>
     pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
@@ -111,4 +117,15 @@ test("a reading during a calibration print does not count its pages as unexplain
   note(507);
   assert.deepEqual(seen(), [[1, 0]]);
   await pages.close();
+});
+
+test("pages that are counted while the box is cut off are logged only once its ledger can have their jobs", async (t) => {
+  const { state, note, seen } = await setUpCounter(t);
+  note(500);
+  state.cutOff = true;
+  note(520);
+  assert.deepEqual(seen(), []);
+  state.cutOff = false;
+  note(520);
+  assert.deepEqual(seen(), [[20, 0]]);
 });
