@@ -22,7 +22,7 @@ test("an ordinary box shows a link to the same page at the main box in place of 
   await signInDirectly(window, boxes.at(1), params.login);
   const link = page.getByRole("link", { name: "Ouvrir cette page sur box1" }).first();
   for (const [path, button, picture] of [
-    ["/admin/backup", /Télécharger|Sauvegarder/, "main-box-backup"],
+    ["/admin/backup", /Télécharger une sauvegarde/, "main-box-backup"],
     ["/admin/sources?open=pupils", /Lire maintenant/, "main-box-source"],
   ] as const) {
     await page.goto(new URL(path, boxes.at(1).ready.http).href);
