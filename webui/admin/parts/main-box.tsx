@@ -45,7 +45,7 @@ export function MainBoxLink({ at }: { readonly at?: string | undefined }) {
   if (!box)
     return boxes.length > 0 && say("main-box.use", { names: boxes.map(({ name }) => name).join(", ") });
   return (
-    <Anchor inherit href={`${box.origin}${at ?? (search ? `${path}?${search}` : path)}`}>
+    <Anchor inherit underline="always" href={`${box.origin}${at ?? (search ? `${path}?${search}` : path)}`}>
       {say("main-box.open", { name: box.name })}
     </Anchor>
   );
