@@ -9,6 +9,7 @@ import { quickChecks, runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
 import { closingLines, formatMinutes, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
+import { ordinaryBoxEnv, runsAtOrdinaryBox } from "./runner/ordinary-box.ts";
 import { quickEnv } from "./runner/quick.ts";
 import { type FileResult, totals } from "./runner/results.ts";
 import { repeatAfterDeadlines } from "./runner/second-run.ts";
@@ -37,6 +38,7 @@ const concurrency = { unit: 4, e2e: 5 };
  * once.
  */
 const sideBySide = { unit: 3, e2e: 3 };
+const wholeE2e = { filesTogether: e2eFilesPerProcess, concurrency: concurrency.e2e };
 /** Quick tests seldom wait, and each further process loads and compiles the product again. */
 const sideBySideWhenQuick = { unit: 2, e2e: 2 };
 
@@ -60,6 +62,9 @@ const steps = { check: checkStep, unit: unitStep, e2e: e2eStep, seeds: seedsStep
 const wholeRuns = { quick: runQuick, rest: runRest, all: runAll };
 const isIn = <Table extends object>(table: Table, name: PropertyKey): name is keyof Table =>
   Object.hasOwn(table, name);
+
+const listE2eFiles = (filters: readonly string[]): string[] =>
+  testFiles(root, "test/e2e/**/*.test.ts", "test/e2e/sweeps/", filters);
 
 const args = process.argv.slice(2);
 const [command = "quick", ...paths] = args.filter((arg) => arg !== "--install" && arg !== "--quick");
@@ -185,10 +190,10 @@ async function unitStep(filters: readonly string[], options: TestOptions = {}): 
 }
 
 async function e2eStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
-  const files = testFiles(root, "test/e2e/**/*.test.ts", "test/e2e/sweeps/", filters).filter(belongsToRun);
+  const files = listE2eFiles(filters).filter(belongsToRun);
   await using browser = isQuick ? undefined : await shareBrowser();
   const isWhole = filters.length === 0;
-  const together = isWhole ? { filesTogether: e2eFilesPerProcess, concurrency: concurrency.e2e } : {};
+  const together = isWhole ? wholeE2e : {};
   const env = {
     ...runEnv,
     ...browser?.env,
@@ -202,10 +207,22 @@ async function sweepsStep(filters: readonly string[]): Promise<Step> {
     file.startsWith("test/e2e/sweeps/") ||
     sweepFiles.has(file) ||
     /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
-  const files = testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
+  // The words after "ordinary-box" select a part of the everyday files.
+  const [first, ...part] = filters;
+  const isOrdinary = first === "ordinary-box";
+  const swept = isOrdinary
+    ? []
+    : testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
+  const everyday = isOrdinary || first === undefined ? listE2eFiles(part).filter(runsAtOrdinaryBox) : [];
   await using browser = await shareBrowser();
-  const env = { ...runEnv, ...sweepEnv, ...browser.env, ...withoutPictures, ...(await getBundledBoxes()) };
-  return toStep("sweeps", await runTests(root, files, { env, show, longestMs: longestSweepMs }));
+  const env = { ...runEnv, ...browser.env, ...withoutPictures, ...(await getBundledBoxes()) };
+  const results = await runTests(root, swept, {
+    env: { ...env, ...sweepEnv },
+    show,
+    longestMs: longestSweepMs,
+  });
+  const atOrdinaryBox = { env: { ...env, ...ordinaryBoxEnv }, show, ...wholeE2e };
+  return toStep("sweeps", [...results, ...(await runTests(root, everyday, atOrdinaryBox))]);
 }
 
 function toStep(

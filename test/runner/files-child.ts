@@ -2,10 +2,11 @@
 // suite, so that its hooks do not affect the others.
 import { on } from "node:events";
 import { resolve } from "node:path";
-import { suite } from "node:test";
+import { beforeEach, suite, type TestContext } from "node:test";
 import { pathToFileURL } from "node:url";
 import { systemClock } from "#runtime/clock.ts";
 import { checkOwnAnswers } from "./answer-check.ts";
+import { noteRunningTest, usesOrdinaryBox } from "./ordinary-box.ts";
 
 /**
  * Time to wait for errors that a test causes after it has ended. Only a process with open handles waits that
@@ -23,6 +24,10 @@ checkOwnAnswers();
 // empty file name ends the run.
 for await (const [file] of on(process, "message", { close: ["disconnect"] }) as AsyncIterable<[string]>) {
   if (file === "") break;
-  await suite(file, async () => void (await import(pathToFileURL(resolve(file)).href)));
+  noteRunningTest(file);
+  await suite(file, async () => {
+    if (usesOrdinaryBox()) beforeEach((t) => noteRunningTest((t as TestContext).fullName));
+    await import(pathToFileURL(resolve(file)).href);
+  });
 }
 systemClock.after(graceMs, () => process.exit());

@@ -6,6 +6,7 @@ import { inspect } from "node:util";
 import { systemClock } from "#runtime/clock.ts";
 import { takeMismatches } from "./answer-check.ts";
 import { isDeadline, takeDeaths } from "./deadline.ts";
+import { takeLoggedFailure, takePrintedLines } from "./log-check.ts";
 import { takeLeftForRest } from "./quick.ts";
 
 export type TestRecord =
@@ -38,6 +39,8 @@ export type TestRecord =
       readonly deaths: readonly string[];
       /** The quick run left something of the file for the rest. */
       readonly hasLeftSomething?: boolean;
+      /** What the file's boxes logged, if the run only prints it. */
+      readonly logged?: readonly string[];
     };
 
 /** Linux's clock ticks per second, the same on every architecture that Quoin supports. */
@@ -63,7 +66,7 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
     // An error thrown after its test has ended is reported only as a diagnostic, when the process exits.
     if (type === "test:diagnostic" && data.message.startsWith("Error")) yield `${data.message}\n`;
     const line = toTestRecord(type, event, file);
-    if (line !== undefined) write(line);
+    if (line !== undefined) write(withLoggedFailure(line));
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {
       for (const why of takeMismatches())
         write({
@@ -74,6 +77,8 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
           reason: "other",
           why,
         });
+      const why = takeLoggedFailure();
+      if (why) write({ kind: "test", file, name: "after its tests", end: "failed", reason: "other", why });
       const now = { ms: systemClock.monotonic(), processorMs: processorMs() };
       const code = Number(process.exitCode ?? 0);
       write({
@@ -84,10 +89,19 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
         code,
         deaths: takeDeaths(),
         hasLeftSomething: takeLeftForRest(),
+        logged: takePrintedLines(),
       });
       last = now;
     }
   }
+}
+
+/** Fails a test that has just ended, if its boxes logged what is never right. */
+function withLoggedFailure(line: TestRecord): TestRecord {
+  const why = takeLoggedFailure();
+  if (why === undefined || line.kind !== "test") return line;
+  const error = [why, line.error ?? []].flat().join("\n");
+  return { ...line, end: "failed", reason: "other", why: why.slice(0, maxMessageLength), error };
 }
 
 /** Maximum length of a failure message. The start of a long diff shows what matters. */

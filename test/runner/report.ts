@@ -30,7 +30,8 @@ export function fileReport(
   const isShown = failures.length > 0 || file.includes("/sweeps/");
   const wrote =
     isShown && output.trim() !== "" ? ["  its process wrote:", indent(output.slice(-shownCharacters))] : [];
-  return `${[...unreported, summary, ...wrote].join("\n")}\n`;
+  const logged = records.flatMap((line) => (line.kind === "file" && line.logged) || []).map(indent);
+  return `${[...unreported, summary, ...logged, ...wrote].join("\n")}\n`;
 }
 
 const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -2,6 +2,7 @@
 // interfaces.
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,6 +28,8 @@ import { freePort } from "#test/fakes/free-port.ts";
 import { checkAnswersOf } from "#test/runner/answer-check.ts";
 import { answerPipeOption, boxProgram } from "#test/runner/box-program.ts";
 import { DeadlineError, until, watchForDeath } from "#test/runner/deadline.ts";
+import { checkLog } from "#test/runner/log-check.ts";
+import { endPair, findPair, startPair, wantsPair } from "./box-pair.ts";
 
 /**
  * Start-up timeout. One box starts in a few seconds on a busy machine, but three at once with their etcds may
@@ -107,9 +110,15 @@ export interface BoxProcessOptions {
 }
 
 export const newDirectory = (): Promise<string> => mkdtemp(join(tmpdir(), "quoin-e2e-"));
-/** Removes a directory, with retries because an exiting process may still write to it. */
-export const removeDirectory = (path: string): Promise<void> =>
-  rm(path, { recursive: true, force: true, maxRetries: 5 });
+
+/**
+ * Removes a directory, with retries because an exiting process may still write to it. The main box that was started
+ * for an ordinary box ends with that box's data.
+ */
+export async function removeDirectory(path: string): Promise<void> {
+  await endPair(path);
+  await rm(path, { recursive: true, force: true, maxRetries: 5 });
+}
 
 const runningChildren = new Set<ChildProcess>();
 process.once("exit", () => {
@@ -123,7 +132,26 @@ export function killAfterTests(child: ChildProcess, readLog: () => string): void
   child.once("exit", () => runningChildren.delete(child));
 }
 
+/** Under the switch in `test/runner/ordinary-box.ts`, this is an ordinary box, whose main box outlives a restart. */
 export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<BoxProcess> {
+  const { config: settings = hallConfig, env = {} } = options;
+  const start = (config: string) => spawnBox({ ...options, config });
+  const pair = findPair(options.data ?? "");
+  if (pair) {
+    const restarted = await start(pair.toSettings(settings));
+    pair.socket.leadTo(restarted.ready.http);
+    return { ...restarted, ...connectToBox(restarted.data, restarted.ready) };
+  }
+  if (!wantsPair(settings) || !canJoin(options)) return start(settings);
+  const box = await startPair(settings, (config) => spawnBox({ config, env }), start);
+  return { ...box, ...connectToBox(box.data, box.ready) };
+}
+
+/** A box cannot join if it has a past, a clock that jumps, another program or a network of its own. */
+const canJoin = ({ data, env, program, under }: BoxProcessOptions): boolean =>
+  !(data && existsSync(join(data, "box.json"))) && !env?.["FAKETIME_TIMESTAMP_FILE"] && !program && !under;
+
+async function spawnBox(options: BoxProcessOptions): Promise<BoxProcess> {
   const data = options.data ?? (await newDirectory());
   const config = join(data, "quoin.yaml");
   await writeFile(config, options.config ?? hallConfig);
@@ -142,6 +170,7 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
     env: { ...process.env, ...options.env },
   }) as ChildProcessWithoutNullStreams;
   checkAnswersOf(child);
+  if (checking.length > 0) checkLog(child.stderr);
   const stderrChunks: string[] = [];
   killAfterTests(child, () => stderrChunks.join(""));
   child.stderr.setEncoding("utf8").on("data", (text: string) => stderrChunks.push(text));
@@ -159,14 +188,20 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
 
 /** Returns the test helpers for a box that is already running. */
 export function connectToBox(data: string, ready: TestBox["ready"]): TestBox {
-  const client = new Client({ socketPath: join(data, "quoin.sock") }, "en", systemClock);
+  const directory = findPair(data)?.socketDirectory ?? data;
+  const client = new Client({ socketPath: join(directory, "quoin.sock") }, "en", systemClock);
   return {
     data,
     ready,
     client,
     quoin: async (...args) => {
       const { runQuoinInProcess } = await import("#test/daemon/cli/quoin.ts");
-      const { code, stdout, stderr, json } = await runQuoinInProcess([...args, "--data", data, "--json"]);
+      const { code, stdout, stderr, json } = await runQuoinInProcess([
+        ...args,
+        "--data",
+        directory,
+        "--json",
+      ]);
       if (code !== 0) throw new Error(`quoin ${args.join(" ")} ended with ${code}: ${stdout}${stderr}`);
       return json;
     },

@@ -5,8 +5,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterView } from "#domain/boxes/cluster-view.ts";
 import { systemClock } from "#runtime/clock.ts";
-import { freePort } from "#test/fakes/free-port.ts";
 import { DeadlineError, pauseAfter } from "#test/runner/deadline.ts";
+import { buildClusterSettings } from "./box-pair.ts";
 import { type BoxProcess, hallConfig, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { startHostedBox } from "./hosted-box.ts";
 
@@ -107,12 +107,8 @@ export async function startBoxes(
   const housings = typeof wanted === "number" ? Array.from({ length: wanted }, (): Housing => "own") : wanted;
   const all: BoxPlan[] = [];
   for (let i = 1; i <= housings.length; i++) {
-    const listen = await freePort();
-    const peers = await freePort();
-    const client = await freePort();
     const config = `${settings[i - 1]?.startsWith("version:") ? "" : hallConfig}box: { name: box${i} }
-cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client} }
-${settings[i - 1] ?? ""}
+${await buildClusterSettings()}${settings[i - 1] ?? ""}
 `;
     const box =
       housings[i - 1] === "hosted" ? await startHosted(config) : await startBoxProcess({ config, env });

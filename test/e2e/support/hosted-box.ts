@@ -8,8 +8,10 @@ import { followDevices } from "#test/fakes/device-time.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import { checkAnswersOf } from "#test/runner/answer-check.ts";
 import { answerPipeOption, hostProgram } from "#test/runner/box-program.ts";
+import { checkLog } from "#test/runner/log-check.ts";
 import { roomyHeap } from "#test/runner/test-process.ts";
 import type { HostAnswer, HostRequest } from "./box-host.ts";
+import { endPair, startPair, wantsPair } from "./box-pair.ts";
 import { connectToBox, hallConfig, killAfterTests, newDirectory, type TestBox } from "./box-process.ts";
 
 export interface HostedBox extends TestBox {
@@ -27,7 +29,18 @@ const hashCost = { ln: 10, r: 8, p: 1 };
 
 let host: Host | undefined;
 
+/** Under the switch in `test/runner/ordinary-box.ts`, this is an ordinary box, and its main box is hosted too. */
 export async function startHostedBox(settings: string = hallConfig): Promise<HostedBox> {
+  if (!wantsPair(settings)) return hostBox(settings);
+  const box = await startPair(settings, hostBox, hostBox);
+  const stop = async (): Promise<void> => {
+    await box.stop();
+    await endPair(box.data);
+  };
+  return { ...box, ...connectToBox(box.data, box.ready), stop };
+}
+
+async function hostBox(settings: string): Promise<HostedBox> {
   const data = await newDirectory();
   const config = join(data, "quoin.yaml");
   await writeFile(config, settings);
@@ -58,6 +71,7 @@ class Host {
       stdio: ["ignore", "ignore", "pipe", "pipe", "ipc"],
     });
     checkAnswersOf(this.#child);
+    checkLog(this.#child.stderr as Socket);
     killAfterTests(this.#child, () => this.#output);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
