@@ -9,7 +9,8 @@ import { quickChecks, runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
 import { closingLines, formatMinutes, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
-import { ordinaryBoxEnv, runsAtOrdinaryBox } from "./runner/ordinary-box.ts";
+import { drawnFilesEnv, drawTenth, ordinaryBoxEnv, runsAtOrdinaryBox } from "./runner/ordinary-box.ts";
+import { testSeed } from "./runner/properties.ts";
 import { quickEnv } from "./runner/quick.ts";
 import { type FileResult, totals } from "./runner/results.ts";
 import { repeatAfterDeadlines } from "./runner/second-run.ts";
@@ -70,6 +71,11 @@ const args = process.argv.slice(2);
 const [command = "quick", ...paths] = args.filter((arg) => arg !== "--install" && arg !== "--quick");
 const isQuick = command === "quick" || args.includes("--quick");
 const install = args.includes("--install");
+/** The everyday files that this run gives an ordinary box instead of a lone one. */
+const drawnFiles =
+  !isQuick && (command === "all" || command === "rest")
+    ? drawTenth(listE2eFiles([]), testSeed).filter((file) => !sweepFiles.has(file))
+    : [];
 /** Environment of every test process. */
 const runEnv = { ...(isQuick ? { ...quickEnv, ...withoutPictures } : {}), ...(install ? installEnv : {}) };
 const quickRun = command === "rest" ? loadQuickRun(root) : [];
@@ -77,7 +83,7 @@ const quickRun = command === "rest" ? loadQuickRun(root) : [];
 /** A file that is left for the sweeps still runs if a PATH selects it. */
 function belongsToRun(file: string): boolean {
   if (isQuick) return !slowFiles.has(file) && !sweepFiles.has(file);
-  return paths.length > 0 || (!sweepFiles.has(file) && isInRest(file, quickRun));
+  return paths.length > 0 || drawnFiles.includes(file) || (!sweepFiles.has(file) && isInRest(file, quickRun));
 }
 
 process.exitCode = await main();
@@ -90,6 +96,12 @@ async function main(): Promise<number> {
     return 2;
   }
   if (!isQuick && command !== "check" && command !== "seeds") checkPeers();
+  if (drawnFiles.length > 0 && etcdBinary() !== undefined) {
+    Object.assign(runEnv, drawnFilesEnv(drawnFiles));
+    console.log(
+      `drawn by seed ${testSeed} for an ordinary box, and replayed by: QUOIN_BOX=ordinary npm run e2e -- ${drawnFiles.join(" ")}`,
+    );
+  }
   const done = isIn(steps, command) ? [await steps[command](paths)] : await wholeRuns[command]();
   for (const line of closingLines(done, systemClock.monotonic() - start)) console.log(line);
   return done.some((step) => step.failed > 0 || step.passed === 0) ? 1 : 0;

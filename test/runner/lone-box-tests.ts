@@ -1,5 +1,6 @@
 // Lists the end-to-end tests that keep their own boxes under `QUOIN_BOX=ordinary`, and says why. An entry is the
-// start of a path below `test/e2e/`, or a file followed by " > " and the start of a test's name.
+// start of a path below `test/e2e/`, or a file followed by " > " and the start of a test's name, if that test has
+// a box of its own. A box that cannot join a cluster stays alone without an entry: see `canJoin` in `box-process.ts`.
 type Reasons = Readonly<Record<string, readonly string[]>>;
 
 export const notEveryday: Reasons = {
@@ -8,6 +9,7 @@ export const notEveryday: Reasons = {
     "recovery/",
     "console/admin-boxes.test.ts",
     "console/admin-takeover.test.ts",
+    "console/main-box.test.ts",
     "console/same-report.test.ts",
     "money/coin-crash.test.ts",
     "money/department-budget.test.ts",

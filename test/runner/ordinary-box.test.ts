@@ -2,12 +2,14 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { type TestContext, test } from "node:test";
 import { createScratchTree } from "#test/architecture/scratch.ts";
 import { needs } from "#test/setup/tools.ts";
+import { checkLog, expectInLog, takeLoggedFailure } from "./log-check.ts";
 import { notAtOrdinaryBox, notEveryday } from "./lone-box-tests.ts";
 import { runTests } from "./node-tests.ts";
-import { drawnFilesEnv, drawTenth, runsAtOrdinaryBox } from "./ordinary-box.ts";
+import { drawnFilesEnv, drawTenth, noteRunningTest, runsAtOrdinaryBox } from "./ordinary-box.ts";
 import { totals } from "./results.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -47,7 +49,7 @@ test("every exception names a file or a test that exists", () => {
 
 const loggingTests = `
 import { PassThrough } from "node:stream";
-import { checkLog, expectInLog } from "${import.meta.resolve("./log-check.ts")}";
+import { checkLog } from "${import.meta.resolve("./log-check.ts")}";
 const stderr = new PassThrough();
 checkLog(stderr);
 const logs = (line) => async () => {
@@ -61,10 +63,9 @@ test("background", logs({ ...refusal, way: "box" }));
 test("answered", logs({ ...refusal, way: "web" }));
 test("bug", logs(bug));
 test("rude printer", logs({ level: 40, msg: "nothing sent", errorKind: "Fault", error: "refused" }));
-test("declared", () => (expectInLog(/refill/), logs(bug)()));
 `;
 
-test("a background task's refusal or bug fails the test that did not declare it", async (t) => {
+test("a background task's refusal or bug fails the test, and a printer's fault does not", async (t) => {
   const { passed, failures } = await runEverydayFile(t, loggingTests);
   assert.deepEqual(
     failures.map((failure) => failure.split("\n")[0]),
@@ -73,12 +74,22 @@ test("a background task's refusal or bug fails the test that did not declare it"
       `${everydayFile}: bug: a box only logged: scheduled work failed: refill: TypeError`,
     ],
   );
-  assert.equal(passed, 3);
+  assert.equal(passed, 2);
+});
+
+test("a line that the test has declared fails nothing", (t) => {
+  noteRunningTest(everydayFile);
+  t.after(() => noteRunningTest(""));
+  const stderr = new PassThrough();
+  checkLog(stderr);
+  expectInLog(/provoked/);
+  stderr.emit("data", '{"level":50,"msg":"provoked","errorKind":"Bug"}\n');
+  assert.equal(takeLoggedFailure(), undefined);
 });
 
 test("QUOIN_LOGGED=print fails nothing, and lists the faults that are allowed too", async (t) => {
   const { passed, report } = await runEverydayFile(t, loggingTests, { QUOIN_LOGGED: "print" });
-  assert.equal(passed, 5);
+  assert.equal(passed, 4);
   assert.match(report, /would fail: refused: set-pin.*\n.*would fail: scheduled.*\n.*logged: nothing sent/);
 });
 

@@ -22,7 +22,7 @@ interface StartedBox {
 
 type Start<Box> = (settings: string) => Promise<Box>;
 
-export interface Pair {
+interface Pair {
   /** Turns a test's settings into those of the ordinary box. */
   toSettings(settings: string): string;
   readonly socket: OperatorSocket;
