@@ -1,17 +1,22 @@
 // The on-disk state of a copier: the last processed counters, recent sessions, and pages not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
 
-import { dirname } from "node:path";
 import { z } from "zod";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import type { CopierReview } from "#domain/printers/copier.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
-import { makeDirectory, replaceFile } from "#runtime/files.ts";
-import { readJsonFileSync, type Stored, storedObject, storedText } from "#runtime/formats/json-file.ts";
+import {
+  filesOnDisk,
+  type StateFiles,
+  type Stored,
+  storedObject,
+  storedText,
+} from "#runtime/formats/json-file.ts";
 import { encodeInSteps } from "#runtime/formats/long-json.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { Command } from "#state/commands.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages, Sides } from "./made-pages.ts";
 import type { CopierSession, Stall } from "./sessions.ts";
@@ -35,6 +40,11 @@ const unbookedPages = z
   })
   .and(storedObject<MadePages>({ service: z.string(), mono: z.number(), color: z.number() }));
 export type UnbookedPages = Stored<typeof unbookedPages>;
+
+export type Slice = Pick<
+  Command<"reserve-copies">,
+  "user" | "purse" | "amount" | "made" | "offered" | "capped"
+>;
 
 /** A reading of the counters. `at` is in ms since 1970. */
 const counterSnapshot = z.object({
@@ -77,6 +87,8 @@ const copierRecord = z.object({
   visits: z.array(storedObject<CopierSession>({ user: z.string(), from: z.number() })),
   /** Pages not yet booked, oldest first. */
   unbooked: z.array(unbookedPages),
+  /** The slices that may still hold money in the cluster, until their end is certain. */
+  slices: z.array(storedObject<Slice>({ user: z.string(), purse: z.string() })).exactOptional(),
   /** Each user's counters from the last imported user-code export. */
   codes: storedObject<Record<UserId, Counts>>().exactOptional(),
   /** Hashes of the most recently imported exports, used to detect repeats. */
@@ -126,11 +138,13 @@ async function encodeRecord({ codes, ...rest }: StoredRecord): Promise<Buffer> {
 
 export class CopierFile {
   readonly #path: string;
+  readonly #files: StateFiles;
   #record: CopierRecord;
   readonly #enqueue = createSerialQueue();
 
-  private constructor(path: string, record: CopierRecord) {
+  private constructor(path: string, record: CopierRecord, files: StateFiles) {
     this.#path = path;
+    this.#files = files;
     this.#record = record;
   }
 
@@ -138,9 +152,9 @@ export class CopierFile {
    * Loads the file or starts a new one. A damaged file stops the box, because it may hold pages not yet
    * charged.
    */
-  static open(path: string): CopierFile {
-    const stored = readJsonFileSync(path, storedRecord) ?? { visits: [], unbooked: [] };
-    return new CopierFile(path, fromStored(stored));
+  static open(path: string, files: StateFiles = filesOnDisk): CopierFile {
+    const stored = files.read(path, storedRecord) ?? { visits: [], unbooked: [] };
+    return new CopierFile(path, fromStored(stored), files);
   }
 
   get record(): CopierRecord {
@@ -154,10 +168,7 @@ export class CopierFile {
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
     const stored = toStored(this.#record);
-    return this.#enqueue(async () => {
-      await makeDirectory(dirname(this.#path));
-      await replaceFile(this.#path, await encodeRecord(stored));
-    });
+    return this.#enqueue(async () => this.#files.replace(this.#path, await encodeRecord(stored)));
   }
 }
 

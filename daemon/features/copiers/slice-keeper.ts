@@ -5,14 +5,12 @@ import { mapUse, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
 import { sliceLifetimeMs } from "#domain/money/copier-slice.ts";
 import { money, zero } from "#domain/money/money.ts";
 import type { CopierTerms } from "#domain/printers/copier.ts";
+import { isRefusedAs } from "#domain/refusal.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
-import type { Command } from "#state/commands.ts";
 import { priceUnbookedPages, sumQuotaUse } from "./allowed-functions.ts";
-import type { UnbookedPages } from "./copier-state-file.ts";
+import type { Slice, UnbookedPages } from "./copier-state-file.ts";
 import type { PageBookingParts } from "./page-booking.ts";
 import { maxPageGapMs } from "./sessions.ts";
-
-type Slice = Pick<Command<"reserve-copies">, "user" | "purse" | "amount" | "made" | "offered" | "capped">;
 
 /** What a fast copier makes between two readings of its counters. */
 const sidesAhead = 5;
@@ -53,6 +51,10 @@ function sumOfferedPages(terms: CopierTerms, unbooked: readonly UnbookedPages[])
   return mapUse((measure) => (offer.left[measure] ?? 0) - (left[measure] ?? 0));
 }
 
+/** Slices with the same key hold money in the same accounts. */
+const keyOf = ({ user, purse, capped }: Slice): string =>
+  JSON.stringify([user, purse, capped !== undefined, capped?.activity]);
+
 export class SliceKeeper {
   readonly #parts: PageBookingParts;
   readonly #enqueue = createSerialQueue();
@@ -61,11 +63,13 @@ export class SliceKeeper {
   #sentAt = 0;
   /** The slices of ended sessions, which stay until their pages are booked. */
   #waiting: readonly Slice[] = [];
-  /** A request without an answer may be lost, or arrive after its session's end. Its slice is ended again later. */
-  readonly #unanswered = new Map<string, { readonly slice: Slice; readonly at: number }>();
+  /** When a request about each slice of the copier's record was last sent. */
+  readonly #requestedAt = new Map<string, number>();
+  readonly #startedAt: number;
 
   constructor(parts: PageBookingParts) {
     this.#parts = parts;
+    this.#startedAt = parts.clock.monotonic();
   }
 
   /** Never rejects. The lock must not wait for it, since a voter may be slow to answer. */
@@ -76,7 +80,9 @@ export class SliceKeeper {
 
   /** Frees a user's credit, also of a slice that was reserved before the box restarted. */
   free(user: UserId): Promise<void> {
-    return this.#enqueue(() => this.#send({ user, purse: "credit", amount: zero, made: zero }));
+    return this.#enqueue(async () => {
+      await this.#send({ user, purse: "credit", amount: zero, made: zero });
+    });
   }
 
   async #update(): Promise<void> {
@@ -89,33 +95,60 @@ export class SliceKeeper {
     );
     for (const each of ended) if (!this.#waiting.includes(each)) await this.#send({ ...each, amount: zero });
     const now = this.#parts.clock.monotonic();
-    await this.#endUnanswered(now, [after, ...this.#waiting]);
+    await this.#confirmEnds(now, [after, ...this.#waiting]);
     if (JSON.stringify(before) === JSON.stringify(after) && now - this.#sentAt < renewEveryMs) return;
     this.#sent = after;
     this.#sentAt = now;
     // A renewal without `capped` would leave the quotas' slices as they are.
     if (!isOver && before?.capped && after && !after.capped)
-      return this.#send({ ...after, capped: { ...before.capped, use: noUse } });
-    if (after) await this.#send(after);
+      await this.#send({ ...after, capped: { ...before.capped, use: noUse } });
+    else if (after) await this.#send(after);
   }
 
-  async #endUnanswered(now: number, open: readonly (Slice | undefined)[]): Promise<void> {
-    for (const [key, { slice, at }] of [...this.#unanswered]) {
-      if (now - at < renewEveryMs || open.some((each) => each?.user === slice.user)) continue;
-      this.#unanswered.delete(key);
-      await this.#send({ ...slice, amount: zero });
+  /**
+   * The end of a slice may be lost in a crash, refused during a cut, or overtaken by a delayed renewal. Its copies
+   * would then be paid, and stay reserved for a day as well. So it is ended again, until the cluster confirms that.
+   */
+  async #confirmEnds(now: number, open: readonly (Slice | undefined)[]): Promise<void> {
+    const { file } = this.#parts;
+    for (const slice of file.record.slices ?? []) {
+      const key = keyOf(slice);
+      const isInUse = [...open, ...file.record.unbooked].some((each) => each?.user === slice.user);
+      if (isInUse || now - (this.#requestedAt.get(key) ?? this.#startedAt) < renewEveryMs) continue;
+      if (!(await this.#send({ ...slice, amount: zero }))) continue;
+      this.#requestedAt.delete(key);
+      await this.#changeRecorded((slices) => slices.filter((each) => keyOf(each) !== key));
     }
   }
 
-  /** A cut-off box is refused, and copies within its allowances. */
-  async #send(slice: Slice): Promise<void> {
-    const { accounting, clock, copier, by, log } = this.#parts;
-    await accounting
-      .execute({ name: "reserve-copies", by, copier: copier.name, ...slice })
-      .catch((error: unknown) => {
-        const unanswered = { slice, at: clock.monotonic() };
-        this.#unanswered.set(`${slice.user} ${slice.purse}`, unanswered);
-        log.info("money for copies is reserved later", { copier: copier.name, error });
-      });
+  /** Resolves to whether the cluster has answered. A cut-off box is refused, and copies within its allowances. */
+  async #send(slice: Slice): Promise<boolean> {
+    const { accounting, copier, by, log } = this.#parts;
+    // An idle slice lapses by itself, so a card that only prints costs no write.
+    if (slice.made > 0 || slice.offered || slice.capped || this.#isRecorded(slice)) await this.#record(slice);
+    try {
+      const outcome = await accounting.execute({ name: "reserve-copies", by, copier: copier.name, ...slice });
+      return !isRefusedAs(outcome, "box-cut-off");
+    } catch (error) {
+      await this.#record(slice);
+      log.info("money for copies is reserved later", { copier: copier.name, error });
+      return false;
+    }
+  }
+
+  #isRecorded(slice: Slice): boolean {
+    return this.#parts.file.record.slices?.some((each) => keyOf(each) === keyOf(slice)) === true;
+  }
+
+  async #record(slice: Slice): Promise<void> {
+    this.#requestedAt.set(keyOf(slice), this.#parts.clock.monotonic());
+    if (!this.#isRecorded(slice)) await this.#changeRecorded((slices) => [...slices, slice]);
+  }
+
+  #changeRecorded(change: (slices: readonly Slice[]) => readonly Slice[]): Promise<void> {
+    const { file, copier, log } = this.#parts;
+    return file
+      .change((record) => ({ ...record, slices: change(record.slices ?? []) }))
+      .catch((error: unknown) => log.warn("a slice is noted later", { copier: copier.name, error }));
   }
 }

@@ -2,9 +2,10 @@
 // A damaged one throws, so that a caller has to choose to go on without it.
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import { z } from "zod";
 import { Fault } from "../faults.ts";
-import { ignoreMissing } from "../files.ts";
+import { ignoreMissing, makeDirectory, replaceFile } from "../files.ts";
 import type { Log } from "../logs/log.ts";
 
 type DeepReadonly<T> = T extends string | number
@@ -50,6 +51,21 @@ export async function readJsonFile<Schema extends z.ZodType>(
 
 export const readJsonFileSync = <Schema extends z.ZodType>(path: string, schema: Schema) =>
   existsSync(path) ? parseJsonFile(path, readFileSync(path), schema) : undefined;
+
+/** Where a device's state is kept. The simulator gives its own, on which a box can crash at each write. */
+export interface StateFiles {
+  readonly read: typeof readJsonFileSync;
+  /** Replaces a file atomically, and resolves once that is durable. */
+  replace(path: string, content: string | Buffer): Promise<void>;
+}
+
+export const filesOnDisk: StateFiles = {
+  read: readJsonFileSync,
+  replace: async (path, content) => {
+    await makeDirectory(dirname(path));
+    await replaceFile(path, content);
+  },
+};
 
 /** For a file that the box can do without: one that is damaged or unreadable is logged, and counts as absent. */
 export const readDispensableFile = <Schema extends z.ZodType>(

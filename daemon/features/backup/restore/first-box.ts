@@ -7,6 +7,7 @@ import type { NightlyBackup } from "#domain/boxes/nightly-backup.ts";
 import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
 import { keys } from "#state/storage/keys.ts";
 import { listTextWrites } from "#state/storage/long-records.ts";
 import { createRecordReader } from "#state/storage/records.ts";
@@ -142,8 +143,21 @@ export async function deleteKeysUnder(store: RestoredStore, ...prefixes: readonl
     );
 }
 
+/**
+ * Frees what copier sessions had reserved when the backup was made. Their boxes have ended those slices since, and
+ * will not do so again.
+ */
+export function endCopierSlices(store: Pick<RestoredStore, "projection" | "commit">): Promise<void> {
+  const writes: { key: string; value: string }[] = [];
+  for (const { key, value } of store.projection.scan("/q/account/")) {
+    const { slices, ...account } = JSON.parse(value) as Account;
+    if (slices) writes.push({ key, value: JSON.stringify(account) });
+  }
+  return write(store, writes);
+}
+
 async function write(
-  store: RestoredStore,
+  store: Pick<RestoredStore, "commit">,
   writes: readonly { readonly key: string; readonly value: string | undefined }[],
 ): Promise<void> {
   for (let at = 0; at < writes.length; at += writesPerTransaction)

@@ -22,6 +22,7 @@ import { type BackupHead, isIdentityFile } from "../backup-file.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import {
   deleteKeysUnder,
+  endCopierSlices,
   findReplacedBox,
   keepFileSettings,
   pauseNightlyBackups,
@@ -136,6 +137,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     // Delete all browser sessions, so that one revoked after the backup (a lost phone, say) is not revived.
     // A takeover loses none, and its administrator may not get in again until a lost secret is entered.
     if (!backup.about?.isTakeover) await deleteKeysUnder(store, "/q/session/");
+    await endCopierSlices(store);
     await pauseNightlyBackups(store);
     await keepFileSettings(store);
     if (backup.about && !backup.about.isTakeover) await recordOwnBackup(store, backup.about.madeAt);

@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type TerminalName, type UserId, userAccount } from "#domain/ids.ts";
 import { money, zero } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
 import type { PageBookingParts } from "#features/copiers/page-booking.ts";
 import { computeSlice, SliceKeeper } from "#features/copiers/slice-keeper.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -45,25 +47,63 @@ test("a session reserves at sign-in, follows the pages that come out, and reserv
   assert.deepEqual([await readReserved(), place.jobs().length], [undefined, 1]);
 });
 
-test("a slice whose renewal had no answer is ended once more, since the renewal may arrive after the end", async () => {
+/** A copier's disk, and a cluster that answers as `answer` says. */
+function createKeepers(answer: (request: number) => unknown) {
   const clock = new ManualClock();
   const amounts: number[] = [];
-  const execute = async ({ amount }: { amount: number }): Promise<void> => {
-    if (amounts.push(amount) === 1) throw new Error("no answer");
+  const file = {
+    record: { visits: [], unbooked: [] } as CopierRecord,
+    change: async (change: (record: CopierRecord) => CopierRecord): Promise<void> => {
+      file.record = change(file.record);
+    },
   };
-  const keeper = new SliceKeeper({
+  const execute = async ({ amount }: { amount: number }): Promise<unknown> => answer(amounts.push(amount));
+  const parts = {
     clock,
     copier: { name: "hall" },
-    file: { record: { unbooked: [] } },
-    accounting: { query: () => 5, execute },
+    file,
+    accounting: { execute },
     log: { info: () => undefined },
-  } as unknown as PageBookingParts);
-  await keeper.keep({ user: "ann" as UserId, purse: "credit", amount: money(3_000), made: money(500) });
-  for (let minute = 0; minute < 3; minute++) {
-    await keeper.keep(undefined);
-    clock.advance(60_000);
-  }
+  };
+  return {
+    amounts,
+    start: () => new SliceKeeper(parts as unknown as PageBookingParts),
+    async idle(keeper: SliceKeeper): Promise<void> {
+      for (let minute = 0; minute < 5; minute++) {
+        await keeper.keep(undefined);
+        clock.advance(60_000);
+      }
+    },
+  };
+}
+
+const running = { user: "ann" as UserId, purse: "credit", amount: money(3_000), made: money(500) } as const;
+
+test("a slice whose renewal had no answer is ended once more, since the renewal may arrive after the end", async () => {
+  const { amounts, start, idle } = createKeepers((request) =>
+    request === 1 ? Promise.reject(new Error("no answer")) : {},
+  );
+  const keeper = start();
+  await keeper.keep({ ...running, made: zero });
+  await idle(keeper);
   assert.deepEqual(amounts, [3_000, 0, 0]);
+});
+
+test("a slice whose end is refused during a cut is ended again, until the cluster confirms that", async () => {
+  const { amounts, start, idle } = createKeepers((request) =>
+    [2, 3].includes(request) ? refuse("box-cut-off") : {},
+  );
+  const keeper = start();
+  await keeper.keep(running);
+  await idle(keeper);
+  assert.deepEqual(amounts, [3_000, 0, 0, 0]);
+});
+
+test("a box that crashed during a run of copies ends its slice after the restart", async () => {
+  const { amounts, start, idle } = createKeepers(() => ({}));
+  await start().keep(running);
+  await idle(start());
+  assert.deepEqual(amounts, [3_000, 0]);
 });
 
 test("before a release at a cut-off box, its owner's run is booked and a stranger's stays whole", async (t) => {
