@@ -62,7 +62,9 @@ export async function recordNotices(
 }
 
 /** Default notification preferences, from the settings. */
-const noticesOf = ({ messages: { creditLow, lowCreditHundredths, ...events } }: Config): NoticeDefaults => ({
+export const noticesOf = ({
+  messages: { creditLow, lowCreditHundredths, ...events },
+}: Config): NoticeDefaults => ({
   events: { ...events, "credit-low": creditLow },
   lowCredit: money(lowCreditHundredths * (currencyUnit / 100)),
 });

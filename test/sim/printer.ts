@@ -23,6 +23,7 @@ export interface PrinterJob {
   /** The job's title, by which a user recognises the paper. */
   readonly title: string;
   readonly wanted: number;
+  readonly ticket: Ticket;
   /** The sheets in the order in which they come out, each with the page of each of its sides. */
   readonly sheets: readonly Sheet[];
   out: number;
@@ -35,8 +36,13 @@ export interface PrinterJob {
   jamAt: number | undefined;
 }
 
-const pageMs = 500;
-const pollMs = 250;
+export interface PrinterOptions {
+  readonly pageMs: number;
+  readonly pollMs: number;
+  /** Called when a job jams or ends. */
+  readonly onHalt?: (job: PrinterJob) => void;
+}
+
 /**
  * Time after which the printer aborts a job whose data has stopped arriving (IPP's
  * multiple-operation-time-out).
@@ -53,8 +59,15 @@ export class SimPrinter {
   readonly plannedJams: number[] = [];
   readonly #time: SimTime;
   readonly #chance: Chance;
+  readonly #options: PrinterOptions;
 
-  constructor(time: SimTime, chance: Chance, quirk: Quirk) {
+  constructor(
+    time: SimTime,
+    chance: Chance,
+    quirk: Quirk,
+    options: PrinterOptions = { pageMs: 500, pollMs: 250 },
+  ) {
+    this.#options = options;
     this.#time = time;
     this.#chance = chance;
     this.quirk = quirk;
@@ -73,8 +86,8 @@ export class SimPrinter {
     for (const job of this.jobs.values()) {
       if (job.state !== "stopped") continue;
       job.jamAt = undefined;
-      job.state = this.#chance.is(0.5) ? "printing" : "aborted";
-      if (job.state === "printing") this.#page(job);
+      if (this.#chance.is(0.5)) this.#resume(job);
+      else this.#halt(job, "aborted");
     }
   }
 
@@ -133,6 +146,7 @@ export class SimPrinter {
       reference,
       title,
       wanted: expected.impressions,
+      ticket: order.ticket,
       sheets: listSheets(order.bytes, order.ticket),
       out: 0,
       bytes: 0,
@@ -147,15 +161,24 @@ export class SimPrinter {
 
   #print(job: PrinterJob): void {
     if ((this.plannedJams[0] ?? job.wanted) < job.wanted) job.jamAt = this.plannedJams.shift();
+    this.#resume(job);
+  }
+
+  #resume(job: PrinterJob): void {
     job.state = "printing";
     this.#page(job);
   }
 
+  #halt(job: PrinterJob, state: PrinterJob["state"]): void {
+    job.state = state;
+    this.#options.onHalt?.(job);
+  }
+
   #page(job: PrinterJob): void {
-    this.#time.at(pageMs, () => {
+    this.#time.at(this.#options.pageMs, () => {
       if (job.state !== "printing") return;
-      if (job.jamAt === job.out) job.state = "stopped";
-      else if (++job.out >= job.wanted) job.state = "completed";
+      if (job.jamAt === job.out) this.#halt(job, "stopped");
+      else if (++job.out >= job.wanted) this.#halt(job, "completed");
       else this.#page(job);
     });
   }
@@ -169,14 +192,16 @@ export class SimPrinter {
     let lastReported = "";
     while (job.state === "printing" || job.state === "stopped" || job.state === "receiving") {
       if (following.signal.aborted && this.online) {
-        job.state = "canceled";
+        this.#halt(job, "canceled");
         break;
       }
       const now = `${job.state}${job.out}`;
       if (now !== lastReported)
         following.progress({ state: job.state === "stopped" ? "stopped" : "printing", impressions: job.out });
       lastReported = now;
-      await new Promise<void>((resolve) => this.#time.at(pollMs, () => life.alive && resolve()));
+      await new Promise<void>((resolve) =>
+        this.#time.at(this.#options.pollMs, () => life.alive && resolve()),
+      );
     }
     return this.#evidence(job);
   }

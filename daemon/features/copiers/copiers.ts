@@ -23,6 +23,7 @@ import { deviceOf } from "#domain/printers/printing.ts";
 import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
 import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
 import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import type { StateFiles } from "#runtime/formats/json-file.ts";
 import type { Query } from "#state/queries.ts";
 import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
@@ -48,6 +49,9 @@ export interface CopiersParts
   readonly snmp: SnmpDeps;
   /** If true, addresses that begin with `simulated:` are simulated copiers for the demo. */
   readonly simulated: boolean;
+  readonly stateFiles?: StateFiles;
+  /** Replaces the connection to a copier. The money simulator gives its own. */
+  readonly meterOf?: (copier: Copier) => CopierMeter;
 }
 
 interface RunningCopier {
@@ -374,9 +378,10 @@ export class Copiers {
   }
 
   #start(copier: Copier): void {
-    const { data, accounting, box, log } = this.#parts;
+    const { data, stateFiles, accounting, box, log } = this.#parts;
     const file =
-      this.#files.get(copier.name) ?? CopierFile.open(join(data, "copiers", `${copier.name}.json`));
+      this.#files.get(copier.name) ??
+      CopierFile.open(join(data, "copiers", `${copier.name}.json`), stateFiles);
     this.#files.set(copier.name, file);
     const { meter, ...devices } = this.#createMeter(copier, file);
     const point = new CopierPoint({
@@ -406,7 +411,8 @@ export class Copiers {
     copier: Copier,
     file: CopierFile,
   ): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
-    const { guard, simulated } = this.#parts;
+    const { guard, simulated, meterOf } = this.#parts;
+    if (meterOf) return { meter: meterOf(copier) };
     if (simulated && copier.address.startsWith("simulated:")) {
       const meter = createSimulatedMeter(file.record.look?.counts);
       return { meter, panel: meter };

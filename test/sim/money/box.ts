@@ -1,10 +1,11 @@
 // A box in the money simulation, which persists across its own restarts. It runs the production journal,
-// `daemon/offline/` and accounting code on a simulated disk and network link.
+// `daemon/offline/` and accounting code on a simulated disk and network link, and the services behind its terminal.
 
 import { type Accounting, BoxAccounting } from "#accounting.ts";
+import { createCutOffStatus } from "#boxes/offline-adapter.ts";
 import { defaultConfig } from "#config/index.ts";
 import type { BoxId, UserId } from "#domain/ids.ts";
-import type { CopierPoint } from "#features/copiers/copier-controller.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { OnlinePayments } from "#features/payments/online-payments.ts";
 import { Offline } from "#offline/command-router.ts";
 import { Holdings } from "#offline/holdings.ts";
@@ -12,6 +13,8 @@ import { Journal } from "#offline/journal.ts";
 import { offlinePolicy } from "#offline/overdraft-policy.ts";
 import { PendingPayments } from "#offline/pending-payments.ts";
 import { ReceiptNumbers } from "#offline/receipt-numbers.ts";
+import type { Releases } from "#printing/jobs/release.ts";
+import { ReservationClosed } from "#printing/jobs/settlements.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { Command, CommandName, Outcome } from "#state/commands.ts";
@@ -20,23 +23,46 @@ import type { Link } from "../boxes/cluster.ts";
 import { SimCopy, type SimReader } from "../boxes/copy.ts";
 import { SimDisk, type Step } from "../boxes/disk.ts";
 import { type BoxLifetime, clockOf } from "../clock.ts";
+import { SimCoinMachine } from "./coin-machine.ts";
 import { type CopierKind, SimCopier } from "./copier.ts";
 import { PaymentDisk, type PaymentWorld, startPayments } from "./payment-service.ts";
+import { SimPrinters } from "./printers.ts";
+import { SimStateFiles } from "./state-files.ts";
+import { SimTerminal } from "./terminal.ts";
+import { startTerminal } from "./terminal-services.ts";
+import type { RunTools } from "./world.ts";
 
 /** A change bears the time of its decision, and is committed at most this much later. */
 const maxCommitMs = 10;
+
+const never = new Promise<never>(() => {});
+
+const withExecute = (accounting: Accounting, execute: Accounting["execute"]): Accounting => ({
+  execute,
+  query: (query) => accounting.query(query),
+  rehearse: (browser) => accounting.rehearse(browser),
+  follow: (listener) => accounting.follow(listener),
+  rows: (limit) => accounting.rows(limit),
+  get revision() {
+    return accounting.revision;
+  },
+});
 
 /** The parts of a box that are lost in a crash. */
 export interface BoxRun {
   readonly offline: Offline;
   readonly accounting: Accounting;
   readonly payments: OnlinePayments;
-  readonly controller: CopierPoint;
+  readonly releases: Releases;
 }
 
 export class SiteBox {
   readonly id: BoxId;
+  readonly terminal: SimTerminal;
+  readonly printers: SimPrinters;
   readonly copier: SimCopier;
+  readonly coins: SimCoinMachine;
+  readonly deviceFiles = new SimStateFiles();
   readonly link: Link = { up: true };
   /** The state of the box since its last start; undefined while the box is down. */
   run: BoxRun | undefined;
@@ -57,7 +83,10 @@ export class SiteBox {
   constructor(site: PaymentWorld, id: BoxId, copier: CopierKind) {
     this.#site = site;
     this.id = id;
+    this.terminal = new SimTerminal(site, this);
+    this.printers = new SimPrinters(site, id);
     this.copier = new SimCopier(site, this, copier);
+    this.coins = new SimCoinMachine(site, this);
   }
 
   /** The box has received all of the cluster's changes up to this time. */
@@ -111,22 +140,36 @@ export class SiteBox {
       box: this.id,
       replica: offline.replica,
       now: clock.now,
-      propose: (command) => offline.propose(command, this.#site.sessionOf(command.by)),
+      propose: (command, browser) => offline.propose(command, browser),
       sleep: (ms) => clock.sleep(ms),
     });
-    const openFolder = (directory: string) => this.#paymentDisk.folder(directory, step);
-    const books = ledger.booksUpTo(() => copy.revision);
-    this.run = {
-      offline,
-      accounting,
-      payments: startPayments(this.#site, this, { accounting, books, openFolder, clock, log }),
-      controller: this.copier.startController(accounting, { clock, log }),
-    };
-    const { controller } = this.run;
-    offline.deductUnbooked(
-      (account) => this.copier.sumUnbookedCost(accounting, account),
-      () => controller.bookRest(),
+    this.#startServices(offline, accounting, { box: this.id, life, clock, log, step });
+  }
+
+  #startServices(offline: Offline, accounting: Accounting, tools: RunTools): void {
+    const site = this.#site;
+    const atBrowser = withExecute(accounting, (command) =>
+      accounting.execute(command, site.sessionOf(command.by)),
     );
+    const own = withExecute(accounting, (command) => this.#audited(accounting, command, tools.life));
+    const openFolder = (directory: string) => this.#paymentDisk.folder(directory, tools.step);
+    const books = site.ledger.booksUpTo(() => this.#copy.keys.revision);
+    const payments = startPayments(site, this, { ...tools, accounting: atBrowser, books, openFolder });
+    const printing = this.printers.start(own, tools);
+    this.run = { offline, accounting: atBrowser, payments, releases: printing.releases };
+    startTerminal(site, this, {
+      ...tools,
+      ...printing,
+      offline,
+      accounting: own,
+      cutOff: createCutOffStatus({ offline, shutOut: () => undefined }),
+      stateFiles: this.deviceFiles.open(tools.step),
+    });
+    accounting.follow((fact) => {
+      if (fact.kind !== "message") return;
+      const messages = accounting.query({ name: "messages", user: fact.user });
+      site.auditor.observe({ kind: "messages", user: fact.user, messages });
+    });
   }
 
   cutLink(): void {
@@ -140,8 +183,16 @@ export class SiteBox {
     this.feed();
   }
 
-  /** Simulates a power cut; the box restarts within a few seconds. */
+  /**
+   * Simulates a power cut, except during a print of a box that was declared dead. Such a print's reservation is then
+   * only in the box's memory, so the product would lose its pages.
+   */
   crash(): void {
+    if (!this.printers.hasOrphanedPrint) this.restart();
+  }
+
+  /** Stops the box at once. It starts again within a few seconds. */
+  restart(): void {
     const { chance, time, events, auditor } = this.#site;
     if (!this.life.alive) return;
     this.life.alive = false;
@@ -149,6 +200,9 @@ export class SiteBox {
     this.#journalDisk.crash(chance);
     this.#pendingDisk.crash(chance);
     void this.#reader?.close();
+    this.terminal.turnOff();
+    this.copier.disconnect();
+    this.coins.disconnect();
     for (const giveUp of this.#waiting) giveUp();
     events.count("crash");
     auditor.observe({ kind: "crash", box: this.id });
@@ -165,10 +219,13 @@ export class SiteBox {
     this.#isFeeding = true;
     time.at(!cluster.calm && chance.is(0.05) ? chance.below(4_000) : chance.below(40), () => {
       this.#isFeeding = false;
-      if (!this.link.up || !this.life.alive) return;
-      for (const changes of cluster.history.slice(this.#copy.applied)) this.#reader?.apply(changes);
-      this.#staleSince = undefined;
+      if (this.link.up && this.life.alive) this.catchUp();
     });
+  }
+
+  catchUp(): void {
+    for (const changes of this.#site.cluster.history.slice(this.#copy.applied)) this.#reader?.apply(changes);
+    this.#staleSince = undefined;
   }
 
   /**
@@ -188,9 +245,19 @@ export class SiteBox {
     return promise.finally(() => this.#waiting.delete(giveUp));
   }
 
-  /** Sends a command and reports the response to the auditor. */
-  async execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N> | undefined> {
+  /** Sends a command from a browser. */
+  execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N> | undefined> {
+    return this.request(({ accounting }) => this.#audited(accounting, command, this.life));
+  }
+
+  /** Executes a command, and reports it and its response to the auditor. After a crash it never ends. */
+  async #audited<N extends CommandName>(
+    accounting: Accounting,
+    command: Command<N>,
+    life: BoxLifetime,
+  ): Promise<Outcome<N>> {
     const site = this.#site;
+    if (!life.alive) return never;
     const request = {
       box: this.id,
       command: command as Command,
@@ -200,12 +267,16 @@ export class SiteBox {
     const wasCutOff = !this.isLinked;
     const journalEnd = this.run?.offline.journalEnd;
     site.auditor.observe({ kind: "request", ...request });
-    const outcome = await this.request(({ accounting }) => accounting.execute(command));
+    const outcome = await accounting.execute(command).catch((error: unknown) => {
+      site.events.count("command of unknown outcome");
+      return life.alive ? Promise.reject(error) : never;
+    });
+    if (!life.alive) return never;
     // A cut may begin and end within one request.
     const isCutOff =
       wasCutOff || this.run?.offline.journalEnd !== journalEnd || (this.run?.offline.cutOff ?? true);
-    if (outcome === undefined) site.events.count("command of unknown outcome");
-    else site.auditor.observe({ kind: "answer", ...request, outcome, isCutOff, isQuiet: site.isQuiet });
+    if (command.name === "reserve" && isRefusal(outcome)) site.events.countRefusal(outcome.refused);
+    site.auditor.observe({ kind: "answer", ...request, outcome, isCutOff, isQuiet: site.isQuiet });
     return outcome;
   }
 
@@ -231,8 +302,10 @@ export class SiteBox {
   /** Creates a log that treats any error other than a simulated disk or link fault as a bug. */
   #log(): Log {
     const error: Log["error"] = (_message, fields) => {
-      if (fields?.["error"] !== undefined && !isFault(fields["error"]))
-        this.#site.auditor.reportError(fields["error"]);
+      const cause = fields?.["error"];
+      // A box that was declared dead has lost the reservations of its prints.
+      if (cause !== undefined && !isFault(cause) && !(cause instanceof ReservationClosed))
+        this.#site.auditor.reportError(cause);
     };
     const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error, child: () => log };
     return log;

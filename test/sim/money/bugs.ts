@@ -1,15 +1,28 @@
 // Planted bugs, at least one for each rule that the money auditor checks. Each bug alters what one kind of
-// command reads or writes.
-import { refuse } from "#domain/refusal.ts";
+// command reads or writes, or a part of the terminal.
+
+import { zero } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { TerminalHandle } from "#terminals/terminal.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { type Fields, forgetting, misreading, miswriting, type Plant, parse } from "../wrong-decisions.ts";
 import { dayMs } from "./audit/calendar.ts";
 import type { Rule } from "./audit/observations.ts";
 
-interface PlantedBug {
+export interface TerminalPlant {
+  readonly service?: (service: TerminalService) => Partial<TerminalService>;
+  /** Runs at each change of the screen. */
+  readonly onScreen?: (terminal: TerminalHandle) => void;
+}
+
+export interface PlantedBug {
   readonly rule: Rule;
-  readonly plant: Plant;
+  readonly plant?: Plant;
+  readonly atTerminal?: TerminalPlant;
   /** Set if the bug shows only in a school with budgets, offered pages and nested groups. */
   readonly needsPayers?: true;
+  /** Set if the bug shows only on days on which people use the terminals. */
+  readonly needsTerminals?: true;
 }
 
 const withoutGrants = ({ granted: _granted, grants: _grants, ...account }: Fields): Fields => account;
@@ -198,6 +211,7 @@ export const moneyBugs = {
   },
   "copies beyond the credit are free, and leave no debt": {
     rule: "paper",
+    needsTerminals: true,
     plant: (decide) => (command, read, stamp, past) => {
       const decision = decide(command, read, stamp, past);
       if (command.name !== "book-copies") return decision;
@@ -223,38 +237,46 @@ export const moneyBugs = {
   },
   "copies of nobody are not listed": {
     rule: "paper",
+    needsTerminals: true,
     plant: miswriting("book-copies", "/k/row/job.", ({ review: _review, ...row }) => row),
   },
   "copies of a cut get the price of the day on which they are booked": {
     rule: "paper",
+    needsTerminals: true,
     plant: judgingCopiesLate,
   },
   "copies of a cut get the payer of the day on which they are booked": {
     rule: "payers",
+    needsTerminals: true,
     needsPayers: true,
     plant: judgingCopiesLate,
   },
   "copies of a cut count in the quota of the day on which they are booked": {
     rule: "time-of-pages",
+    needsTerminals: true,
     plant: judgingCopiesLate,
   },
   "copies bear another rate of VAT than prints": {
     rule: "time-of-pages",
+    needsTerminals: true,
     plant: misreading("book-copies", "/q/price/", (list) => ({ ...list, vat: 55 })),
   },
   "somebody who owes for copies goes on printing": {
     rule: "debts",
+    needsTerminals: true,
     plant: misreading("reserve", "/q/account/user.", (account) =>
       account["owed"] ? { ...account, limited: false } : account,
     ),
   },
   "a forgiven debt is booked as cash": {
     rule: "debts",
+    needsTerminals: true,
     plant: (decide) => (command, read, stamp, past) =>
       decide(command.name === "settle-debt" ? { ...command, how: "paid" } : command, read, stamp, past),
   },
   "a session at a copier reserves nothing": {
     rule: "copier-locks",
+    needsTerminals: true,
     plant: forgetting((command) => command.name === "reserve-copies"),
   },
   "a clearing does not name the row that it takes out of suspense": {
@@ -268,8 +290,78 @@ export const moneyBugs = {
   },
   "copies ignore a member's share": {
     rule: "shares",
+    needsTerminals: true,
     needsPayers: true,
     plant: misreading("book-copies", "/q/budget/", ({ share: _share, ...budget }) => budget),
+  },
+  "a coin is not credited": {
+    rule: "coins",
+    needsTerminals: true,
+    plant: forgetting(({ name, id }) => name === "top-up" && id?.startsWith("coin.") === true),
+  },
+  "coins that an empty hopper did not give are not credited again": {
+    rule: "coins",
+    needsTerminals: true,
+    plant: forgetting(({ name, id }) => name === "top-up" && id?.endsWith(".rest") === true),
+  },
+  "a document that waits behind a jam stays reserved": {
+    rule: "reservations",
+    needsTerminals: true,
+    atTerminal: {
+      service: ({ release }) => ({
+        release: async (request) => {
+          const running = await release(request);
+          if (isRefusal(running) || !request.ahead) return running;
+          const done = Promise.withResolvers<Awaited<typeof running.done>>();
+          void running.done.then(done.resolve, done.reject);
+          const unprinted = {
+            charged: zero,
+            refunded: zero,
+            impressions: 0,
+            verified: true,
+            heldAgain: true,
+          };
+          return { ...running, done: done.promise, stop: () => done.resolve(unprinted) };
+        },
+      }),
+    },
+  },
+  "a print opens the copier for whoever comes next": {
+    rule: "copier-sessions",
+    needsTerminals: true,
+    atTerminal: {
+      onScreen: (terminal) =>
+        void (terminal.screen().state === "result" && terminal.touch({ on: "photocopy" })),
+    },
+  },
+  "the screen shows what the box may spend as the credit": {
+    rule: "shown-credit",
+    needsTerminals: true,
+    atTerminal: {
+      service: ({ userCredit }) => ({
+        userCredit: (user) => {
+          const credit = userCredit(user);
+          return credit && { ...credit, balance: credit.spendable };
+        },
+      }),
+    },
+  },
+  "the terminal leaves no message for somebody who has walked away": {
+    rule: "unprinted",
+    needsTerminals: true,
+    atTerminal: { service: () => ({ tellOwner: async () => {} }) },
+  },
+  "after a restore, a journal that is sent again writes no rows": {
+    rule: "restores",
+    plant: (decide) => (command, read, stamp, past) => {
+      const isRestored = parse(read("/q/meta")?.value)?.["incarnation"] === "restored";
+      if (command.name !== "drain" || !isRestored) return decide(command, read, stamp, past);
+      const decision = decide(command, read, stamp, past);
+      return {
+        ...decision,
+        writes: new Map([...decision.writes].filter(([key]) => !key.startsWith("/k/row/"))),
+      };
+    },
   },
 } as const satisfies Readonly<Record<string, PlantedBug>>;
 

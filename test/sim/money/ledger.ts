@@ -1,13 +1,17 @@
 // The money simulation's ledger: the rows of each commit in order, each with the command that wrote it.
 
 import { BooksFile } from "#books/ledger-database.ts";
+import type { LedgerReader } from "#books/reading.ts";
 import type { RevisionChanges } from "#cluster/index.ts";
 import type { CommandId } from "#domain/ids.ts";
-import type { MoneyRow, Row } from "#domain/money/ledger.ts";
+import { isMoneyRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";
 import type { RecordParts } from "#features/payments/payment-records.ts";
 import type { EarlierRows } from "#state/storage/transaction-view.ts";
+import { partial } from "#test/fakes/partial.ts";
 import type { DecideAll } from "../boxes/cluster.ts";
 import type { Booking } from "./audit/observations.ts";
+
+type Entry = NonNullable<ReturnType<LedgerReader["entry"]>>;
 
 const outbox = "/k/row/";
 
@@ -69,11 +73,34 @@ export class SimLedger {
     };
   }
 
+  /** Returns the ledger queries from which a visitor's receipt is made. */
+  get receiptBooks(): LedgerReader {
+    return partial<LedgerReader>({
+      statement: (account) =>
+        this.rows
+          .filter(isMoneyRow)
+          .filter(({ legs }) => legs.some((leg) => leg.account === account))
+          .toReversed(),
+      entry: (id) => partial<Entry>({ seq: this.rows.findIndex((row) => row.id === id) + 1 }),
+    });
+  }
+
   get books(): BooksFile {
     this.#books ??= new BooksFile(":memory:");
     this.#books.append(this.rows.slice(this.#copied), { incarnation: "i", revision: this.rows.length });
     this.#copied = this.rows.length;
     return this.#books;
+  }
+
+  /** Goes back to the first `count` rows, and returns the others. */
+  rewind(count: number): readonly Row[] {
+    const lost = this.rows.splice(count);
+    for (const [act, entries] of this.#rowsByAct)
+      this.#rowsByAct.set(
+        act,
+        entries.filter(({ row }) => !lost.includes(row)),
+      );
+    return lost;
   }
 
   close(): void {

@@ -35,15 +35,22 @@ const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "copies bear another rate of VAT than prints",
   "a forgiven debt is booked as cash",
   "copies ignore a member's share",
+  "coins that an empty hopper did not give are not credited again",
 ]);
 const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !rareBugs.has(bug));
 
 for (const bug of bugs) {
   const { rule } = moneyBugs[bug];
   const hasPayers = "needsPayers" in moneyBugs[bug];
+  const options = {
+    bug,
+    hasPayers,
+    terminalDays: "needsTerminals" in moneyBugs[bug] ? 1 : 0,
+    hasRestore: rule === "restores",
+  };
   test(`the money simulation reports rule ${rule} for a planted bug: ${bug}`, async (t) => {
     for (let seed = 1; seed <= maxSimulations; seed++) {
-      const { violations } = await new MoneySimulation({ seed, bug, hasPayers }).run();
+      const { violations } = await new MoneySimulation({ seed, ...options }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));
       if (finding !== undefined) return t.diagnostic(`life ${seed}: ${finding}`);
     }
@@ -69,7 +76,7 @@ test("the simulation's accounting checker imports only types from the product", 
 
 test("the same seed replays the same simulation, row by row", async () => {
   const rowsOfLife = async (): Promise<unknown> => {
-    const life = new MoneySimulation({ seed: 2 });
+    const life = new MoneySimulation({ seed: 2, terminalDays: 0.5, hasRestore: true });
     await life.run();
     assert.ok(life.site.ledger.rows.length > 100);
     return life.site.ledger.rows;
@@ -77,8 +84,8 @@ test("the same seed replays the same simulation, row by row", async () => {
   assert.deepEqual(await rowsOfLife(), await rowsOfLife());
 });
 
-/** The thousand simulations of `npm run sweeps` take about twelve minutes. */
-const timeout = 45 * 60_000;
+/** The thousand simulations of `npm run sweeps` take about twenty minutes. */
+const timeout = 90 * 60_000;
 
 test("simulations with no injected bug break no accounting rule, and report the situations that they never reached", {
   timeout,

@@ -1,8 +1,21 @@
 // The school that every money simulation starts with: its people, prices, printer, tills and print room.
+
+import { defaultConfig } from "#config/index.ts";
 import { stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
-import type { BoxId, ContractName, PriceName, TillName, UserId } from "#domain/ids.ts";
+import type {
+  BoxId,
+  ContractName,
+  PriceName,
+  PrinterName,
+  QueueName,
+  TerminalName,
+  TillName,
+  UserId,
+} from "#domain/ids.ts";
 import type { BudgetOwner, Purse } from "#domain/limits/purse.ts";
 import { money } from "#domain/money/money.ts";
+import { tillOf } from "#domain/money/till.ts";
+import { noticesOf } from "#settings/recorded-settings.ts";
 import type { Command } from "#state/commands.ts";
 import { hall, pages } from "../boxes/wallets.ts";
 import type { Chance } from "../random.ts";
@@ -10,6 +23,13 @@ import type { Chance } from "../random.ts";
 /** Nine hours ahead of UTC all year, which exposes any code that counts days in UTC. */
 export const zone = "Asia/Tokyo";
 export const admin = { kind: "operator", name: "cli" } as const;
+/** The printer of the print room and of releases in the portal. The terminals stand at `hall`. */
+export const backOffice = "back-office" as PrinterName;
+export const backQueue = "back-office" as QueueName;
+export const terminalOf = (box: BoxId): TerminalName => `at-${box}` as TerminalName;
+/** A login ends with a number of its own. */
+export const codeOf = ({ login }: Person): string => `7${login.replace(/\D/g, "").padStart(7, "0")}`;
+export const cardOf = ({ login }: Person): string => `card-${login}`;
 export const contract = "cards" as ContractName;
 export const tills = ["desk", "lodge"] as TillName[];
 export const groups = ["pupils", "staff", "interns"] as const;
@@ -94,6 +114,23 @@ export function* setupCommands(chance: Chance, boxes: readonly BoxId[], observer
     makeDefault: true,
     queue: { name: pages, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" },
   };
+  yield { name: "set-printer", by, printer: backOffice, uri: "sim:back-office" };
+  yield {
+    name: "set-queue",
+    by,
+    queue: { name: backQueue, mode: "pull", printers: [backOffice], leastStrength: "named", tell: "auto" },
+  };
+  yield { name: "set-notices", by, notices: noticesOf(defaultConfig) };
+  for (const box of boxes) {
+    const terminal = terminalOf(box);
+    yield { name: "set-terminal", by, terminal: { name: terminal, printers: [hall] } };
+    if (chance.is(0.5)) yield { name: "add-screen", by, terminal, hash: terminal };
+    yield {
+      name: "set-till",
+      by,
+      till: { name: tillOf(terminal), box, mostADay: euros(500), automatic: true, zone },
+    };
+  }
   yield { name: "set-transfers", by, open: true };
   yield { name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } };
   const cards = { name: contract, provider: "stripe", mode: "live", offered: true } as const;

@@ -1,4 +1,4 @@
-// One seeded simulation of a school's money. On each simulated working day, people pay, print, copy and change
+// One seeded simulation of a school's money. On each simulated working day, people pay, use the terminals and change
 // groups while network links are cut and boxes crash. Days to months pass between two working days. The
 // auditor observes everything, and queries the product whenever all boxes are connected.
 import { readClosedMonth } from "#books/closed-months.ts";
@@ -6,23 +6,24 @@ import { isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { decideOnKeys } from "#state/decide/on-keys.ts";
 import type { Action, Scene } from "./actions/action.ts";
-import { copyingActions, spendTwice } from "./actions/copying.ts";
 import { creditActions, setGrantPlan, setVat, transfer } from "./actions/credit.ts";
-import { faultActions } from "./actions/faults.ts";
+import { faultActions, sessionFaultActions } from "./actions/faults.ts";
 import { financeActions } from "./actions/finance.ts";
 import { orderActions } from "./actions/orders.ts";
 import { payerActions, setUpPayers } from "./actions/payers.ts";
 import { paymentActions } from "./actions/payments.ts";
 import { enrol, peopleActions, signIn } from "./actions/people.ts";
-import { printingActions } from "./actions/printing.ts";
+import { portalActions, printingActions } from "./actions/printing.ts";
 import { quotaActions, setQuota, sharedOwners } from "./actions/quotas.ts";
 import { refundActions } from "./actions/refunds.ts";
+import { spendTwice, terminalActions } from "./actions/terminal.ts";
 import { tillActions } from "./actions/tills.ts";
 import { dayMs, hourMs, periodAt } from "./audit/calendar.ts";
 import type { SiteBox } from "./box.ts";
-import { type MoneyBug, moneyBugs } from "./bugs.ts";
+import { type MoneyBug, moneyBugs, type PlantedBug } from "./bugs.ts";
 import type { EventCounts } from "./events.ts";
 import { readReports } from "./reports.ts";
+import { makeBackup, restore } from "./restore.ts";
 import { admin, groups, setupCommands } from "./school.ts";
 import { Site } from "./site.ts";
 import { clearJobs, runUpkeep } from "./upkeep.ts";
@@ -32,6 +33,10 @@ export interface MoneySimulationOptions {
   readonly bug?: MoneyBug;
   /** Whether the school uses budgets, offered pages and nested groups. By default, if the seed is even. */
   readonly hasPayers?: boolean;
+  /** The share of days on which people use the terminals, whose sessions take most of a life's processor time. */
+  readonly terminalDays?: number;
+  /** Whether the life ends with a restore from a backup. By default, for every third seed. */
+  readonly hasRestore?: boolean;
 }
 
 export interface MoneyOutcome {
@@ -44,37 +49,49 @@ const actionsPerDay = 30;
 /** Possible numbers of days between two working days. */
 const gaps = [1, 1, 1, 2, 3, 8, 20, 35, 75, 130];
 
-/** How long a cut-off box is given to book its copies before the day ends. */
-const copyBookingMs = 75_000;
+/** How long an idle box is given to book its prints, copies and coins. The auditor finds what is left. */
+const bookingMs = 75_000;
 
 const repeatByWeight = (actions: readonly Action[]): readonly Action["run"][] =>
   actions.flatMap((action) => Array.from({ length: action.weight }, () => action.run));
 
-const commonActions = repeatByWeight([
+const commonActions = [
   ...creditActions,
   ...tillActions,
   ...printingActions,
-  ...copyingActions,
   ...orderActions,
   ...refundActions,
   ...quotaActions,
   ...peopleActions,
   ...paymentActions,
   ...faultActions,
-]);
-const allActions = [...commonActions, ...repeatByWeight([...payerActions, ...financeActions])];
+];
+
+const listActions = ({ hasPayers, usesTerminals }: Site): readonly Action["run"][] =>
+  repeatByWeight([
+    ...commonActions,
+    ...(usesTerminals ? [...terminalActions, ...sessionFaultActions] : portalActions),
+    ...(hasPayers ? [...payerActions, ...financeActions] : []),
+  ]);
 
 export class MoneySimulation {
   readonly site: Site;
   /** Number of actions in progress. */
   #running = 0;
+  readonly #terminalDays: number;
+  readonly #hasRestore: boolean;
 
-  constructor({ seed, bug, hasPayers = seed % 2 === 0 }: MoneySimulationOptions) {
-    this.site = new Site(
-      seed,
-      bug === undefined ? decideOnKeys : moneyBugs[bug].plant(decideOnKeys),
-      hasPayers,
-    );
+  constructor({
+    seed,
+    bug,
+    hasPayers = seed % 2 === 0,
+    terminalDays = 0.3,
+    hasRestore = seed % 3 === 0,
+  }: MoneySimulationOptions) {
+    this.#hasRestore = hasRestore;
+    this.#terminalDays = terminalDays;
+    const { plant, atTerminal = {} }: Partial<PlantedBug> = bug === undefined ? {} : moneyBugs[bug];
+    this.site = new Site(seed, plant?.(decideOnKeys) ?? decideOnKeys, atTerminal, hasPayers);
   }
 
   async run(): Promise<MoneyOutcome> {
@@ -89,6 +106,7 @@ export class MoneySimulation {
       await this.#audit();
     }
     if (auditor.findings.size === 0) this.#readReports();
+    if (auditor.findings.size === 0 && this.#hasRestore) await this.#restoreDuringSessions();
     this.site.ledger.close();
     return { violations: [...auditor.findings], events };
   }
@@ -119,12 +137,43 @@ export class MoneySimulation {
         await signIn(site, person);
     });
     site.cluster.calm = false;
+    site.usesTerminals = site.chance.is(this.#terminalDays);
+    const actions = listActions(site);
     for (let i = 0; i < actionsPerDay; i++) {
-      const action = site.chance.pick(site.hasPayers ? allActions : commonActions);
+      const action = site.chance.pick(actions);
       this.#begin(() => action(this.#scene()));
       await site.time.pass(site.chance.below(2_500));
     }
-    site.cluster.calm = true;
+    await this.#awaitCustomers();
+  }
+
+  /** Messages are lost and boxes crash until the last person has left a terminal. */
+  async #awaitCustomers(): Promise<void> {
+    const { boxes, cluster } = this.site;
+    await this.#waitUntil("somebody never leaves a terminal", () =>
+      boxes.every(({ terminal }) => !terminal.hasQueue),
+    );
+    cluster.calm = true;
+  }
+
+  /** The backup is made and restored while people use the terminals. */
+  async #restoreDuringSessions(): Promise<void> {
+    const { site } = this;
+    const { chance, time } = site;
+    const actions = repeatByWeight([...terminalActions, ...sessionFaultActions]);
+    const useTerminals = async (ms: number): Promise<void> => {
+      for (let i = 0; i < 3; i++) this.#begin(() => chance.pick(actions)(this.#scene()));
+      await time.pass(ms);
+    };
+    site.cluster.calm = false;
+    await useTerminals(chance.below(20_000));
+    const backup = makeBackup(site);
+    await useTerminals(chance.below(60_000));
+    this.#begin(() => restore(site, backup));
+    await useTerminals(1_000);
+    await this.#awaitCustomers();
+    site.usesTerminals = false;
+    await this.#endDay(true);
   }
 
   /**
@@ -147,7 +196,7 @@ export class MoneySimulation {
     await this.#audit();
     site.isQuiet = true;
     await this.#finish(() => transfer(this.#scene()));
-    await this.#finish(() => spendTwice(this.#scene()));
+    if (site.usesTerminals) await this.#finish(() => spendTwice(this.#scene()));
     await this.#settle();
     for (const box of site.boxes) box.mendLink();
     await this.#settle();
@@ -233,17 +282,32 @@ export class MoneySimulation {
   /** Advances the time until every action has ended and every box whose link is up has caught up. */
   #settle(): Promise<void> {
     const { boxes, provider } = this.site;
-    const hasCaughtUp = ({ link, isLinked, run, copier }: SiteBox): boolean =>
-      link.up
-        ? isLinked && copier.isBooked
-        : run !== undefined && (copier.isBooked || this.site.now > copier.lastSideAt + copyBookingMs);
+    let busyAt = this.site.now;
+    const hasCaughtUp = ({
+      link,
+      isLinked,
+      run,
+      terminal,
+      printers,
+      copier,
+      deviceFiles,
+    }: SiteBox): boolean => {
+      if (!run || !terminal.isIdle || !printers.isIdle || copier.isRunning || (link.up && !isLinked)) {
+        busyAt = this.site.now;
+        return false;
+      }
+      return (
+        (copier.isRead && printers.isSettled && !deviceFiles.hasUnbooked) ||
+        this.site.now > busyAt + bookingMs
+      );
+    };
     const isSettled = (): boolean => this.#running === 0 && provider.isIdle && boxes.every(hasCaughtUp);
-    return this.#waitUntil("a box never books its journal", isSettled);
+    return this.#waitUntil("a box never comes to rest", isSettled);
   }
 
   async #waitUntil(failure: string, condition: () => boolean): Promise<void> {
-    for (let rounds = 0; rounds < 600; rounds++) {
-      await this.site.time.pass(250);
+    for (let rounds = 0; rounds < 2_400; rounds++) {
+      await this.site.time.pass(rounds < 8 ? 250 : 1_000);
       if (condition()) return;
     }
     this.site.auditor.reportError(failure);

@@ -3,7 +3,7 @@
 
 import { BoxAccounting } from "#accounting.ts";
 import type { RevisionChanges } from "#cluster/index.ts";
-import type { BoxId, CommandId } from "#domain/ids.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -13,11 +13,13 @@ import { clockOf, SimTime } from "../clock.ts";
 import { Chance } from "../random.ts";
 import { Auditor } from "./audit/auditor.ts";
 import { SiteBox } from "./box.ts";
+import type { TerminalPlant } from "./bugs.ts";
 import { EventCounts } from "./events.ts";
 import { SimLedger } from "./ledger.ts";
 import type { PaymentWorld } from "./payment-service.ts";
 import { SimProvider } from "./provider.ts";
 import type { Person } from "./school.ts";
+import type { Document } from "./world.ts";
 
 /**
  * Maximum message delay, short enough that a message arrives on the simulated working day on which it was
@@ -36,7 +38,10 @@ export class Site implements PaymentWorld {
   /** Set if the school uses budgets, the establishment, offered pages and nested groups. */
   readonly hasPayers: boolean;
   readonly decide: DecideAll;
+  readonly plant: TerminalPlant;
   readonly cluster: SimCluster;
+  readonly documents = new Map<string, Document>();
+  readonly changeCodes: string[] = [];
   /** `main` and `annex` are voters, and `kiosk` is an observer. The copier of one of them only counts. */
   readonly boxes: readonly [main: SiteBox, annex: SiteBox, kiosk: SiteBox];
   /** Accounting with direct access to the store, without a simulated link. */
@@ -51,8 +56,11 @@ export class Site implements PaymentWorld {
   readonly #followers = new Set<(changes: RevisionChanges) => void>();
   #serial = 0;
   isQuiet = false;
+  /** Today people print and copy at the terminals. On other days they release their documents in the portal. */
+  usesTerminals = false;
 
-  constructor(seed: number, decide: DecideAll, hasPayers: boolean) {
+  constructor(seed: number, decide: DecideAll, plant: TerminalPlant, hasPayers: boolean) {
+    this.plant = plant;
     this.hasPayers = hasPayers;
     this.chance = new Chance(seed);
     this.decide = decide;
@@ -113,6 +121,13 @@ export class Site implements PaymentWorld {
     for (const booking of this.ledger.append(changes)) {
       this.events.countBooking(booking);
       this.auditor.observe({ kind: "booking", ...booking });
+    }
+    for (const { key, value } of changes.changes) {
+      if (value === undefined) continue;
+      const [, kind, name = ""] = /^\/q\/(message\/|account\/user\.)(.+)/.exec(key) ?? [];
+      const user = name as UserId;
+      if (kind === "message/") this.auditor.observe({ kind: "messages", user, messages: JSON.parse(value) });
+      else if (kind) this.auditor.observe({ kind: "reserved", user, amount: JSON.parse(value).reserved });
     }
     for (const follower of this.#followers) follower(changes);
     for (const box of this.boxes) box.feed();

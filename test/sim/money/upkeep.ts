@@ -40,16 +40,8 @@ export async function runUpkeep(site: Site): Promise<void> {
   });
 }
 
-/**
- * Cancels a box's credit reservations for jobs of which nothing was sent to a printer. Also cancels the jobs
- * that are still waiting at that box.
- */
+/** Cancels the jobs that are still waiting at a box. */
 export async function clearJobs(box: SiteBox): Promise<void> {
-  const jobs = () =>
-    box.run?.accounting.query({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];
-  for (const { id: job, reservation } of jobs())
-    if (reservation !== undefined)
-      await box.execute({ name: "void", by: boxActor(box), reservation, job, reason: "nothing was sent" });
-  for (const { id: job } of jobs())
-    await box.execute({ name: "cancel-job", by: admin, job, reason: "unwanted" });
+  for (const { id: job, spoolBox } of box.run?.accounting.query({ name: "jobs" }) ?? [])
+    if (spoolBox === box.id) await box.execute({ name: "cancel-job", by: admin, job, reason: "unwanted" });
 }

@@ -1,12 +1,10 @@
 // The on-disk state of a payment device: its counters, the current user, and movements not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
-import { dirname } from "node:path";
 import { z } from "zod";
 import type { VendingOutcome } from "#devices/index.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
-import { makeDirectory, replaceFile } from "#runtime/files.ts";
-import { readJsonFileSync, type Stored, storedText } from "#runtime/formats/json-file.ts";
+import { filesOnDisk, type StateFiles, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { newSalt, type Random } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 
@@ -107,18 +105,20 @@ export type CashRecord = Stored<typeof cashRecord>;
 
 export class CashFile {
   readonly #path: string;
+  readonly #files: StateFiles;
   #record: CashRecord;
   readonly #enqueue = createSerialQueue();
 
-  private constructor(path: string, record: CashRecord) {
+  private constructor(path: string, record: CashRecord, files: StateFiles) {
     this.#path = path;
+    this.#files = files;
     this.#record = record;
   }
 
   /** Loads the file or starts a new one. A damaged file stops the box, because it may record users' money. */
-  static open(path: string, random: Random): CashFile {
-    const record = readJsonFileSync(path, cashRecord) ?? { id: newSalt(random), next: 1, waiting: [] };
-    return new CashFile(path, record);
+  static open(path: string, random: Random, files: StateFiles = filesOnDisk): CashFile {
+    const record = files.read(path, cashRecord) ?? { id: newSalt(random), next: 1, waiting: [] };
+    return new CashFile(path, record, files);
   }
 
   get record(): CashRecord {
@@ -131,9 +131,6 @@ export class CashFile {
    */
   change(change: (record: CashRecord) => CashRecord): Promise<void> {
     this.#record = change(this.#record);
-    return this.#enqueue(async () => {
-      await makeDirectory(dirname(this.#path));
-      await replaceFile(this.#path, JSON.stringify(this.#record));
-    });
+    return this.#enqueue(() => this.#files.replace(this.#path, JSON.stringify(this.#record)));
   }
 }

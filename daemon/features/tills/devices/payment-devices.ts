@@ -14,6 +14,7 @@ import { tillOf } from "#domain/money/till.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { StateFiles } from "#runtime/formats/json-file.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
@@ -26,6 +27,7 @@ import { VendingPoint } from "./vending.ts";
 interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "clock" | "log"> {
   /** Data directory of the box. */
   readonly data: string;
+  readonly stateFiles?: StateFiles;
   readonly secrets: Pick<Secrets, "mac" | "cardIndex">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   /** A box that is shut out, or whose ledger is damaged, keeps its coin slots and card terminals closed. */
@@ -210,10 +212,10 @@ export class PaymentDevices {
   }
 
   #deviceParts(device: string, terminal: TerminalName) {
-    const { data, random, titleOf, box } = this.#parts;
+    const { data, stateFiles, random, titleOf, box } = this.#parts;
     const till = tillOf(terminal);
     const title = titleOf(terminal, "till");
-    const file = CashFile.open(join(data, "cash", `${encodeURIComponent(device)}.json`), random);
+    const file = CashFile.open(join(data, "cash", `${encodeURIComponent(device)}.json`), random, stateFiles);
     const by: Actor = { kind: "box", name: box };
     const hasTill = (): Promise<boolean> => ensureTill(this.#parts, terminal);
     const mayTakeMoney = (): Promise<boolean> => this.#mayTakeMoney(terminal);

@@ -8,8 +8,7 @@ import type { StartupCore } from "#core.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { replaceFile } from "#runtime/files.ts";
-import { readJsonFileSync, type Stored, storedText } from "#runtime/formats/json-file.ts";
+import { filesOnDisk, type StateFiles, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 
@@ -28,18 +27,21 @@ const visitsFile = z.array(z.tuple([storedText<TerminalName>(), walkUpVisit]));
 interface WalkUpVisitsParts extends Pick<StartupCore, "data" | "clock" | "random"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly beginVisit: (user: UserId) => Promise<User | Refusal>;
+  readonly stateFiles?: StateFiles;
 }
 
 export class WalkUpVisits {
   readonly #parts: WalkUpVisitsParts;
   readonly #path: string;
+  readonly #files: StateFiles;
   readonly #enqueue = createSerialQueue();
   #visits: ReadonlyMap<TerminalName, WalkUpVisit>;
 
   constructor(parts: WalkUpVisitsParts) {
     this.#parts = parts;
     this.#path = join(parts.data, "walk-up-visits.json");
-    this.#visits = new Map(readJsonFileSync(this.#path, visitsFile));
+    this.#files = parts.stateFiles ?? filesOnDisk;
+    this.#visits = new Map(this.#files.read(this.#path, visitsFile));
   }
 
   at(terminal: TerminalName): WalkUpVisit | undefined {
@@ -73,7 +75,7 @@ export class WalkUpVisits {
 
   async #write(terminal: TerminalName, visit: WalkUpVisit): Promise<void> {
     const visits = new Map(this.#visits).set(terminal, visit);
-    await replaceFile(this.#path, JSON.stringify([...visits]));
+    await this.#files.replace(this.#path, JSON.stringify([...visits]));
     this.#visits = visits;
   }
 }

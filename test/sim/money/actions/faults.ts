@@ -4,10 +4,10 @@ import { declareDead } from "#offline/dead-box-cleanup.ts";
 import { moneyRows } from "../audit/observations.ts";
 import { admin, euros, type Person } from "../school.ts";
 import { type Action, cutAfterLending, executeWithRetries, type Scene } from "./action.ts";
-import { copy } from "./copying.ts";
 import { setPayer } from "./payers.ts";
 import { changePlace } from "./people.ts";
 import { changePrices, print } from "./printing.ts";
+import { copyAtTerminal, printAtTerminal } from "./terminal.ts";
 
 async function toggleLink({ site, box }: Scene): Promise<void> {
   if (!box.link.up) return box.mendLink();
@@ -49,7 +49,7 @@ async function clearSuspense(scene: Scene): Promise<void> {
 async function copyDuringCut(scene: Scene): Promise<void> {
   const { chance, hasPayers } = scene.site;
   await cutAfterLending(scene);
-  await copy(scene);
+  await copyAtTerminal(scene);
   await chance.pick([changePrices, hasPayers ? setPayer : changePlace])(scene);
   if (chance.is(0.6)) scene.box.mendLink();
 }
@@ -70,10 +70,29 @@ async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
   await clearSuspense(scene);
 }
 
+/** A box crashes, is cut off or is declared dead soon after somebody's print or copies have begun. */
+function interruptSession(scene: Scene): Promise<void> {
+  const { site, box } = scene;
+  const { chance, time, events } = site;
+  const loseBox = async (): Promise<void> => {
+    box.cutLink();
+    await declareSilentBoxDead(scene);
+    if (box !== site.boxes[0]) events.count("box lost during a session");
+    time.at(chance.below(20_000), () => box.mendLink());
+  };
+  const fault = chance.pick([() => box.crash(), () => void toggleLink(scene), () => void loseBox()]);
+  const onBegin = (): void => void time.at(chance.below(4_000), fault);
+  return chance.pick([printAtTerminal, printAtTerminal, copyAtTerminal])(scene, { onBegin });
+}
+
+export const sessionFaultActions: readonly Action[] = [
+  { weight: 5, run: copyDuringCut },
+  { weight: 8, run: interruptSession },
+];
+
 export const faultActions: readonly Action[] = [
   { weight: 3, run: toggleLink },
   { weight: 1, run: async ({ box }) => box.crash() },
-  { weight: 2, run: copyDuringCut },
   { weight: 3, run: printAtDeadBox },
   { weight: 1, run: declareSilentBoxDead },
   { weight: 1, run: setCutPlan },

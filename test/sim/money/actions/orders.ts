@@ -3,8 +3,9 @@ import type { OrderId, UserId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { admin, euros } from "../school.ts";
+import type { Document } from "../world.ts";
 import { type Action, actorOf, executeWithRetries, type Scene } from "./action.ts";
-import { type Document, paperOf, release, sendDocument } from "./printing.ts";
+import { release, sendDocument } from "./printing.ts";
 
 interface Order {
   readonly user: UserId;
@@ -16,7 +17,9 @@ async function acceptOrder(scene: Scene, document: Document): Promise<Order | un
   const { site, person } = scene;
   const about = { user: person.id, order: site.nextId<OrderId>("order") };
   const price = euros(site.chance.pick([0, 0.25, 0.5, 1]));
-  site.auditor.observe({ kind: "order", price, ...paperOf(scene, document, document.sides) });
+  const { job, user, sides, isColor, isTwoSided } = document;
+  const sheets = isTwoSided ? Math.ceil(sides / 2) : sides;
+  site.auditor.observe({ kind: "order", price, job, user, sides, colorSides: isColor ? sides : 0, sheets });
   const steps: readonly Command[] = [
     { name: "place-order", by: actorOf(person), ...about, job: document.job, wish: { copies: 1 } },
     { name: "quote-order", by: admin, ...about, price },

@@ -4,12 +4,22 @@ import type { UserId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { closeUser } from "#features/people/account-closing.ts";
 import { eraseUser } from "#features/privacy/erasing.ts";
-import { activities, admin, departments, enrolmentCommand, type Person, pickGroup } from "../school.ts";
+import {
+  activities,
+  admin,
+  cardOf,
+  codeOf,
+  departments,
+  enrolmentCommand,
+  type Person,
+  pickGroup,
+} from "../school.ts";
 import type { Site } from "../site.ts";
 import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";
 import { redeemVoucher } from "./credit.ts";
 import { beginWebPayment, payOnWeb } from "./payments.ts";
 import { changePrices, print } from "./printing.ts";
+import { printAtTerminal } from "./terminal.ts";
 import { atTill, takePayment } from "./tills.ts";
 
 /** Opens a browser session for the person, without which the non-voting box refuses their commands. */
@@ -24,6 +34,9 @@ export async function enrol(site: Site, traits: Pick<Person, "neverPays"> = {}):
   const person = { id: `u-${login}` as UserId, login, ...traits };
   const outcome = await site.execute(enrolmentCommand(site, person));
   if (outcome === undefined || isRefusal(outcome)) return;
+  const about = { by: admin, user: person.id };
+  await site.execute({ name: "add-card", ...about, index: cardOf(person) });
+  await site.execute({ name: "set-code", ...about, index: codeOf(person), digits: codeOf(person).length });
   site.people.push(person);
   await signIn(site, person);
 }
@@ -97,7 +110,7 @@ async function visit({ site, box }: Scene): Promise<void> {
     login,
     displayName: login,
     language: "en",
-    index: login,
+    index: codeOf(person),
     digits: 6,
     session,
   };
@@ -111,7 +124,7 @@ async function visit({ site, box }: Scene): Promise<void> {
   site.sessions.set(login, login);
   site.leavers.push(person);
   await site.chance.pick([redeemVoucher, payOnWeb, atTill(takePayment)])(scene);
-  await print(scene);
+  await (site.usesTerminals ? printAtTerminal(scene, { isGuest: true }) : print(scene));
   const voucher = site.nextId<string>("card");
   const batch = { id: "guests", title: "Guests" };
   await executeWithRetries(scene, {

@@ -2,7 +2,9 @@
 import { AttributionCheck } from "./attribution.ts";
 import { BudgetCheck } from "./budgets.ts";
 import { ClosedMonthCheck } from "./closed-months.ts";
+import { CoinCheck } from "./coins.ts";
 import { CopierLockCheck } from "./copier-locks.ts";
+import { CopierSessionCheck } from "./copier-sessions.ts";
 import { CopyCheck } from "./copies.ts";
 import { DebtCheck } from "./debts.ts";
 import { ErasureAndTransferCheck, type Obligations } from "./erasures-and-transfers.ts";
@@ -17,17 +19,23 @@ import { Records } from "./records.ts";
 import { RefundCheck } from "./refunds.ts";
 import { RegularGrantCheck } from "./regular-grants.ts";
 import { ReportCheck } from "./reports.ts";
+import { ReservationCheck } from "./reservations.ts";
+import { RestoreCheck } from "./restores.ts";
 import { ShareCheck } from "./shares.ts";
+import { ShownCreditCheck } from "./shown-credit.ts";
 import { SuspenseCheck } from "./suspense.ts";
 import { TillCheck } from "./tills.ts";
 import { TimeOfPagesCheck } from "./time-of-pages.ts";
+import { UnprintedCheck } from "./unprinted.ts";
 import { VatCheck } from "./vat.ts";
 import { WebPaymentCheck } from "./web-payments.ts";
 
 export class Auditor {
   /** Each message begins with the rule that was broken, as in `rule own-money: …`. */
   readonly findings = new Set<string>();
-  readonly #checks: readonly Check[];
+  #checks: readonly Check[];
+  /** The checks that go on after a restore. The others keep sums that cannot go back. */
+  readonly #lasting: readonly Check[];
 
   constructor(now: () => number) {
     const report: Report = (rule, text) =>
@@ -39,9 +47,18 @@ export class Auditor {
       debtOf: (user) => ownMoney.debtOf(user),
       hasOpenPayment: (user) => payments.hasOpenPayment(user),
     };
-    this.#checks = [
+    this.#lasting = [
       records,
       new CopyCheck(records, report),
+      new CoinCheck(records, report),
+      new ReservationCheck(records, report),
+      new CopierSessionCheck(records, report),
+      new ShownCreditCheck(records, report),
+      new UnprintedCheck(records, report),
+      new RestoreCheck(records, report),
+    ];
+    this.#checks = [
+      ...this.#lasting,
       ownMoney,
       new VatCheck(records, report),
       new TillCheck(report),
@@ -67,6 +84,7 @@ export class Auditor {
   }
 
   observe(observation: Observation): void {
+    if (observation.kind === "restore") this.#checks = this.#lasting;
     for (const check of this.#checks) check.observe?.(observation);
   }
 

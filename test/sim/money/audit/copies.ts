@@ -17,6 +17,9 @@ import { type Records, subtractPaper } from "./records.ts";
 /** A box judges copies when their run has ended. This leaves time for its last pause, for a restart, and for requests that are lost. */
 const maxJudgingMs = 75_000;
 
+/** One reading of moving counters covers the sides of this long. */
+const maxReadingMs = 6_000;
+
 export class CopyCheck implements Check {
   /** The sides that no job has yet, oldest first. */
   #unclaimed: CopiedSide[] = [];
@@ -32,10 +35,9 @@ export class CopyCheck implements Check {
 
   observe(observation: Observation): void {
     if (observation.kind === "copy") this.#unclaimed.push(observation);
-    if (observation.kind === "crash")
-      this.#unclaimed = this.#unclaimed.map((side) =>
-        side.box === observation.box ? { ...side, isInDoubt: true } : side,
-      );
+    if (observation.kind === "copy" && observation.isInDoubt)
+      this.#doubt(observation.box, observation.at - maxReadingMs);
+    if (observation.kind === "crash") this.#doubt(observation.box, 0);
     if (observation.kind === "booking")
       for (const row of observation.rows)
         if (row.kind === "job" && row.service === "copy")
@@ -54,6 +56,12 @@ export class CopyCheck implements Check {
   atRest(): void {
     for (const { box, user = "nobody" } of this.#unclaimed)
       this.#report("paper", `copies of ${user} at ${box} are not booked`);
+  }
+
+  #doubt(box: string, since: number): void {
+    this.#unclaimed = this.#unclaimed.map((side) =>
+      side.box === box && side.at >= since ? { ...side, isInDoubt: true } : side,
+    );
   }
 
   #claim(box: string, command: Command<"book-copies">): void {

@@ -7,6 +7,7 @@ import {
   type Answer,
   type Check,
   creditIn,
+  firstPartOf,
   legOn,
   moneyRows,
   type Observation,
@@ -53,7 +54,7 @@ export class DebtCheck implements Check {
     const { owners, orders, balances, overdrafts, now } = this.#records;
     if (command.name !== "reserve" || orders.has(command.job)) return;
     const { total, purse } = (outcome as ReservationAnswer).quote;
-    const user = owners.get(command.job) ?? "";
+    const user = owners.get(firstPartOf(command.job)) ?? "";
     const credit = sum(
       [balances.of(`user.${user}`), overdrafts.of(user)].map((each) =>
         Math.max(...each.during(sentAt, now())),

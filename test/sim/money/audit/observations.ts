@@ -10,7 +10,9 @@ import type { ClosedMonth } from "#domain/money/closed-month.ts";
 import type { MoneyRow, Row } from "#domain/money/ledger.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { PaymentLine, ReportLine, ReportResult } from "#domain/reports/report.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
 import type { Command, Outcome } from "#state/commands.ts";
+import type { Screen } from "#terminals/screen.ts";
 
 /** A committed command with the rows that it wrote. */
 export interface Booking {
@@ -51,7 +53,7 @@ export type Choice = Pick<Job, "purse" | "activity">;
 /** One side that came out of the copier beside a box. */
 export interface CopiedSide extends Pick<Answer, "box" | "knownAt" | "isQuiet"> {
   readonly at: number;
-  /** Absent if nobody had signed in. */
+  /** For whom the screen showed the copier as open when its run began. Absent if that was nobody. */
   readonly user?: UserId;
   readonly isColor: boolean;
   readonly choice?: Choice;
@@ -59,6 +61,18 @@ export interface CopiedSide extends Pick<Answer, "box" | "knownAt" | "isQuiet"> 
   readonly isInDoubt?: boolean;
   /** The site pays for up to two sides that this copier makes beyond a purse. */
   readonly sitePaysRunOn: boolean;
+}
+
+/** What a terminal shows, apart from its countdown. */
+export type ShownScreen = Exclude<Screen, { readonly state: "countdown" }>;
+
+export interface ScreenChange extends Pick<Request, "box" | "knownAt"> {
+  /** Undefined while the box is off. */
+  readonly screen: ShownScreen | undefined;
+  /** Whose session it is. */
+  readonly user: UserId | undefined;
+  /** The member or guest who is looking at it. */
+  readonly watcher: UserId | undefined;
 }
 
 /** The whole document of a print room order, and its quote. */
@@ -99,10 +113,21 @@ export type Observation =
   | ({ readonly kind: "answer" } & Answer)
   | ({ readonly kind: "paper" } & Paper)
   | ({ readonly kind: "copy" } & CopiedSide)
+  | ({ readonly kind: "screen" } & ScreenChange)
+  /** `input` is "card", a key or the name of a touch. `by` is absent for a visitor without an account. */
+  | { readonly kind: "input"; readonly box: BoxId; readonly by: UserId | undefined; readonly input: string }
+  /** A coin fell into the slot or, with a negative amount, out of a hopper. */
+  | { readonly kind: "coin"; readonly box: BoxId; readonly amount: number }
+  /** The messages that a person would read in the portal now. */
+  | { readonly kind: "messages"; readonly user: UserId; readonly messages: readonly Message[] }
+  /** How much of a person's balance the cluster has set aside for their prints and orders. */
+  | { readonly kind: "reserved"; readonly user: UserId; readonly amount: number }
   | ({ readonly kind: "order" } & OrderedPaper)
   | ({ readonly kind: "reports" } & Reports)
   /** All boxes were linked through the night, and so have given back what they were lent. */
   | { readonly kind: "linked-night" }
+  /** A backup was restored, which lacks these rows. */
+  | { readonly kind: "restore"; readonly lost: readonly Row[] }
   | { readonly kind: "crash"; readonly box: BoxId }
   /** What the product reads from the ledger for a month that it lists as closed. */
   | { readonly kind: "statements"; readonly month: string; readonly read: ClosedMonth | undefined };
@@ -132,6 +157,12 @@ export const rules = [
   "suspense",
   "reports",
   "shares",
+  "coins",
+  "reservations",
+  "copier-sessions",
+  "shown-credit",
+  "unprinted",
+  "restores",
 ] as const;
 export type Rule = (typeof rules)[number];
 

@@ -5,7 +5,6 @@ import {
   type Check,
   changeOfPurse,
   chargeIdOf,
-  firstPartOf,
   legOn,
   type Observation,
   type Report,
@@ -43,7 +42,7 @@ function sharesOfCharge(row: MoneyRow, isAlone: boolean): Shares {
 }
 
 export class PaperCheck implements Check {
-  /** The rows that first booked the pages, by the job's first part. */
+  /** The rows that first booked the pages, by the id of their output. */
   readonly #rows = new Map<string, PaperRow[]>();
   readonly #checked = new Set<string>();
   readonly #records: Records;
@@ -58,7 +57,7 @@ export class PaperCheck implements Check {
     if (observation.kind !== "booking") return;
     for (const row of observation.rows) {
       if (row.kind !== "job" && (row.kind !== "charge" || row.corrects)) continue;
-      const job = firstPartOf(row.job ?? "");
+      const job = this.#records.outputIdOf(row.job ?? "");
       this.#rows.set(job, [...(this.#rows.get(job) ?? []), row]);
       this.#checked.delete(job);
     }

@@ -87,7 +87,7 @@ function listPurses(settings: Settings, activity: string | undefined, choice: st
 }
 
 /** Returns a job's purse, or else the budget that its print client named, unless that is one of their activities. */
-function choiceOf({ profile, pays }: Settings, { purse, activity }: Choice = {}): string | undefined {
+function choiceOf({ profile, pays }: Settings, { purse, activity }: Choice): string | undefined {
   if (purse !== undefined || activity === undefined || profile.activities.includes(activity)) return purse;
   return pays(`activity:${activity}`) === undefined ? undefined : `activity:${activity}`;
 }
@@ -122,10 +122,14 @@ export class PayerCheck implements Check {
   }
 
   /** Copies are made already, so the preset purse pays instead of a choice that is not allowed. */
-  #listAllowed({ job = "" as JobId, user, activity }: JobRow | MoneyRow, at: number): readonly string[] {
-    const { choices, copies, budgets, windows } = this.#records;
+  #listAllowed(
+    { job = "" as JobId, user, activity }: JobRow | MoneyRow,
+    at: number,
+    choice: Choice,
+  ): readonly string[] {
+    const { copies, budgets, windows } = this.#records;
     const settings = settingsAt(this.#records, user ?? "", at);
-    const chosen = listPurses(settings, activity, choiceOf(settings, choices.get(firstPartOf(job))));
+    const chosen = listPurses(settings, activity, choiceOf(settings, choice));
     if (!copies.has(job)) return chosen;
     const purses = chosen.length > 0 ? chosen : listPurses(settings, activity, undefined);
     const hasLimit = (purse: string): boolean =>
@@ -145,7 +149,11 @@ export class PayerCheck implements Check {
     const moments = [start - 1, ...changeTimes.filter((at) => at >= start && at <= end)];
     const isRunOn = row.kind === "job" && row.impressions === this.#records.runOns.get(firstPartOf(job));
     if (isRunOn && purse === "establishment") return;
-    const allowed = new Set(moments.flatMap((at) => this.#listAllowed(row, at)));
+    const allowed = new Set(
+      this.#records
+        .listChoices(job)
+        .flatMap((choice) => moments.flatMap((at) => this.#listAllowed(row, at, choice))),
+    );
     if (!allowed.has(purse))
       this.#report(
         "payers",

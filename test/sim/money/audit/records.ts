@@ -115,7 +115,7 @@ export class Records implements Check {
   readonly closed = new Set<UserId>();
   readonly erased = new Set<UserId>();
   readonly rows = new Map<string, Row>();
-  /** All that printers and copiers put out, by the job's first part. The user of nobody's copies is "". */
+  /** All that printers and copiers put out, by `outputIdOf`. The user of nobody's copies is "". */
   readonly output = new Map<string, Paper>();
   /** The paper of each part of a job, also of one that was made by hand. */
   readonly paper = new Map<string, Paper>();
@@ -136,6 +136,7 @@ export class Records implements Check {
   readonly finishedByHand = new Set<string>();
   /** Time at which the latest job row was booked. */
   lastEndingAt = 0;
+  readonly #laterChoices = new Map<string, readonly Choice[]>();
   readonly #restTimes: number[] = [];
   readonly now: () => number;
   readonly #parents = new Map<string, string | undefined>();
@@ -156,9 +157,21 @@ export class Records implements Check {
     return ending && applyMove(ending, this.moves.get(job)?.at(-1));
   }
 
+  /** Lists what may be a job's choice. A change at a terminal can be lost on its way, or arrive late. */
+  listChoices(job: string): readonly Choice[] {
+    const first = firstPartOf(job);
+    return this.#laterChoices.get(first) ?? [this.choices.get(first) ?? {}];
+  }
+
   /** Finds the paper of a charge, whose id contains that of its job. */
   paperOfCharge(charge: string): Paper | undefined {
     return charge.split(".").flatMap((part) => this.paper.get(part) ?? [])[0];
+  }
+
+  /** Returns the id under which a job's paper is counted. Only the rest of a plain print has a price of its own. */
+  outputIdOf(job: string): string {
+    const first = firstPartOf(job);
+    return this.copies.has(first) || this.orders.has(first) ? first : job.replace(/^also-\w+-/, "");
   }
 
   /** Tells whether a move has replaced this charge by another. */
@@ -184,6 +197,7 @@ export class Records implements Check {
       this.output.set(observation.job, observation);
       if (!this.finishedByHand.has(observation.job)) this.paper.set(observation.job, observation);
     }
+    if (observation.kind === "restore") for (const row of observation.lost) this.#unpost(row);
     if (observation.kind === "linked-night") this.#restTimes.push(this.now());
     if (observation.kind === "order") this.orders.set(observation.job, observation);
     if (observation.kind === "request") this.#openWindow(observation.command, observation.knownAt);
@@ -230,6 +244,13 @@ export class Records implements Check {
     if (command.name === "accept-job") this.choices.set(command.job.id, command.job);
     if (command.name === "accept-job" && command.job.sender.user)
       this.owners.set(command.job.id, command.job.sender.user);
+    if (command.name === "change-job" && (command.purse ?? command.activity)) {
+      const job = firstPartOf(command.job);
+      const earlier = this.listChoices(job);
+      const { purse, activity } = command;
+      const change = { ...(purse ? { purse } : {}), ...(activity ? { activity } : {}) };
+      this.#laterChoices.set(job, [...earlier, ...earlier.map((each) => ({ ...each, ...change }))]);
+    }
     if (command.name === "begin-visit") {
       this.logins.set(command.user, command.login);
       this.guests.add(command.user);
@@ -288,6 +309,12 @@ export class Records implements Check {
       if (balance !== undefined && balance !== after)
         this.#report("books", `row ${row.id} shows ${balance} on ${account}, not ${after}`);
     }
+  }
+
+  #unpost(row: Row): void {
+    this.rows.delete(row.id);
+    for (const { account, amount } of "legs" in row ? row.legs : [])
+      this.balances.of(account).set(this.now(), this.balances.of(account).current - amount);
   }
 
   #applySetting(command: Command, at: number): void {

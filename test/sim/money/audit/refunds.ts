@@ -8,7 +8,6 @@ import {
   type Check,
   changeOfPurse,
   chargeIdOf,
-  firstPartOf,
   moneyRows,
   type Observation,
   type Paper,
@@ -51,7 +50,7 @@ export class RefundCheck implements Check {
     const refundable = this.#refundable.get(key) ?? 0;
     const charge = this.#records.rows.get(row.corrects ?? "");
     const { paper, output } = this.#records;
-    if ((paper.get(row.job ?? "") ?? output.get(firstPartOf(row.job ?? "")))?.user !== row.user)
+    if ((paper.get(row.job ?? "") ?? output.get(this.#records.outputIdOf(row.job ?? "")))?.user !== row.user)
       this.#report("refunds", `refund ${row.id} goes to ${row.user}, who did not pay`);
     else if (charge?.kind === "charge" && charge.purse !== row.purse)
       this.#report("refunds", `refund ${row.id} goes to ${row.purse ?? "credit"}, which did not pay`);

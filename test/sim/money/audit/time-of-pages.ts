@@ -2,7 +2,7 @@
 // however late they are booked. `paper.ts` checks that of their price, and `payers.ts` of their payer.
 import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import { dateOf } from "./calendar.ts";
-import { type Check, creditIn, firstPartOf, type Observation, type Report } from "./observations.ts";
+import { type Check, creditIn, type Observation, type Report } from "./observations.ts";
 import type { CheckWindow, Records } from "./records.ts";
 
 export class TimeOfPagesCheck implements Check {
@@ -48,7 +48,7 @@ export class TimeOfPagesCheck implements Check {
   #checkVat(row: MoneyRow, { start, end }: CheckWindow): void {
     const { prices, paymentVat, finishedByHand, now } = this.#records;
     const { id, vat } = row;
-    const job = firstPartOf(row.job ?? "");
+    const job = this.#records.outputIdOf(row.job ?? "");
     const wasAlwaysDueOnPages = paymentVat.versions.every(({ value }) => value === 0);
     if (wasAlwaysDueOnPages && (vat?.net ?? 0) + (vat?.amount ?? 0) !== -creditIn(row))
       this.#report(`row ${id} does not bear VAT on all of its ${-creditIn(row)}`);

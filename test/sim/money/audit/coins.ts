@@ -1,0 +1,106 @@
+// Checks that every coin that fell in is the credit of the person on the screen, or is listed for review, and that
+// the ledger has exactly the change that fell out. A voucher on a screen is booked, and a visitor's rest is listed.
+import type { UserId } from "#domain/ids.ts";
+import type { MoneyRow, Row } from "#domain/money/ledger.ts";
+import {
+  type Check,
+  commandIdOf,
+  creditIn,
+  moneyRows,
+  type Observation,
+  type Report,
+  type RunQuery,
+  type ScreenChange,
+} from "./observations.ts";
+import type { Records } from "./records.ts";
+
+interface Coin {
+  readonly box: string;
+  readonly amount: number;
+  /** Absent at the idle screen, where a coin begins a visit. */
+  readonly user: UserId | undefined;
+}
+
+const nameOf = (row: Row): string => `${commandIdOf(row)} ${"till" in row && row.till?.act}`;
+
+export class CoinCheck implements Check {
+  readonly #onScreen = new Map<string, UserId | undefined>();
+  readonly #unbooked: Coin[] = [];
+  /** For each box, the change that is booked less the change that fell out. */
+  readonly #changeOwed = new Map<string, number>();
+  readonly #vouchers = new Map<
+    string,
+    { readonly user: UserId | undefined; readonly amount: number | undefined }
+  >();
+  readonly #voucherRows: MoneyRow[] = [];
+  /** What a restore has lost is listed in the ledger that it set aside, and may be booked once more. */
+  readonly #lost = new Set<string>();
+  readonly #records: Records;
+  readonly #report: (text: string) => void;
+
+  constructor(records: Records, report: Report) {
+    this.#records = records;
+    this.#report = (text) => report("coins", text);
+  }
+
+  observe(observation: Observation): void {
+    if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "booking") for (const row of observation.rows) this.#post(row);
+    if (observation.kind === "restore") for (const row of observation.lost) this.#lost.add(nameOf(row));
+    if (observation.kind !== "coin") return;
+    const { box, amount } = observation;
+    if (amount < 0) this.#oweChange(box, amount);
+    else this.#unbooked.push({ box, amount, user: this.#onScreen.get(box) });
+  }
+
+  atRest(ask: RunQuery): void {
+    const records = this.#records;
+    for (const { box, amount, user = "a visitor" } of this.#unbooked)
+      this.#report(`a coin of ${amount} from ${user} at ${box} is neither credit nor listed`);
+    for (const [box, owed] of this.#changeOwed)
+      if (owed !== 0) this.#report(`the ledger has ${owed} more change than fell out at ${box}`);
+    for (const [code, { user, amount }] of this.#vouchers)
+      if (!this.#voucherRows.some((row) => row.user === user && -creditIn(row) === amount))
+        this.#report(`the voucher ${code} of ${amount} was shown to ${user}, and is in no row`);
+    const listed = ask({ name: "leavers-with-credit" });
+    for (const user of records.guests)
+      if (
+        ask({ name: "user", id: user })?.closed &&
+        (ask({ name: "user-credit", user })?.own ?? 0) > 0 &&
+        !listed.includes(user)
+      )
+        this.#report(`the visit of ${user} has ended with money that is not listed`);
+  }
+
+  #read({ box, screen, user }: ScreenChange): void {
+    this.#onScreen.set(box, user);
+    const onReceipt = screen?.state === "receipt" ? screen.ending?.receipt?.voucher : undefined;
+    const voucher = screen?.state === "change" ? screen : onReceipt;
+    if (voucher?.code) this.#vouchers.set(voucher.code, { user, amount: voucher.amount });
+  }
+
+  #oweChange(box: string, amount: number): void {
+    this.#changeOwed.set(box, (this.#changeOwed.get(box) ?? 0) + amount);
+  }
+
+  #post(row: Row): void {
+    const id = commandIdOf(row);
+    const line = "till" in row ? row.till : undefined;
+    this.#voucherRows.push(...moneyRows([row]).filter(({ voucher }) => voucher !== undefined));
+    if (!id.startsWith("coin.") || !line || this.#lost.delete(nameOf(row))) return;
+    const cash = line.forms?.cash ?? 0;
+    if (line.act === "paid-out" || (line.act === "paid" && id.endsWith(".rest")))
+      this.#oweChange(row.box, -cash);
+    else if (line.act === "unclaimed") this.#claim(row, line.unclaimed?.amount ?? 0, () => true);
+    else if (line.act === "paid" && row.kind === "top-up")
+      this.#claim(row, cash, ({ user }) => (user ? user === row.user : this.#records.guests.has(row.user)));
+  }
+
+  #claim({ id, box }: Row, amount: number, isOwner: (coin: Coin) => boolean): void {
+    const place = this.#unbooked.findIndex(
+      (coin) => coin.box === box && coin.amount === amount && isOwner(coin),
+    );
+    if (place < 0) this.#report(`row ${id} books a coin of ${amount} that its person did not insert`);
+    else this.#unbooked.splice(place, 1);
+  }
+}

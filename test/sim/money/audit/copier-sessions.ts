@@ -1,0 +1,79 @@
+// Checks that who came to print never pays for the next person's copies. The screen shows the copier as open only
+// for a card with nothing to print, or after a key that asks for it. Pages and coins prolong no other session.
+// `copies.ts` checks that only the person for whom it was shown as open pays.
+import type { UserId } from "#domain/ids.ts";
+import type { Check, Observation, Report, ScreenChange } from "./observations.ts";
+import type { Records } from "./records.ts";
+
+/** How long a session outlasts its last sign of life, with its countdown and some seconds for a slow box. */
+const idleMs = { shut: 45_000, open: 115_000 };
+/** Screens that wait for the box, the printer or the hoppers. */
+const waitingStates = ["opening", "releasing", "stopped", "change", "receipt"];
+
+interface Session {
+  user: UserId | undefined;
+  state: string;
+  isOpen: boolean;
+  hasAsked: boolean;
+  hasPrinted: boolean;
+  activeAt: number;
+}
+
+export class CopierSessionCheck implements Check {
+  readonly #sessions = new Map<string, Session>();
+  readonly #records: Records;
+  readonly #report: (text: string) => void;
+
+  constructor(records: Records, report: Report) {
+    this.#records = records;
+    this.#report = (text) => report("copier-sessions", text);
+  }
+
+  observe(observation: Observation): void {
+    if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind !== "input" && observation.kind !== "copy" && observation.kind !== "coin") return;
+    const session = this.#sessionAt(observation.box);
+    if (observation.kind === "input" || session.isOpen) session.activeAt = this.#records.now();
+    if (observation.kind !== "input") return;
+    const { input, by } = observation;
+    if (input === "card") session.hasAsked = by === session.user;
+    else
+      session.hasAsked ||=
+        ["9", "photocopy"].includes(input) || (input === "enter" && session.state === "result");
+  }
+
+  #sessionAt(box: string): Session {
+    const none = {
+      user: undefined,
+      state: "",
+      isOpen: false,
+      hasAsked: false,
+      hasPrinted: false,
+      activeAt: 0,
+    };
+    const session = this.#sessions.get(box) ?? none;
+    this.#sessions.set(box, session);
+    return session;
+  }
+
+  #read({ box, screen, user }: ScreenChange): void {
+    const session = this.#sessionAt(box);
+    const now = this.#records.now();
+    const copied = screen && "copied" in screen ? screen.copied : undefined;
+    const isOpen = copied !== undefined;
+    const mayStay =
+      idleMs[session.isOpen || session.hasAsked || session.state === "copying" ? "open" : "shut"];
+    if (!session.user || waitingStates.includes(session.state) || session.isOpen !== isOpen)
+      session.activeAt = now;
+    if (now - session.activeAt > mayStay)
+      this.#report(`${session.user} stays signed in at ${box} without a sign of life`);
+    Object.assign(session, { user, state: screen?.state ?? "", isOpen });
+    if (!user) session.hasPrinted = false;
+    if (!user && screen?.state !== "checking") session.hasAsked = false;
+    if (screen?.state === "releasing") Object.assign(session, { hasAsked: false, hasPrinted: true });
+    if (!screen || !copied || session.hasAsked || screen.state === "copying") return;
+    if (session.hasPrinted || ("jobs" in screen && screen.jobs > 0))
+      this.#report(`the copier at ${box} is open for ${user}, who came to print`);
+    session.hasAsked = copied.pages > 0;
+  }
+}

@@ -1,0 +1,48 @@
+// Checks what follows a restore. A payment or a charge that a box had decided alone is booked again from its
+// journal, and no job is charged for more sides than came out.
+import type { Row } from "#domain/money/ledger.ts";
+import { type Check, commandIdOf, type Observation, type Report, sum } from "./observations.ts";
+import type { Records } from "./records.ts";
+
+/** Names a payment or a charge, whichever way it is booked. */
+function nameOf(row: Row): readonly string[] {
+  if (row.kind === "top-up") return [commandIdOf(row)];
+  return row.kind === "charge" && row.reservation ? [row.reservation] : [];
+}
+
+export class RestoreCheck implements Check {
+  readonly #journalled = new Set<string>();
+  #awaited: Set<string> | undefined;
+  readonly #records: Records;
+  readonly #report: (text: string) => void;
+
+  constructor(records: Records, report: Report) {
+    this.#records = records;
+    this.#report = (text) => report("restores", text);
+  }
+
+  observe(observation: Observation): void {
+    if (observation.kind === "restore")
+      this.#awaited = new Set(observation.lost.filter(({ id }) => this.#journalled.has(id)).flatMap(nameOf));
+    if (observation.kind !== "booking") return;
+    for (const row of observation.rows) {
+      if (observation.command.name === "drain") this.#journalled.add(row.id);
+      for (const name of nameOf(row)) this.#awaited?.delete(name);
+    }
+  }
+
+  atRest(): void {
+    if (!this.#awaited) return;
+    const records = this.#records;
+    for (const name of this.#awaited) this.#report(`${name} is in a journal, and not in the restored ledger`);
+    const charges = [...records.rows.values()].flatMap((row) =>
+      row.kind === "charge" && !row.corrects ? row : [],
+    );
+    for (const [job, rows] of Map.groupBy(charges, (row) => records.outputIdOf(row.job ?? ""))) {
+      const charged = sum(rows.flatMap(({ lines = [] }) => lines.map(({ impressions }) => impressions)));
+      const { sides = 0 } = records.output.get(job) ?? {};
+      if (charged > sides && !records.orders.has(job))
+        this.#report(`${charged} sides of ${job} are charged, of ${sides}`);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+// Checks that the credit on a screen is one that the account had during that session: its balance, less what was
+// reserved. A box may add what it has decided alone, and free credit that is due, before the cluster books them.
+import type { UserId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { dateOf } from "./calendar.ts";
+import {
+  type Answer,
+  type Booking,
+  type Check,
+  creditIn,
+  legOn,
+  moneyRows,
+  type Observation,
+  type Report,
+  refusalOf,
+  type ScreenChange,
+  sum,
+} from "./observations.ts";
+import type { Records } from "./records.ts";
+import { Timelines, type Version } from "./timeline.ts";
+
+interface Reading {
+  readonly box: string;
+  readonly user: UserId;
+  readonly credit: number;
+  /** The box knew the cluster's state of this time when the session began. */
+  readonly from: number;
+  readonly at: number;
+}
+
+/** A change of somebody's credit that a box may show from `from` on, while the cluster has it only at `until`. */
+interface EarlyChange {
+  /** Absent if every box shows it. */
+  readonly box?: string;
+  readonly user: string;
+  readonly amount: number;
+  readonly from: number;
+  readonly until: number;
+}
+
+/** A change of somebody's free credit that expires on the day `next`. */
+interface GrantChange {
+  readonly user: string;
+  readonly next: string;
+  readonly amount: number;
+  readonly at: number;
+}
+
+/** A box that gets no answer to one of these decides it alone, although the cluster may have booked it. */
+const journalledCommands = ["drain", "top-up", "settle", "book-copies"];
+
+export class ShownCreditCheck implements Check {
+  /** Each person's balance less what is reserved of it, as the cluster had them. */
+  readonly #credits = new Timelines(0);
+  readonly #sessions = new Map<
+    string,
+    { readonly user: UserId | undefined; readonly from: number; credit?: number }
+  >();
+  readonly #grants: GrantChange[] = [];
+  readonly #holds = new Map<string, ReservationAnswer["holds"]>();
+  #readings: Reading[] = [];
+  #early: EarlyChange[] = [];
+  readonly #records: Records;
+  readonly #report: Report;
+
+  constructor(records: Records, report: Report) {
+    this.#records = records;
+    this.#report = report;
+  }
+
+  observe(observation: Observation): void {
+    const records = this.#records;
+    if (observation.kind === "reserved")
+      this.#credits
+        .of(observation.user)
+        .set(records.now(), records.balanceOf(observation.user) - observation.amount);
+    if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "answer") this.#noteRelease(observation);
+    if (observation.kind === "booking") this.#noteLateRows(observation);
+  }
+
+  atRest(): void {
+    for (const reading of this.#readings) this.#check(reading);
+    this.#readings = [];
+    this.#early = [];
+  }
+
+  #read({ box, screen, user, knownAt }: ScreenChange): void {
+    const before = this.#sessions.get(box);
+    const session = before && before.user === user ? before : { user, from: knownAt };
+    this.#sessions.set(box, session);
+    if (
+      !user ||
+      !screen ||
+      !("credit" in screen) ||
+      screen.credit === undefined ||
+      screen.credit === session.credit
+    )
+      return;
+    session.credit = screen.credit;
+    this.#readings.push({ box, user, credit: screen.credit, from: session.from, at: this.#records.now() });
+  }
+
+  /** A cut-off box reserves for a print alone, and alone frees what the cluster has reserved. */
+  #noteRelease({ box, command, outcome, sentAt: from, isCutOff }: Answer): void {
+    if (refusalOf(outcome)) return;
+    if (command.name === "reserve")
+      this.#holds.set((outcome as ReservationAnswer).id, (outcome as ReservationAnswer).holds);
+    const isEnd = command.name === "settle" || command.name === "void";
+    if (!isCutOff || !(isEnd || command.name === "reserve")) return;
+    for (const { account, amount } of this.#holds.get(
+      isEnd ? command.reservation : (outcome as ReservationAnswer).id,
+    ) ?? []) {
+      const user = account.replace(/^user\./, "");
+      this.#early.push({
+        box,
+        user,
+        amount: isEnd ? amount : -amount,
+        from,
+        until: Number.POSITIVE_INFINITY,
+      });
+    }
+  }
+
+  #noteLateRows({ command, rows }: Booking): void {
+    const until = this.#records.now();
+    for (const row of moneyRows(rows)) {
+      for (const { next, amount } of row.grants ?? [])
+        this.#grants.push({ user: row.user, next, amount: Math.sign(creditIn(row)) * amount, at: until });
+      const change = { user: row.user, amount: creditIn(row), until };
+      if (row.by.kind === "box" && legOn(row, "grants") !== 0) this.#early.push({ ...change, from: 0 });
+      else if (journalledCommands.includes(command.name))
+        this.#early.push({
+          ...change,
+          amount: change.amount + legOn(row, "suspense"),
+          box: row.box,
+          from: row.at,
+        });
+    }
+  }
+
+  #check({ box, user, credit, from, at }: Reading): void {
+    const { versions } = this.#credits.of(user);
+    const had = versions.filter((version, i) => version.from <= at && (versions[i + 1]?.from ?? at) >= from);
+    const early = this.#early.filter(
+      (each) => each.user === user && (each.box ?? box) === box && each.from <= at,
+    );
+    const explains = (version: Version<number>): boolean => {
+      const expired = this.#grants.filter(
+        (each) => each.user === user && each.at <= version.from && each.next <= dateOf(at),
+      );
+      // Free credit that has expired is not shown, although it stays booked while a box has borrowed it.
+      let credits = new Set([version.value, version.value - sum(expired.map(({ amount }) => amount))]);
+      for (const { amount, until } of early)
+        if (version.from <= until) credits = new Set([...credits].flatMap((each) => [each, each + amount]));
+      return credits.values().some((each) => Math.max(0, each) === credit);
+    };
+    if (had.some(explains)) return;
+    const credits = [...new Set(had.map(({ value }) => value))].join(" or ");
+    this.#report("shown-credit", `${user} was shown ${credit} at ${box}, and had ${credits}`);
+  }
+}

@@ -1,0 +1,100 @@
+// Checks that whoever confirmed a document at a terminal gets all of it, or is told that they did not: by the screen
+// while they stand there, and otherwise by a message. Somebody who stops or deletes their print knows already.
+import type { UserId } from "#domain/ids.ts";
+import type { Check, Observation, Report, ScreenChange, ShownScreen } from "./observations.ts";
+import type { Records } from "./records.ts";
+
+interface ConfirmedDocument {
+  readonly box: string;
+  readonly job: string;
+  readonly user: UserId;
+  /** How many sides of the job will have come out when it is whole. */
+  readonly sides: number;
+  readonly at: number;
+}
+
+export class UnprintedCheck implements Check {
+  /** By title, which is the id of the job's first part. */
+  readonly #awaited = new Map<string, ConfirmedDocument>();
+  readonly #screens = new Map<string, ShownScreen | undefined>();
+  readonly #inputs = new Map<string, { readonly by: UserId | undefined; readonly at: number }>();
+  readonly #records: Records;
+  readonly #report: Report;
+
+  constructor(records: Records, report: Report) {
+    this.#records = records;
+    this.#report = report;
+  }
+
+  observe(observation: Observation): void {
+    const awaited = this.#awaited;
+    if (observation.kind === "input")
+      this.#inputs.set(observation.box, { by: observation.by, at: this.#records.now() });
+    // A job that the backup lacks comes back from the spool, whose recovery is not simulated.
+    if (observation.kind === "restore") awaited.clear();
+    if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "paper")
+      this.#forget(({ job, sides }) => job === observation.job && observation.sides >= sides);
+    if (observation.kind === "request" && observation.command.name === "cancel-job") {
+      const { job: deleted, by } = observation.command;
+      this.#forget(({ job }) => job === deleted && by.kind === "user");
+    }
+    if (observation.kind !== "messages") return;
+    for (const { title = "", event, at } of observation.messages) {
+      const document = awaited.get(title);
+      if (document?.user === observation.user && at >= document.at && event !== "printed")
+        awaited.delete(title);
+    }
+  }
+
+  /** A closed account has no inbox. */
+  atRest(): void {
+    for (const { job, user, box } of this.#awaited.values())
+      if (!this.#records.closed.has(user))
+        this.#report("unprinted", `${job} of ${user} did not come out whole at ${box}, and nothing says so`);
+    this.#awaited.clear();
+  }
+
+  #forget(isKnown: (document: ConfirmedDocument) => boolean): void {
+    for (const [title, document] of this.#awaited) if (isKnown(document)) this.#awaited.delete(title);
+  }
+
+  #read({ box, screen, user, watcher }: ScreenChange): void {
+    const before = this.#screens.get(box);
+    const now = this.#records.now();
+    this.#screens.set(box, screen);
+    if (screen?.state === "releasing" && user && before && "order" in before)
+      this.#confirm(box, user, before, screen.title);
+    const input = this.#inputs.get(box);
+    const hasStopped =
+      before?.state === "stopped"
+        ? screen?.state !== "stopped"
+        : screen?.state === "releasing" && screen.stopping;
+    if (hasStopped && input?.at === now) this.#forget((each) => each.box === box && each.user === input.by);
+    if (!screen || user !== watcher) return;
+    if (screen.state === "price-changed" || screen.state === "question") this.#awaited.delete(screen.title);
+    if (screen.state !== "result") return;
+    for (const { title, impressions = 0, expected } of screen.ended)
+      if (impressions < expected) this.#awaited.delete(title);
+  }
+
+  /** If the credit covers only some of the documents, the screen says so, and only the first is certain. */
+  #confirm(
+    box: string,
+    user: UserId,
+    { order }: Extract<ShownScreen, { readonly person: string }>,
+    first: string,
+  ): void {
+    const { output, now } = this.#records;
+    for (const { job, title, price, impressions = 0, refusal } of order?.rows ?? []) {
+      if (price === undefined || refusal || (order?.missing && title !== first)) continue;
+      this.#awaited.set(title, {
+        box,
+        job,
+        user,
+        sides: (output.get(job)?.sides ?? 0) + impressions,
+        at: now(),
+      });
+    }
+  }
+}

@@ -1,0 +1,124 @@
+// A simulated terminal as people meet it: a screen, a reader, keys and a queue. The auditor is notified of every
+// screen and every input.
+import type { BoxId, UserId } from "#domain/ids.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
+import type { TerminalHandle } from "#terminals/terminal.ts";
+import type { Touch } from "#terminals/touch.ts";
+import type { Choice, ShownScreen } from "./audit/observations.ts";
+import type { World } from "./world.ts";
+
+/** Counters lag, so sides that begin this soon after the copier was closed may still be its last person's. */
+const closingMs = 2_000;
+
+export class SimTerminal {
+  /** Undefined while the box is off. */
+  screen: ShownScreen | undefined;
+  isCountingDown = false;
+  /** Whose session the screen shows. */
+  user: UserId | undefined;
+  readonly #site: World;
+  readonly #box: { readonly id: BoxId; readonly knownAt: number };
+  readonly #enqueue = createSerialQueue();
+  #handle: TerminalHandle | undefined;
+  #queued = 0;
+  #watcher: UserId | undefined;
+  /** The payer and the activity that were chosen for copies in this session. */
+  #choice: Choice = {};
+  #closed: { readonly user: UserId | undefined; readonly choice: Choice; readonly at: number } | undefined;
+
+  constructor(site: World, box: { readonly id: BoxId; readonly knownAt: number }) {
+    this.#site = site;
+    this.#box = box;
+  }
+
+  get hasQueue(): boolean {
+    return this.#queued > 0;
+  }
+
+  get isIdle(): boolean {
+    return this.screen?.state === "idle" && !this.screen.behind;
+  }
+
+  /** Who pays for a run that begins now, as the screen has it. */
+  get copyPayer(): { readonly user: UserId | undefined; readonly choice: Choice } {
+    if (this.#copied) return { user: this.user, choice: this.#choice };
+    const isClosing = this.#closed !== undefined && this.#site.now - this.#closed.at <= closingMs;
+    return (isClosing && this.#closed) || { user: undefined, choice: {} };
+  }
+
+  isCopierReadyFor(user: UserId | undefined): boolean {
+    return this.user === user && this.#copied !== undefined && this.#copied.obstacle !== "busy";
+  }
+
+  get #copied() {
+    return this.screen && "copied" in this.screen ? this.screen.copied : undefined;
+  }
+
+  /** Lets somebody use the terminal once those before them have left. */
+  async takeTurn(watcher: UserId | undefined, use: () => Promise<void>): Promise<void> {
+    this.#queued += 1;
+    await this.#enqueue(async () => {
+      this.#watcher = watcher;
+      await use();
+      this.#watcher = undefined;
+    }).finally(() => {
+      this.#queued -= 1;
+    });
+  }
+
+  turnOn(handle: TerminalHandle): void {
+    this.#handle = handle;
+    handle.follow(() => {
+      if (this.#handle !== handle) return;
+      this.#show();
+      this.#site.plant.onScreen?.(handle);
+    });
+    this.#show();
+  }
+
+  turnOff(): void {
+    if (this.user) this.#site.events.count("crash during a session");
+    this.#handle = undefined;
+    this.#show();
+  }
+
+  showCard(number: string): void {
+    void this.#input("card")?.card(number);
+  }
+
+  touch(touch: Touch): void {
+    void this.#input(touch.on)?.touch(touch);
+  }
+
+  press(key: TerminalKey): void {
+    const before = this.isCountingDown ? undefined : this.screen;
+    void this.#input(key)?.key(key);
+    if (!before || !("copies" in before) || this.screen?.state === before.state) return;
+    const place = Number(key) - 1;
+    const purse = before.state === "payer" && before.choices[place]?.purse;
+    const activity = before.state === "question" && before.choices?.[place];
+    this.#choice = { ...this.#choice, ...(purse ? { purse } : {}), ...(activity ? { activity } : {}) };
+  }
+
+  #input(input: string): TerminalHandle | undefined {
+    this.#site.auditor.observe({ kind: "input", box: this.#box.id, by: this.#watcher, input });
+    return this.#handle;
+  }
+
+  #show(): void {
+    const { auditor, now } = this.#site;
+    const whole = this.#handle?.screen();
+    const screen = (whole?.state === "countdown" ? whole.under : whole) as ShownScreen | undefined;
+    const before = { user: this.user, choice: this.#choice, at: now };
+    const wasOpen = this.#copied !== undefined;
+    this.screen = screen;
+    this.isCountingDown = whole?.state === "countdown";
+    this.user = screen && "person" in screen ? (this.#handle?.signedIn() ?? this.user) : undefined;
+    const hasClosed = wasOpen && !this.#copied;
+    if (hasClosed) this.#closed = before;
+    if (hasClosed || this.user !== before.user || screen?.state === "releasing") this.#choice = {};
+    const { id: box, knownAt } = this.#box;
+    auditor.observe({ kind: "screen", box, knownAt, screen, user: this.user, watcher: this.#watcher });
+  }
+}
