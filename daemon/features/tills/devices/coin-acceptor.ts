@@ -8,7 +8,7 @@ import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "
 import { defined } from "#domain/defined.ts";
 import type { CommandId, TillName, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
 import type { CoinValues } from "#domain/printers/copy-offer.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -258,7 +258,7 @@ export class CashPoint {
 
   /**
    * Books pending cash movements, oldest first. A coin pay-out is skipped if its hoppers (coin dispensers)
-   * are disconnected, so that it does not block the later movements.
+   * are disconnected or the cluster cannot be asked about it, so that it does not block the later movements.
    */
   #book(): void {
     if (this.#booking || this.#closed) return;
@@ -282,17 +282,20 @@ export class CashPoint {
     const { file } = this.#parts;
     const isHopperConnected = ({ hopper }: HopperOrder): boolean =>
       this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
+    const inDoubt = new Set<number>();
     const isNext = (movement: CashMovement): boolean =>
       movement.kind !== "back" ||
-      (movement.orders.every(isHopperConnected) && !this.#activePayOuts.has(movement.n));
+      (movement.orders.every(isHopperConnected) &&
+        !this.#activePayOuts.has(movement.n) &&
+        !inDoubt.has(movement.n));
     for (
       let next = file.record.waiting.find(isNext);
       next && !this.#closed;
       next = file.record.waiting.find(isNext)
     ) {
-      if (next.kind === "back") await payOutCoins(this.#payOutParts(), next, false);
-      else await this.#bookOne(next);
-      await this.#removeMovement(next);
+      if (next.kind !== "back") await this.#bookOne(next);
+      else if ((await payOutCoins(this.#payOutParts(), next, false)) === undefined) inDoubt.add(next.n);
+      if (!inDoubt.has(next.n)) await this.#removeMovement(next);
     }
     if (file.record.waiting.length > 0) this.#bookLater();
   }
@@ -369,7 +372,7 @@ export class CashPoint {
       await file.change((record) => ({ ...record, next: n + 1, waiting: [...record.waiting, order] }));
       const paidOut = await payOutCoins(this.#payOutParts(), order, true);
       await this.#removeMovement(order);
-      return paidOut;
+      return paidOut ?? zero;
     } finally {
       this.#activePayOuts.delete(n);
       this.#book();

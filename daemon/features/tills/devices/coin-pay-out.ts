@@ -8,7 +8,7 @@ import type { CommandId, TillName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
 import { maxCoinsPerHopper } from "#domain/printers/copy-offer.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 
 export interface CoinPayOutParts {
@@ -23,6 +23,9 @@ export interface CoinPayOutParts {
   readonly file: string;
   readonly hoppers: readonly Hopper[];
 }
+
+/** A box gives these without asking the cluster, so they say nothing of an earlier attempt. */
+const refusalsOfBox: readonly RefusalCode[] = ["box-cut-off", "box-quarantined", "box-shut-out"];
 
 /** Splits an amount across the hoppers, largest coins first. Unresponsive hoppers are skipped. */
 export async function planHopperOrders(
@@ -43,16 +46,16 @@ export async function planHopperOrders(
 
 /**
  * Pays out coins and returns the amount dispensed. If `shouldDispense` is false, it only counts what an
- * interrupted pay-out dispensed.
+ * interrupted pay-out dispensed. It then returns undefined while the box cannot learn whether the debit was booked.
  */
 export async function payOutCoins(
   { accounting, till, title, by, file, hoppers }: CoinPayOutParts,
   { n, user, amount, orders }: Extract<CashMovement, { kind: "back" }>,
   shouldDispense: boolean,
-): Promise<Money> {
+): Promise<Money | undefined> {
   const id = `coin.${file}.${n}` as CommandId;
   const debit = await accounting.execute({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
-  if (isRefusal(debit)) return zero;
+  if (isRefusal(debit)) return !shouldDispense && refusalsOfBox.includes(debit.refused) ? undefined : zero;
   let dispensedCents = 0;
   for (const { hopper: name, cents, coins, before } of orders) {
     const hopper = hoppers.find((each) => each.name === name);

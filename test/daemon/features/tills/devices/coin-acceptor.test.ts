@@ -2,8 +2,10 @@
 // came out, and coins inserted later must still be accepted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Accounting } from "#accounting.ts";
 import type { Hopper } from "#devices/index.ts";
 import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
 import { CashPoint } from "#features/tills/devices/coin-acceptor.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
@@ -37,6 +39,37 @@ test("a coin hopper that fails during a payout is disabled, and unpaid change is
   controls.hoppers = [{ ...hopper, canGive: false }];
   await hall.pass(6_000);
   assert.deepEqual([hall.credit, visit.givesBack, hall.disk.waiting], [170, false, []]);
+});
+
+test("change that was debited as the link failed is credited again after the cut, and coins are taken meanwhile", async () => {
+  const hall = new PaymentTerminal();
+  const parts = hall.restart();
+  let link: "failing" | "cut" | "up" = "failing";
+  const execute: Accounting["execute"] = async (command) => {
+    if (command.name !== "pay-out-cash" || link === "up") return parts.accounting.execute(command);
+    if (link === "cut") return refuse("box-cut-off");
+    link = "cut";
+    await parts.accounting.execute(command);
+    throw new Error("no answer");
+  };
+  const accounting: typeof parts.accounting = { query: (query) => parts.accounting.query(query), execute };
+  const point = new CashPoint({ ...parts, accounting, box: hall.box.deps.box });
+  const hopper = { name: "hopper", cents: 50, canGive: true, countDispensed: async () => 0 };
+  const hoppers: Hopper[] = [{ ...hopper, give: async () => assert.fail("no coin may fall") }];
+  point.reports.ready({ admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers });
+  point.expect(user);
+  const insert = async (cents: number): Promise<void> => {
+    await hall.pass(50);
+    await point.reports.taken({ position: {}, amounts: [cents] });
+    await hall.pass(50);
+  };
+  await insert(200);
+  await assert.rejects(point.payOut(user, money(20_000)), /no answer/);
+  await insert(20);
+  assert.equal(hall.credit, 20);
+  link = "up";
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, hall.disk.waiting], [220, []]);
 });
 
 test("the coin slot stays closed while the box is unable to accept payments", async () => {
