@@ -1,8 +1,7 @@
 // Planted bugs, at least one for each rule that the money auditor checks. Each bug alters what one kind of
 // command reads or writes, or a part of the terminal.
 
-import { zero } from "#domain/money/money.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { refuse } from "#domain/refusal.ts";
 import type { TerminalHandle } from "#terminals/terminal.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { type Fields, forgetting, misreading, miswriting, type Plant, parse } from "../wrong-decisions.ts";
@@ -304,27 +303,10 @@ export const moneyBugs = {
     needsTerminals: true,
     plant: forgetting(({ name, id }) => name === "top-up" && id?.endsWith(".rest") === true),
   },
-  "a document that waits behind a jam stays reserved": {
+  "the end of a session frees no slice": {
     rule: "reservations",
     needsTerminals: true,
-    atTerminal: {
-      service: ({ release }) => ({
-        release: async (request) => {
-          const running = await release(request);
-          if (isRefusal(running) || !request.ahead) return running;
-          const done = Promise.withResolvers<Awaited<typeof running.done>>();
-          void running.done.then(done.resolve, done.reject);
-          const unprinted = {
-            charged: zero,
-            refunded: zero,
-            impressions: 0,
-            verified: true,
-            heldAgain: true,
-          };
-          return { ...running, done: done.promise, stop: () => done.resolve(unprinted) };
-        },
-      }),
-    },
+    plant: forgetting((command) => command.name === "reserve-copies" && command.amount === 0),
   },
   "a print opens the copier for whoever comes next": {
     rule: "copier-sessions",
@@ -346,10 +328,34 @@ export const moneyBugs = {
       }),
     },
   },
+  "nobody gets a message": {
+    rule: "unprinted",
+    needsTerminals: true,
+    plant: (decide) => (command, read, stamp, past) => {
+      const decision = decide(command, read, stamp, past);
+      return {
+        ...decision,
+        writes: new Map([...decision.writes].filter(([key]) => !key.startsWith("/q/message/"))),
+      };
+    },
+  },
   "the terminal leaves no message for somebody who has walked away": {
     rule: "unprinted",
     needsTerminals: true,
     atTerminal: { service: () => ({ tellOwner: async () => {} }) },
+  },
+  "after a restore, a charge has its sides twice": {
+    rule: "restores",
+    plant: (decide) =>
+      (["settle", "book-copies"] as const).reduce(
+        (inner, name) =>
+          miswriting(name, "/k/row/", (row, read) =>
+            row["kind"] === "charge" && read("/q/meta")?.["incarnation"] === "restored"
+              ? { ...row, lines: [row["lines"], row["lines"]].flat() }
+              : row,
+          )(inner),
+        decide,
+      ),
   },
   "after a restore, a journal that is sent again writes no rows": {
     rule: "restores",

@@ -36,6 +36,8 @@ const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "a forgiven debt is booked as cash",
   "copies ignore a member's share",
   "coins that an empty hopper did not give are not credited again",
+  "after a restore, a journal that is sent again writes no rows",
+  "the terminal leaves no message for somebody who has walked away",
 ]);
 const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !rareBugs.has(bug));
 

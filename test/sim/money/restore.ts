@@ -1,5 +1,6 @@
 // Backs the simulated site up, and restores it. The store and the ledger go back, while each box keeps its journal,
 // the files of its devices and its documents.
+import type { Transaction } from "#cluster/index.ts";
 import { endCopierSlices } from "#features/backup/restore/first-box.ts";
 import { findLivePart } from "#printing/jobs/live-part.ts";
 import { type DurableKeys, SimStore } from "../store.ts";
@@ -17,7 +18,10 @@ export const makeBackup = ({ cluster: { durable }, ledger }: Site): Backup => ({
 });
 
 /** Returns the writes that turn the present state into the restored one. The ledger has the backup's rows already. */
-async function listChanges({ cluster: { durable } }: Site, { state }: Backup) {
+async function listChanges(
+  { cluster: { durable } }: Site,
+  { state }: Backup,
+): Promise<Transaction["writes"]> {
   const store = new SimStore(state, async () => "go");
   const meta = { ...JSON.parse(state.keys.get("/q/meta")?.value ?? ""), incarnation: "restored" };
   await store.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify(meta) }] });

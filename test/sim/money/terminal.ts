@@ -1,6 +1,7 @@
 // A simulated terminal as people meet it: a screen, a reader, keys and a queue. The auditor is notified of every
 // screen and every input.
 import type { BoxId, UserId } from "#domain/ids.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
 import type { TerminalHandle } from "#terminals/terminal.ts";
@@ -10,6 +11,12 @@ import type { World } from "./world.ts";
 
 /** Counters lag, so sides that begin this soon after the copier was closed may still be its last person's. */
 const closingMs = 2_000;
+
+interface ClosedCopier {
+  readonly user: UserId | undefined;
+  readonly choice: Choice;
+  readonly at: number;
+}
 
 export class SimTerminal {
   /** Undefined while the box is off. */
@@ -25,7 +32,8 @@ export class SimTerminal {
   #watcher: UserId | undefined;
   /** The payer and the activity that were chosen for copies in this session. */
   #choice: Choice = {};
-  #closed: { readonly user: UserId | undefined; readonly choice: Choice; readonly at: number } | undefined;
+  #closed: ClosedCopier | undefined;
+  #offAt = 0;
 
   constructor(site: World, box: { readonly id: BoxId; readonly knownAt: number }) {
     this.#site = site;
@@ -43,15 +51,20 @@ export class SimTerminal {
   /** Who pays for a run that begins now, as the screen has it. */
   get copyPayer(): { readonly user: UserId | undefined; readonly choice: Choice } {
     if (this.#copied) return { user: this.user, choice: this.#choice };
-    const isClosing = this.#closed !== undefined && this.#site.now - this.#closed.at <= closingMs;
-    return (isClosing && this.#closed) || { user: undefined, choice: {} };
+    return this.#closing ?? { user: undefined, choice: {} };
+  }
+
+  /** A crash signs nobody out, so a session that it interrupts has the copier until the box is back. */
+  get #closing(): ClosedCopier | undefined {
+    const until = this.screen ? this.#site.now : this.#offAt;
+    return this.#closed && until - this.#closed.at <= closingMs ? this.#closed : undefined;
   }
 
   isCopierReadyFor(user: UserId | undefined): boolean {
     return this.user === user && this.#copied !== undefined && this.#copied.obstacle !== "busy";
   }
 
-  get #copied() {
+  get #copied(): CopierSessionTotals | undefined {
     return this.screen && "copied" in this.screen ? this.screen.copied : undefined;
   }
 
@@ -68,6 +81,8 @@ export class SimTerminal {
   }
 
   turnOn(handle: TerminalHandle): void {
+    const interrupted = this.#closing;
+    if (interrupted) this.#closed = { ...interrupted, at: this.#site.now };
     this.#handle = handle;
     handle.follow(() => {
       if (this.#handle !== handle) return;
@@ -79,6 +94,7 @@ export class SimTerminal {
 
   turnOff(): void {
     if (this.user) this.#site.events.count("crash during a session");
+    if (this.screen) this.#offAt = this.#site.now;
     this.#handle = undefined;
     this.#show();
   }

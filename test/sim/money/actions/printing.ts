@@ -12,7 +12,7 @@ import type { Document } from "../world.ts";
 import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";
 
 /** Picks the activity that the print client names for a job. The person may not belong to that activity. */
-export function nameActivity({ site, person }: Scene): string | undefined {
+function nameActivity({ site, person }: Scene): string | undefined {
   // The job of a non-member does not print until a payer is chosen.
   const activity = site.chance.is(site.hasPayers ? 0.25 : 0.5) ? site.chance.pick(activities) : undefined;
   const own = site.office.query({ name: "user", id: person.id })?.activities ?? [];
@@ -21,7 +21,7 @@ export function nameActivity({ site, person }: Scene): string | undefined {
 }
 
 /** What a document has in place of random values. */
-export interface DocumentOptions {
+interface DocumentOptions {
   readonly queue?: QueueName;
   readonly sides?: number;
   readonly isColor?: boolean;

@@ -17,6 +17,8 @@ interface Session {
   hasAsked: boolean;
   hasPrinted: boolean;
   activeAt: number;
+  /** What a visitor has left. A change of it is a sign of life, since they may have paid on their phone. */
+  left?: number | undefined;
 }
 
 export class CopierSessionCheck implements Check {
@@ -63,11 +65,16 @@ export class CopierSessionCheck implements Check {
     const isOpen = copied !== undefined;
     const mayStay =
       idleMs[session.isOpen || session.hasAsked || session.state === "copying" ? "open" : "shut"];
-    if (!session.user || waitingStates.includes(session.state) || session.isOpen !== isOpen)
+    if (
+      !session.user ||
+      waitingStates.includes(session.state) ||
+      session.isOpen !== isOpen ||
+      session.left !== copied?.left
+    )
       session.activeAt = now;
     if (now - session.activeAt > mayStay)
       this.#report(`${session.user} stays signed in at ${box} without a sign of life`);
-    Object.assign(session, { user, state: screen?.state ?? "", isOpen });
+    Object.assign(session, { user, state: screen?.state ?? "", isOpen, left: copied?.left });
     if (!user) session.hasPrinted = false;
     if (!user && screen?.state !== "checking") session.hasAsked = false;
     if (screen?.state === "releasing") Object.assign(session, { hasAsked: false, hasPrinted: true });

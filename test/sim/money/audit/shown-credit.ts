@@ -19,6 +19,13 @@ import {
 import type { Records } from "./records.ts";
 import { Timelines, type Version } from "./timeline.ts";
 
+interface Session {
+  readonly user: UserId | undefined;
+  readonly from: number;
+  /** The credit that was shown last. */
+  credit?: number;
+}
+
 interface Reading {
   readonly box: string;
   readonly user: UserId;
@@ -52,10 +59,7 @@ const journalledCommands = ["drain", "top-up", "settle", "book-copies"];
 export class ShownCreditCheck implements Check {
   /** Each person's balance less what is reserved of it, as the cluster had them. */
   readonly #credits = new Timelines(0);
-  readonly #sessions = new Map<
-    string,
-    { readonly user: UserId | undefined; readonly from: number; credit?: number }
-  >();
+  readonly #sessions = new Map<string, Session>();
   readonly #grants: GrantChange[] = [];
   readonly #holds = new Map<string, ReservationAnswer["holds"]>();
   #readings: Reading[] = [];
@@ -87,7 +91,7 @@ export class ShownCreditCheck implements Check {
 
   #read({ box, screen, user, knownAt }: ScreenChange): void {
     const before = this.#sessions.get(box);
-    const session = before && before.user === user ? before : { user, from: knownAt };
+    const session: Session = before && before.user === user ? before : { user, from: knownAt };
     this.#sessions.set(box, session);
     if (
       !user ||
