@@ -119,7 +119,14 @@ export async function removeUnit(
     kind === "site" && !core.accounting.query({ name: "every-box-updated" })
       ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)
       : undefined;
-  if (printer) return refuse("still-in-use", { kind: "printer", name: printer.name });
+  const removal = { removedKind: kind, removed: found.unit.title ?? found.unit.name };
+  if (printer)
+    return refuse("still-in-use", {
+      ...removal,
+      kind: "printer",
+      name: printer.name,
+      titles: printer.title ?? printer.name,
+    });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
   return core.accounting.execute({ name: "remove-unit", by, kind, unit: found.unit.name });
 }

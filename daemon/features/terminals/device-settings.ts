@@ -159,7 +159,9 @@ export async function removeReaderProfile(
     )
     .concat(readTerminalSettings(core))
     .find(({ devices = [] }) => devices.some((device) => device.profile === profile));
-  if (used) return refuse("still-in-use", { kind: "terminal", name: used.name });
+  const removal = { removedKind: "reader-profile", removed: profile };
+  if (used)
+    return refuse("still-in-use", { ...removal, kind: "terminal", name: used.name, titles: used.name });
   const outcome = await core.accounting.execute({ name: "set-reader-profile", by, profile });
   return isRefusal(outcome) ? outcome : { done: true };
 }

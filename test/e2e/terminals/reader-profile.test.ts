@@ -62,7 +62,7 @@ test("a network reader's reversed byte order is learned from a known card, whose
 
   await assert.rejects(
     client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: "office" } }),
-    /hall/,
+    /reader profile “office” can't be removed.*terminal: hall/,
   );
   // Resume the socket, because one that is not being read never emits "close".
   const closed = once(socket.resume(), "close");
