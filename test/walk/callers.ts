@@ -121,7 +121,12 @@ export class Callers {
   async getIn(as: string, { json }: Answer): Promise<boolean> {
     if (json?.code === "proof-needed")
       return isDone(await this.send({ as, route: "POST /session/proof", body: { secret: password } }));
-    if (json?.code !== "not-authenticated" || ["stranger", "owner", "token"].includes(as)) return false;
+    // The main box does not know a session that began during a cut.
+    if (
+      !["not-authenticated", "browser-needed"].includes(json?.code) ||
+      ["stranger", "owner", "token"].includes(as)
+    )
+      return false;
     if (as === "visitor") return isDone(await this.send({ as, route: "POST /visits" }));
     if (as === "kiosk") return this.#pairScreen();
     if (as in keyScopes) return this.#makeKey(as as keyof typeof keyScopes);

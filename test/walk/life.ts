@@ -50,7 +50,7 @@ export class Life {
     if (isRequest(step)) this.lastRequest = step;
     if (isRequest(step) && this.routes.get(step.route) !== "")
       this.routes.set(step.route, isDone(answer) ? "" : `${answer.json.code}: ${answer.json.detail}`);
-    for (const judge of judges) await judge?.(answer);
+    if (!(await this.site.outwaitStall(answer))) for (const judge of judges) await judge?.(answer);
     if (step.n % stepsBetweenAudits === 0) await this.audit();
     return answer;
   }

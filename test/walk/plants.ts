@@ -40,7 +40,7 @@ const addPerson = (login: string): Action =>
 const topUp = step("POST /users/{login}/top-ups", { params, body: { amount: 500, reason: "Cash" } });
 const hall = { params: { printer: "hall" }, body: { uri: "folder:<folder>/hall" } };
 const group = { params: { name: "choir" }, body: { title: "Choir" } };
-const refused = () => Promise.resolve(refuse("box-cut-off"));
+const refused = () => Promise.resolve(refuse("box-observes"));
 
 export const plants: Readonly<Record<string, Plant>> = {
   "a handler that throws": {

@@ -1,6 +1,7 @@
 // Prepares the requests that would seldom succeed from their schema alone. A recipe takes the steps that a person
 // would take first, and returns a part of the request. The walker draws the rest.
 import { dayMs } from "#domain/time-units.ts";
+import { dateOf } from "#runtime/clock.ts";
 import type { Chance } from "#test/sim/random.ts";
 import { password } from "./callers.ts";
 import type { Life } from "./life.ts";
@@ -57,9 +58,11 @@ export async function furnish(walk: Walking): Promise<void> {
 export async function sendDocument(walk: Walking, sender = walk.name("user", 0.95)): Promise<Json> {
   const pdf = { pages: 1 + walk.chance.below(4), color: walk.chance.is(0.3) };
   const upload = { as: sender, query: { title: "Essay" }, document: pdf };
-  const sent = walk.chance.is(0.5)
-    ? walk.life.take({ sender, pdf })
-    : walk.send("POST /me/documents", upload);
+  // A visitor has no name that a computer could send.
+  const sent =
+    sender !== "visitor" && walk.chance.is(0.5)
+      ? walk.life.take({ sender, pdf })
+      : walk.send("POST /me/documents", upload);
   return (await sent).json;
 }
 
@@ -155,6 +158,25 @@ const after =
     const { params } = walk.life.lastRequest ?? {};
     return { params };
   };
+
+/** Half of the time, adds a thing that nothing uses, so that its removal can succeed. */
+const unused =
+  (route: string, parameter: string, kind: Kind): Recipe =>
+  async (walk) => {
+    if (walk.chance.is(0.5)) return {};
+    const params = { [parameter]: walk.name(kind, 0) };
+    await walk.request(route, { params });
+    return { params };
+  };
+
+const addCopier = async (walk: Walking, body: object): Promise<{ params: Json }> => {
+  const params = { copier: walk.name("copier", 0.5) };
+  await walk.send("PUT /copiers/{copier}", {
+    params,
+    body: { address: `simulated:${params.copier}`, ...body },
+  });
+  return { params };
+};
 
 const openTill = async (walk: Walking): Promise<{ params: Json }> => {
   const params = { till: walk.name("till", 0.95) };
@@ -319,6 +341,14 @@ const settingChoices: Readonly<Record<string, readonly string[]>> = {
   "messages.lowCreditHundredths": ["0", "500"],
 };
 
+const undoable = [
+  "PATCH /users/{login}",
+  "PUT /prices/{price}",
+  "PUT /rules",
+  "DELETE /queues/{queue}",
+  "DELETE /printers/{printer}",
+];
+
 const forRoutes = (routes: string, recipe: Recipe): Record<string, Recipe> =>
   Object.fromEntries(routes.split(/,\s+/).map((route) => [route, recipe]));
 
@@ -342,14 +372,13 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     params: { printer: "hall" },
     body: { to: "laser", jobs: [(await stuckJob(walk, as)).params.job] },
   }),
-  // These wait for the paper.
-  ...forRoutes(
-    "POST /printers/{printer}/test-page, POST /printers/{printer}/calibration, POST /first-run/test-print",
-    async (walk) => {
-      await setTrouble(walk, {});
-      return {};
-    },
-  ),
+  // These wait for the paper, so they go to a printer that cannot stop.
+  ...forRoutes("POST /printers/{printer}/test-page, POST /printers/{printer}/calibration", async (walk) => {
+    const printer = "tested";
+    const body = { uri: `folder:${walk.life.site.folder}/${printer}` };
+    await walk.send("PUT /printers/{printer}", { params: { printer }, body });
+    return { params: { printer } };
+  }),
   "PUT /kiosk/simulation/printers/{printer}": () => ({ params: { printer: "hall" } }),
   "GET /kiosk/simulation/sides/{side}": async (walk, as) => ({
     params: { side: (await walk.pickRow("GET /kiosk/simulation", { as }))?.sides?.[0]?.id ?? "none" },
@@ -367,9 +396,11 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     ({ reservation }) => ({ params: { reservation } }),
   ),
   "GET /me/receipt": fromList("GET /me/statement", undefined, ({ id }) => ({ query: { of: id } })),
-  "POST /print-logs": ({ name, chance }) => ({
-    document: `${name("printer")} ${name("user")} ${chance.below(99)} [01/Nov/2026:10:00:00 +0000] total 1 - localhost Notes A4 one-sided`,
-  }),
+  "POST /print-logs": ({ name, chance, life }) => {
+    const [, day, month, year, time] = dateOf(life.site.now).toUTCString().split(" ");
+    const print = `${name("printer")} ${name("user")} ${chance.below(99)} [${day}/${month}/${year}:${time} +0000]`;
+    return { document: `${print} total 1 - localhost Notes A4 one-sided` };
+  },
 
   "POST /users": ({ name }) => ({ body: { login: name("user", 0.1) } }),
   "PATCH /users/{login}": ({ chance, name }) =>
@@ -427,10 +458,8 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     ...(await openTill(walk)),
   }),
 
-  ...forRoutes(
-    "POST /tills/{till}/payments, POST /tills/{till}/payouts, POST /tills/{till}/deposits",
-    openTill,
-  ),
+  ...forRoutes("POST /tills/{till}/payments, POST /tills/{till}/payouts", openTill),
+  "POST /tills/{till}/deposits": async (walk) => ({ ...(await openTill(walk)), body: { cash: 500 } }),
   "POST /tills/{till}/count": async (walk) => ({
     ...(await openTill(walk)),
     body: { cash: walk.chance.pick([90_000, 100_000]) },
@@ -531,6 +560,56 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     "POST /kiosk/keys, POST /kiosk/touch, POST /kiosk/coins, POST /kiosk/coins/return, POST /kiosk/activity",
     atTerminal,
   ),
+  ...forRoutes(
+    "GET /copiers/{copier}/codes, DELETE /copiers/{copier}, POST /copiers/{copier}/codes",
+    async (walk) => ({
+      ...(await addCopier(walk, { interface: "codes" })),
+      document: "User,Copier Black & White\n40719253,3\n",
+    }),
+  ),
+  "PUT /copiers/{copier}/panel": (walk) => addCopier(walk, { interface: "counters" }),
+  ...forRoutes(
+    "GET /copiers/{copier}/panel, DELETE /copiers/{copier}/panel",
+    after("PUT /copiers/{copier}/panel"),
+  ),
+  "PUT /reader-profiles/{profile}": () => ({ body: { form: { reverse: true } } }),
+  "DELETE /reader-profiles/{profile}": after("PUT /reader-profiles/{profile}"),
+  ...forRoutes(
+    "PATCH /terminals/{terminal}/devices/{device}, DELETE /terminals/{terminal}/devices/{device}",
+    async (walk, as) => {
+      const { params } = await ownTerminal(walk, as);
+      await walk.send("POST /terminals/{terminal}/devices", { params, body: { driver: "simulated-reader" } });
+      return { params: { ...params, device: "simulated-reader-2" } };
+    },
+  ),
+  "DELETE /prices/{price}": unused("PUT /prices/{price}", "price", "price"),
+  "DELETE /queues/{queue}": unused("PUT /queues/{queue}", "queue", "queue"),
+  "DELETE /printers/{printer}": unused("PUT /printers/{printer}", "printer", "printer"),
+  "DELETE /tills/{till}": unused("PUT /tills/{till}", "till", "till"),
+  "DELETE /groups/{name}": unused("PUT /groups/{name}", "name", "group"),
+  "DELETE /departments/{name}": unused("PUT /departments/{name}", "name", "department"),
+  "DELETE /activities/{name}": unused("PUT /activities/{name}", "name", "activity"),
+  "DELETE /sites/{name}": unused("PUT /sites/{name}", "name", "site"),
+  "DELETE /grants/{group}": after("PUT /grants/{group}"),
+  "PUT /rights/{group}": ({ chance }) => ({
+    body: { printerGroup: undefined, [chance.pick(["printer", "printers"])]: undefined },
+  }),
+  "POST /nightly-backup/run": after("PUT /nightly-backup"),
+  "GET /cluster": () => ({ query: { contents: undefined } }),
+  "GET /report-files/{file}": async (walk) => ({
+    as: "administrator",
+    params: { file: (await walk.request("POST /report-files", { as: "administrator" })).json.id ?? "none" },
+  }),
+  "POST /undo": async (walk, as) => {
+    await walk.request(walk.chance.pick(undoable), { as });
+    return { body: { act: undefined } };
+  },
+  "DELETE /locks/{kind}/{name}": async (walk) => {
+    const body = { login: walk.name("user", 1), password: "not the password" };
+    for (let tries = 0; tries < 10; tries++) await walk.send("POST /session", { as: "stranger", body });
+    const { kind, name } = (await walk.pickRow("GET /locks")) ?? {};
+    return name ? { params: { kind, name } } : {};
+  },
   "POST /kiosk": async (walk, as) => ({
     body: {
       token: (await walk.send("POST /terminals/{terminal}/screens", await ownTerminal(walk, as))).json.token,

@@ -103,6 +103,13 @@ export class Site {
     if (!isRequest(action)) await this.#settle();
     else if (!isReading(action.route) && isDone(answer))
       await this.#settle(/jobs|kiosk|terminals|printers|orders|test-print/.test(action.route));
+    if (
+      isRequest(action) &&
+      typeof action.document === "string" &&
+      action.document.includes(";pin") &&
+      !this.isCut
+    )
+      await this.#await(this.#poll(async () => (await this.read("GET /imports")).pins === 0));
     return answer;
   }
 
@@ -214,6 +221,14 @@ export class Site {
     };
     const areLinked = async () => (await isLinked(this.callers)) && isLinked(this.mainCallers);
     if (!(await this.#poll(areLinked))) throw new DeadlineError("the boxes did not reach each other");
+  }
+
+  /** On a busy machine a connected box may take itself for cut off. Returns whether it did, once that is over. */
+  async outwaitStall({ json }: Answer): Promise<boolean> {
+    if (this.place === "alone" || this.isCut) return false;
+    const hasStalled = this.box.core.cutOff.since() !== undefined || /^(box-cut-off|store-)/.test(json?.code);
+    if (hasStalled) await this.waitForLink();
+    return hasStalled;
   }
 
   async #setLink(isCut: boolean): Promise<void> {

@@ -50,6 +50,13 @@ export const neverSucceeding = byRoute({
   "it needs a cluster, or one that has lost a box": `POST /cluster/tokens, POST /cluster/invitations,
     DELETE /cluster/invitations/{name}, POST /cluster/resumption, POST /cluster/payments/{payment}/booking,
     POST /cluster/payments/{payment}/dismissal, POST /ledger/suspense/clearings, POST /settings/choice`,
+  "it needs coins, or a copier that makes copies": `POST /terminals/{terminal}/coins, POST /kiosk/coins, POST /kiosk/copies,
+    POST /copiers/{copier}/recording`,
+  "it needs a locked document, a logo, or several computers that send under other names": `POST /me/jobs/{job}/unlock,
+    GET /establishment/logo, POST /me/unclaimed/{job}, DELETE /me/taught-names/{id},
+    DELETE /users/{login}/taught-names/{id}, PUT /shared-addresses/{address}`,
+  "it needs a print server's offer": "GET /print-offers/{job}, DELETE /print-offers/{job}",
+  "it needs a program that draws pages": "GET /me/jobs/{job}/picture",
   "it needs a printer that counts more pages than were paid":
     "DELETE /overruns/{job}, PUT /jobs/{job}/approval",
 });

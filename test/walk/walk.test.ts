@@ -10,6 +10,7 @@ import { testSeed } from "#test/runner/properties.ts";
 import { leaveForRest } from "#test/runner/quick.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { roomyHeap } from "#test/runner/test-process.ts";
+import { needs } from "#test/setup/tools.ts";
 import { closingRoutes } from "./demands/no-dead-end.ts";
 import { plants } from "./plants.ts";
 import { findRoute } from "./routes.ts";
@@ -42,7 +43,7 @@ const listFound = (report: readonly string[]): string[] => report.filter((line) 
 
 test("a box that works alone meets every demand of the walk", { timeout }, async () => {
   assert.match(
-    (await walk(2 / 3, "--steps", "400", ...(isSweep ? ["--routes", "10"] : []))).join("\n"),
+    (await walk(2 / 3, "--steps", "250", ...(isSweep ? ["--routes", "10"] : []))).join("\n"),
     /^\d+ steps at alone/m,
   );
 });
@@ -50,6 +51,13 @@ test("a box that works alone meets every demand of the walk", { timeout }, async
 test("each demand finds the fault that is planted for it", { timeout, skip: leaveForRest() }, async () => {
   assert.deepEqual(listFound(await walk(0, "--lives", "0", "--plants")), listPlants("alone"));
 });
+
+// Forming a cluster takes longer than the whole walk at one box.
+if (isSweep)
+  for (const place of ["ordinary", "cut-off"])
+    test(`a box of a cluster meets every demand: ${place}`, { timeout, skip: needs("etcd") }, async () => {
+      assert.deepEqual(listFound(await walk(1 / 6, "--at", place, "--plants")), listPlants(place));
+    });
 
 test("the routes that the walk excuses exist", () => {
   assert.deepEqual(

@@ -39,6 +39,8 @@ const isCostly = (route: string): boolean =>
   /backup|slips$|report-files|report-mails|sources.*(runs|preview)/.test(route);
 const costlyShare = 0.3;
 const triesForRoute = 3;
+const firstCutMove = 15;
+const movesBetweenCuts = 60;
 
 export class Walker {
   readonly life: Life;
@@ -63,7 +65,8 @@ export class Walker {
     await furnish(this);
     for (let move = 1; life.steps.length < steps && life.faults.every(({ kind }) => isKnown(kind)); move++) {
       this.chance = new Chance(this.#seed * 100_003 + move);
-      await this.#move();
+      const isTurn = life.site.place === "cut-off" && move % movesBetweenCuts === firstCutMove;
+      await (isTurn ? life.take({ link: life.site.isCut ? "healed" : "cut" }) : this.#move());
     }
   }
 
@@ -86,7 +89,7 @@ export class Walker {
       const mayPass = site.place === "alone" || site.now + passMs - site.startedAt < maxClusterAgeMs;
       return mayPass && life.take({ passMs });
     }
-    if (roll < 2 && site.place === "cut-off") return life.take({ link: site.isCut ? "healed" : "cut" });
+
     if (roll < 4) return sendDocument(this);
     if (roll < 9)
       return this.request(chance.pick(["POST /me/jobs/{job}/release", "POST /jobs/{job}/release"]));

@@ -1,6 +1,7 @@
 // A person cannot tell which box they are at. A connected ordinary box refuses only what the main box refuses too, and
 // a cut-off one says why it refuses. While the boxes reach each other, their books agree.
 import { isDeepStrictEqual } from "node:util";
+import { mainBoxRoutes } from "#http/main-box-acts.ts";
 import { systemClock } from "#runtime/clock.ts";
 import type { Demand } from "../demand.ts";
 import type { Site } from "../site.ts";
@@ -12,8 +13,6 @@ const localCallers = ["kiosk", "visitor", "owner"];
 /** What these name stands at one box. */
 const localThings = /\/(terminals|tills|report-files)\//;
 const maxLooks = 50;
-
-const isForMainBox = (_route: string): boolean => false;
 
 async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
   const { users } = await site.read("GET /users", {}, callers);
@@ -34,8 +33,8 @@ export const anyBox: Demand = {
         complain(`${route} is refused without its reason while cut off`, answer.json);
       return;
     }
-    if (localCallers.includes(as) || localThings.test(route) || isForMainBox(route) || code === "bad-input")
-      return;
+    const isListed = code === "box-observes" && route.replace(" ", " /api/v1") in mainBoxRoutes;
+    if (isListed || code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
     const atMain = await site.insist(action, site.mainCallers);
     if (isDone(atMain) || (code !== atMain.json.code && !atMain.json.code.startsWith("approval-")))
       complain(`${route} is refused as ${code} only at an ordinary box`, {

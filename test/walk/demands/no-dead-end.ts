@@ -11,6 +11,7 @@ export const closingRoutes = [
   "POST /approvals/{act}",
   "PUT /orders/{order}/quote",
   "PUT /orders/{order}/state",
+  "POST /jobs/{job}/assignment",
   "POST /jobs/{job}/stop",
   "DELETE /jobs/{job}",
   "PUT /refund-requests/{reservation}",
@@ -66,10 +67,12 @@ class Closing {
       else if (openOrderStates.includes(state))
         await this.send("PUT /orders/{order}/quote", { params: { order }, body: { answer: reason } });
     }
-    for (const { id: job, state } of [
-      ...(await this.list("GET /jobs")),
-      ...(await this.list("GET /jobs", { unclaimed: true })),
-    ])
+    for (const { id: job } of await this.list("GET /jobs", { unclaimed: true }))
+      await this.send("POST /jobs/{job}/assignment", {
+        params: { job },
+        body: { login: "administrator", reason },
+      });
+    for (const { id: job, state } of await this.list("GET /jobs"))
       await this.send(state.startsWith("processing") ? "POST /jobs/{job}/stop" : "DELETE /jobs/{job}", {
         params: { job },
       });

@@ -12,7 +12,12 @@ const lastingFields = ["id", "balance", "cards", "code", "pin", "password", "mem
 const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|ledger\/vat-rule)\b/;
 
 /** For a route: the field that is sent, and the others that follow from it. */
-const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {};
+const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
+  // A group's regular free credit, and a budget's first refill, come at once.
+  "PATCH /users/{login}": { groups: /balance/ },
+  "PATCH /budgets/{kind}/{name}": { refill: /balance/ },
+  "PATCH /bookkeeping": { language: /journalCode|accounts/, preset: /journalCode|accounts|language/ },
+};
 
 export const oneField: Demand = {
   async watch(site, action, complain) {

@@ -11,16 +11,17 @@ import { listDifferences } from "../views.ts";
 
 /** A preview does not ask for a password or a second administrator. */
 const safeguard = /^(proof-needed|approval-|not-authenticated)/;
-/** Records that any request may touch. */
-const incidental = /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page)/;
+/** Records that any request may touch, or that the box writes by itself. */
+const incidental =
+  /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|\w+-backup|count)/;
 
 const listChangedKeys = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));
 
-/** The line on documents comes from an index, which cannot be asked about the past. */
+/** The line on documents comes from an index, which cannot be asked about the past. PINs are stored later. */
 const summarize = ({ lines }: Json): string[] =>
   lines
-    .filter(({ record }: Json) => record !== "document")
+    .filter(({ record, field }: Json) => record !== "document" && field !== "pin")
     .map(({ record, way, field = "", count }: Json) => `${count} ${record} ${way} ${field}`.trim())
     .sort();
 

@@ -25,12 +25,13 @@ const createCheck = (complain: Complain) => (what: string, shown: number, sum: n
 async function checkBalances(site: Site, rows: readonly Json[], complain: Complain): Promise<void> {
   const check = createCheck(complain);
   for (const { id, login, balance, own, debt = 0, grants } of (await site.read("GET /users")).users) {
-    check(
-      "a balance",
-      balance,
-      sumLegs(rows, (account) => account === `user.${id}`),
-      login,
-    );
+    const sum = sumLegs(rows, (account) => account === `user.${id}`);
+    const [stored] = site.box.scan(`/q/account/user.${id}`);
+    if (balance > sum && stored?.balance === sum && grants.length > 0) {
+      complain("free credit is shown before it has a row", { login, balance, sum });
+      continue;
+    }
+    check("a balance", balance, sum, login);
     check("a balance by its parts", balance, own - debt + sumBy(grants, ({ amount }: Json) => amount), login);
     if (!rows.some(({ user, legs }) => legs && user === id)) continue;
     const statement = await site.read("GET /ledger/statements/{login}", {
