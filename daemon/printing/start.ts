@@ -73,7 +73,9 @@ export interface Printing extends UnreadableDocuments, Omit<PrinterServices, "co
 }
 
 /** Starts spool, printers, conversion, delivery, releases and intake, and registers each for the shutdown. */
-export async function startPrinting(parts: PrintingParts): Promise<Printing> {
+export async function startPrinting(
+  parts: PrintingParts & { readonly inspection?: Inspection | undefined },
+): Promise<Printing> {
   const { box, config, accounting, clock, log, shutdown } = parts;
   const spool = await openSpool(parts);
   const { conversion, ...printers } = await startPrinters(parts, spool);

@@ -191,7 +191,8 @@ export class Site {
   /** Returns whether the condition came to hold in time. A box that is restarting is asked again. */
   async #poll(holds: () => Promise<boolean> | boolean, limitMs = deadlineMs): Promise<boolean> {
     const start = systemClock.monotonic();
-    while (!(await Promise.try(holds).catch(() => false))) {
+    const ask = async (): Promise<boolean> => holds();
+    while (!(await ask().catch(() => false))) {
       const waitedMs = systemClock.monotonic() - start;
       if (waitedMs > limitMs) return false;
       await systemClock.sleep(Math.min(100, 2 + waitedMs / 4));
