@@ -55,6 +55,7 @@ export const notAtOrdinaryBox: Reasons = {
     "printing/maker-driver.test.ts",
   ],
   "they count the starts in the box's log, to which joining adds one": ["console/diagnostics.test.ts"],
+  "they read who acted, and in a pair the fixture acts with a key": ["privacy/audit.test.ts"],
   "they push people by SCIM, which only a main box takes": ["people/scim.test.ts"],
   "they bring a file of people or ask for a second administrator, which only a main box may do": [
     "privacy/erasure.test.ts > after an erasure no file and no route names the person",
