@@ -56,10 +56,17 @@ interface GrantChange {
 /** A box that gets no answer to one of these decides it alone, although the cluster may have booked it. */
 const journalledCommands = ["drain", "top-up", "settle", "book-copies"];
 
+function nameOf(command: Booking["command"]): string {
+  if (command.name === "settle") return command.reservation;
+  return command.name === "book-copies" ? command.job : `${command.name} ${command.id}`;
+}
+
 export class ShownCreditCheck implements Check {
   /** Each person's balance less what is reserved of it, as the cluster had them. */
   readonly #credits = new Timelines(0);
   readonly #sessions = new Map<string, Session>();
+  /** When each of `journalledCommands` was first sent. A delayed request may still overtake the journal. */
+  readonly #sentAt = new Map<string, number>();
   readonly #grants: GrantChange[] = [];
   readonly #holds = new Map<string, ReservationAnswer["holds"]>();
   #readings: Reading[] = [];
@@ -79,6 +86,11 @@ export class ShownCreditCheck implements Check {
         .of(observation.user)
         .set(records.now(), records.balanceOf(observation.user) - observation.amount);
     if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "request" && journalledCommands.includes(observation.command.name)) {
+      const name = nameOf(observation.command);
+      if (observation.command.name !== "drain" && !this.#sentAt.has(name))
+        this.#sentAt.set(name, observation.sentAt);
+    }
     if (observation.kind === "answer") this.#noteRelease(observation);
     if (observation.kind === "booking") this.#noteLateRows(observation);
   }
@@ -138,7 +150,7 @@ export class ShownCreditCheck implements Check {
           ...change,
           amount: change.amount + legOn(row, "suspense"),
           box: row.box,
-          from: row.at,
+          from: this.#sentAt.get(nameOf(command)) ?? row.at,
         });
     }
   }
