@@ -58,7 +58,7 @@ export interface RefusalFacts extends ExtraFacts {
   "box-ambiguous": { name: string; names: string }; // `name` fits the boxes `names`
   "box-silent": Named;
   "box-takes-no-more": { most: Money; left: Money }; // of what the box may take in a day
-  "browser-needed": None; // the request must come from an authorised user's browser session, not from a box alone
+  "browser-needed": { openedAlone?: Flag }; // the request must come from an authorised user's browser session, not from a box alone
   // The budget still holds or owes money, or pays for a group.
   "budget-in-use": Named & { reserved?: Money; balance?: Money; debt?: Money; group?: string };
   "credit-at-copier": { total?: Money }; // the money is there, but sessions at copiers have reserved it
@@ -327,7 +327,13 @@ export interface RefusalFacts extends ExtraFacts {
   "logo-too-large": None;
   "logo-unreadable": None;
   // With `removed`, the thing is what uses it. `n` counts the documents that wait in a queue.
-  "still-in-use": Thing & { titles?: string; removedKind?: string; removed?: string; n?: number };
+  "still-in-use": Thing & {
+    titles?: string;
+    removedKind?: string;
+    removed?: string;
+    n?: number;
+    readsCard?: Flag;
+  };
   // Each fact is the login of the account that stands in the way.
   "cannot-join": {
     closed?: string;

@@ -95,7 +95,7 @@ export const refusalProblem = (language: Language, refusal: Refusal, { currency,
  * and the caller only a general message.
  */
 export function faultProblem(language: Language, error: unknown): Problem {
-  const code: FaultCode = isFault(error) ? error.code : isDiskFull(error) ? "disk-full" : "bug";
+  const code = faultCodeOf(error);
   return {
     type: `urn:quoin:fault:${code}`,
     title: code,
@@ -103,8 +103,15 @@ export function faultProblem(language: Language, error: unknown): Problem {
     detail: faultSentence(language, code),
     code,
     kind: "fault",
-    retry: isFault(error) ? error.retry : "never",
+    retry: isFault(error) ? error.retry : code === "store-unavailable" ? "later" : "never",
   };
+}
+
+function faultCodeOf(error: unknown): FaultCode {
+  if (isFault(error)) return error.code;
+  if (isDiskFull(error)) return "disk-full";
+  // The store throws this at a request that is still being served when the box stops or restarts.
+  return error instanceof Error && error.name === "Unavailable" ? "store-unavailable" : "bug";
 }
 
 /**

@@ -56,6 +56,9 @@ export const notAtOrdinaryBox: Reasons = {
   ],
   "they count the starts in the box's log, to which joining adds one": ["console/diagnostics.test.ts"],
   "they read who acted, and in a pair the fixture acts with a key": ["privacy/audit.test.ts"],
+  "they keep a payment provider's secret through a change, and an ordinary box does not have it": [
+    "privacy/saved-secrets.test.ts",
+  ],
   "they push people by SCIM, which only a main box takes": ["people/scim.test.ts"],
   "they bring a file of people or ask for a second administrator, which only a main box may do": [
     "privacy/erasure.test.ts > after an erasure no file and no route names the person",

@@ -97,9 +97,9 @@ export class WalkedBox {
         else if (key.startsWith("/q/")) this.records.set(key, value);
     });
     const execute = core.accounting.execute.bind(core.accounting);
-    core.accounting.execute = (command, token) => {
+    core.accounting.execute = (command) => {
       this.commandsUnderWay++;
-      return execute(command, token).finally(() => this.commandsUnderWay--);
+      return execute(command).finally(() => this.commandsUnderWay--);
     };
   }
 

@@ -198,7 +198,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     if (!context.accounting.query({ name: "terminal", terminal })) return notFound("terminal", terminal);
     return context.cardReading.begin(me.id, terminal)
       ? { done: true }
-      : refuse("still-in-use", { kind: "terminal", name: terminal });
+      : refuse("still-in-use", { kind: "terminal", name: terminal, readsCard: 1 });
   },
 
   "DELETE /api/v1/me/cards/reading": (context, { me }) => {

@@ -4,6 +4,7 @@ import { isKeyExpired } from "#domain/access/api-key.ts";
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import { isSessionExpired, isSessionOfCurrentStay, userOfSession } from "#domain/access/session-lifetime.ts";
 import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { findActingKey } from "../people/people-behind.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -27,6 +28,12 @@ export function findProvenStanding(
   if (user?.login !== by.name || !isUser(by, user)) return undefined;
   const isOperator = by.kind === "operator" && hasPermission(user, "console.open");
   return isAdministrator(user) || isOperator ? "staff" : "person";
+}
+
+/** Somebody whose session the observer opened alone is signed in already, and needs to be told to do so again. */
+export function refuseUnproven(state: State, hash: string | undefined): Refusal {
+  const isOpenedAlone = hash !== undefined && state.get(keys.session(hash))?.onlyAt !== undefined;
+  return isOpenedAlone ? refuse("browser-needed", { openedAlone: 1 }) : refuse("browser-needed");
 }
 
 /** Only a session that a voter opened counts, because an observer could forge its own. */

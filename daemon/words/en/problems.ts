@@ -219,6 +219,7 @@ export const problems = {
   "refused.box-takes-no-more.left":
     "This box can take {left} more today, out of {most}. For more, use a main box.",
   "refused.browser-needed": "Sign in to this box in a browser, or use a main box.",
+  "refused.browser-needed.again": "You signed in during a network outage. Sign out, then sign in again.",
   "refused.jobs-wait-here": "Jobs are waiting on this box. Print or delete them first.",
   "refused.jobs-wait-here.counted": {
     one: "{n} job is waiting on this box. Print or delete it first.",
@@ -365,6 +366,7 @@ export const problems = {
     one: "{n} document waits in the queue “{name}”. Move or delete it first.",
     other: "{n} documents wait in the queue “{name}”. Move or delete them first.",
   },
+  "refused.still-in-use.reading": "Somebody else is adding a card at this terminal. Try again in a moment.",
   "refused.still-in-use.named": "The {kind} “{name}” can't be removed: it is still in use.",
   "refused.strength-too-low": "The sender couldn't be verified. Sign in, then send the document again.",
 

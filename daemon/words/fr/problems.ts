@@ -237,6 +237,8 @@ export const problems: Translation<typeof english> = {
     "Ce boîtier peut encore encaisser {left} aujourd'hui, sur {most}. Au-delà, utilisez un boîtier principal.",
   "refused.browser-needed":
     "Connectez-vous à ce boîtier dans un navigateur, ou utilisez un boîtier principal.",
+  "refused.browser-needed.again":
+    "Votre session date d'une coupure du réseau. Déconnectez-vous, puis reconnectez-vous.",
   "refused.jobs-wait-here":
     "Des impressions attendent sur ce boîtier. Imprimez-les ou supprimez-les d'abord.",
   "refused.jobs-wait-here.counted": {
@@ -403,6 +405,8 @@ export const problems: Translation<typeof english> = {
     one: "{n} document attend dans la file « {name} ». Déplacez-le ou supprimez-le d'abord.",
     other: "{n} documents attendent dans la file « {name} ». Déplacez-les ou supprimez-les d'abord.",
   },
+  "refused.still-in-use.reading":
+    "Une autre personne ajoute une carte à ce terminal. Réessayez dans un instant.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
   "refused.strength-too-low":
     "L'expéditeur n'a pas pu être vérifié. Connectez-vous, puis renvoyez le document.",

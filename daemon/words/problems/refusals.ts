@@ -102,7 +102,7 @@ export const refusalRules = {
   "box-ambiguous": { ...conflict, more: { named: ["name", "names"] } },
   "box-silent": { ...temporary, more: { named: ["name"] } },
   "box-takes-no-more": { ...conflict, more: { left: ["most", "left"] } },
-  "browser-needed": forbidden,
+  "browser-needed": { ...forbidden, more: { again: ["openedAlone"] } },
   "jobs-wait-here": { ...conflict, more: { counted: ["n"] } },
   "cloud-access-ended": conflict,
   "cloud-address": conflict,
@@ -520,6 +520,7 @@ export const refusalRules = {
     more: {
       by: ["removedKind", "removed", "kind", "titles"],
       documents: ["name", "n"],
+      reading: ["readsCard"],
       named: ["kind", "name"],
     },
   },

@@ -2,6 +2,7 @@
 // request moves money only once, and refusals carry a readable message.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { StoreUnavailable } from "#cluster/index.ts";
 import { contract } from "#contract.ts";
 import type { JobId, PrinterName, ReservationId, UserId } from "#domain/ids.ts";
 import type { Route } from "#http/route.ts";
@@ -191,6 +192,9 @@ test("the API reports a system failure as such, and a bug's details go only to t
     [503, "fault", "store-unavailable", "later"],
   );
   assert.ok(!fault.text.includes("/dev/sda"));
+  it.box.failNext = new StoreUnavailable("the store is closed") as unknown as Fault;
+  const { status, json } = await post(it, "users", { login: "bob" });
+  assert.deepEqual([status, json.code, json.retry], [503, "store-unavailable", "later"]);
   it.box.failNext = new TypeError("secret inside") as unknown as Fault;
   const bug = await post(it, "users", { login: "bob" });
   assert.deepEqual([bug.status, bug.json.code], [500, "bug"]);

@@ -93,7 +93,7 @@ async function addTills(client: Client, settings: string): Promise<void> {
     devices?: { driver: string }[];
   }[]) {
     if (!devices.some(({ driver }) => /coins|cctalk|mdb/.test(driver))) continue;
-    const body = { automatic: true, title: say(language, "coins.till", { terminal: name }) };
+    const body = { automatic: true, title: say(language, "coins.till", { terminal: name }) } as const;
     await client.call("PUT /api/v1/tills/{till}", { params: { till: tillOf(name) }, body });
   }
 }

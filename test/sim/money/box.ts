@@ -15,6 +15,7 @@ import { PendingPayments } from "#offline/pending-payments.ts";
 import { ReceiptNumbers } from "#offline/receipt-numbers.ts";
 import type { Releases } from "#printing/jobs/release.ts";
 import { ReservationClosed } from "#printing/jobs/settlements.ts";
+import { withCallerProof } from "#runtime/caller-proof.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { Command, CommandName, Outcome } from "#state/commands.ts";
@@ -40,7 +41,7 @@ const never = new Promise<never>(() => {});
 const withExecute = (accounting: Accounting, execute: Accounting["execute"]): Accounting => ({
   execute,
   query: (query) => accounting.query(query),
-  rehearse: (browser) => accounting.rehearse(browser),
+  rehearse: () => accounting.rehearse(),
   follow: (listener) => accounting.follow(listener),
   rows: (limit) => accounting.rows(limit),
   get revision() {
@@ -149,7 +150,7 @@ export class SiteBox {
   #startServices(offline: Offline, accounting: Accounting, tools: RunTools): void {
     const site = this.#site;
     const atBrowser = withExecute(accounting, (command) =>
-      accounting.execute(command, site.sessionOf(command.by)),
+      withCallerProof(command.by, site.sessionOf(command.by), () => accounting.execute(command)),
     );
     const own = withExecute(accounting, (command) => this.#audited(accounting, command, tools.life));
     const openFolder = (directory: string) => this.#paymentDisk.folder(directory, tools.step);

@@ -83,7 +83,9 @@ export class SimCoinMachine {
   #report(reports: Reports): Promise<unknown> {
     this.#reporting = this.#reporting.then(() => {
       const amounts = this.#taken.slice(reports.position()?.["coins"] ?? 0);
-      return amounts.length > 0 && reports.taken({ position: { coins: this.#taken.length }, amounts });
+      return amounts.length > 0
+        ? reports.taken({ position: { coins: this.#taken.length }, amounts })
+        : undefined;
     });
     return this.#reporting;
   }

@@ -1,7 +1,7 @@
 // The money simulation's ledger: the rows of each commit in order, each with the command that wrote it.
 
 import { BooksFile } from "#books/ledger-database.ts";
-import type { LedgerReader } from "#books/reading.ts";
+import type { LedgerReader } from "#books/ledger-reader.ts";
 import type { RevisionChanges } from "#cluster/index.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";

@@ -118,6 +118,7 @@ export function* setupCommands(chance: Chance, boxes: readonly BoxId[], observer
   yield {
     name: "set-queue",
     by,
+    makeDefault: false,
     queue: { name: backQueue, mode: "pull", printers: [backOffice], leastStrength: "named", tell: "auto" },
   };
   yield { name: "set-notices", by, notices: noticesOf(defaultConfig) };

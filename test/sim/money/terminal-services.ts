@@ -122,6 +122,7 @@ export function startTerminal(site: World, devices: Devices, parts: BoxParts): v
     ...core,
     titleOf: () => "Coins",
     nameOf: String,
+    beginVisit: () => visits.beginAtTerminal("en"),
     beforeCredit: (user) => walkUpVisits.begin(user),
   });
   devices.coins.connect(payments.cash("coins", name), parts);

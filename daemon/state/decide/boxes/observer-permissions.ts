@@ -4,7 +4,7 @@
 
 import { isUser } from "#domain/access/actor.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { findProvenStanding } from "#state/access/session-proof.ts";
+import { findProvenStanding, refuseUnproven } from "#state/access/session-proof.ts";
 import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -28,7 +28,7 @@ export function checkObserverAuthority(
   // Operators' roles are checked afterwards, in `daemon/state/decide/access/operator-permissions.ts`.
   const isAllowed =
     standing === "staff" || (standing === "person" && requirement === "person" && isOwn(command, view));
-  return isAllowed ? undefined : refuse("browser-needed");
+  return isAllowed ? undefined : refuseUnproven(view, view.stamp.session);
 }
 
 const isOwn = (command: Command, view: View): boolean =>

@@ -82,7 +82,9 @@ test("a user enrols a card by tapping it at the chosen reader and confirming", a
     requestApi(endpoint, "POST", "/api/v1/me/cards/reading", { body: { terminal } });
   assert.equal((await begin(ann, "nowhere")).json.code, "no-such-thing");
   assert.equal((await begin(ann, "hall")).status, 200);
-  assert.equal((await begin(ben, "hall")).json.code, "still-in-use");
+  const { code, detail } = (await begin(ben, "hall")).json;
+  assert.equal(code, "still-in-use");
+  assert.match(detail, /adding a card|ajoute une carte/);
   assert.equal(
     (await requestApi(ann, "POST", "/api/v1/me/cards", { body: {} })).json.code,
     "no-such-thing",

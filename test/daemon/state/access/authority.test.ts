@@ -122,7 +122,7 @@ test("the cluster refuses a session from a non-voting box if it is another user'
   } as const;
   world.must({ name: "open-session", by: asAnn, user: ann, hash: "forged", address: "", agent: "" });
   world.session = "forged";
-  assert.deepEqual(world.execute(topUp), { refused: "browser-needed" });
+  assert.deepEqual(world.execute(topUp), { refused: "browser-needed", with: { openedAlone: 1 } });
   world.session = "of-amelie";
   const asAmelie = { kind: "user", name: "amelie" } as const;
   assert.deepEqual(
