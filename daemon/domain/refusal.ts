@@ -115,3 +115,7 @@ export const isStoreLimitRefusal = ({ refused }: Refusal): boolean => refused ==
  */
 export const refuseAsShared = (reason: "shared" | "wideRule" | "othersWaiting" = "shared"): Refusal =>
   refuse("account-authorization-failed", oneFact(reason, 1));
+
+/** A box gives these refusals without asking the cluster, so they say nothing of an earlier attempt. */
+export const isRefusedUnasked = (outcome: unknown): boolean =>
+  isRefusedAs(outcome, "box-cut-off", "box-quarantined", "box-shut-out");

@@ -5,7 +5,7 @@ import { mapUse, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
 import { sliceLifetimeMs } from "#domain/money/copier-slice.ts";
 import { money, zero } from "#domain/money/money.ts";
 import type { CopierTerms } from "#domain/printers/copier.ts";
-import { isRefusedAs } from "#domain/refusal.ts";
+import { isRefusedUnasked } from "#domain/refusal.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import { priceUnbookedPages, sumQuotaUse } from "./allowed-functions.ts";
 import type { Slice, UnbookedPages } from "./copier-state-file.ts";
@@ -128,7 +128,7 @@ export class SliceKeeper {
     if (slice.made > 0 || slice.offered || slice.capped || this.#isRecorded(slice)) await this.#record(slice);
     try {
       const outcome = await accounting.execute({ name: "reserve-copies", by, copier: copier.name, ...slice });
-      return !isRefusedAs(outcome, "box-cut-off");
+      return !isRefusedUnasked(outcome);
     } catch (error) {
       await this.#record(slice);
       log.info("money for copies is reserved later", { copier: copier.name, error });

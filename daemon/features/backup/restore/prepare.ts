@@ -137,7 +137,8 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     // Delete all browser sessions, so that one revoked after the backup (a lost phone, say) is not revived.
     // A takeover loses none, and its administrator may not get in again until a lost secret is entered.
     if (!backup.about?.isTakeover) await deleteKeysUnder(store, "/q/session/");
-    await endCopierSlices(store);
+    // A takeover's state is the present, in which a slice may cover copies that are not booked yet.
+    if (!backup.about?.isTakeover) await endCopierSlices(store);
     await pauseNightlyBackups(store);
     await keepFileSettings(store);
     if (backup.about && !backup.about.isTakeover) await recordOwnBackup(store, backup.about.madeAt);

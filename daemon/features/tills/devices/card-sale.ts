@@ -14,6 +14,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { randomDigits } from "#features/people/index.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { CardSale, CashFile } from "./device-state-file.ts";
+import { requireAnswer } from "./interrupted.ts";
 
 export interface CardSalesParts extends Pick<Core, "clock" | "random" | "log"> {
   readonly file: Pick<CashFile, "record" | "change">;
@@ -184,17 +185,18 @@ export class CardSales {
   ): Promise<SoldCard | Refusal> {
     const { log } = this.#parts;
     const paid = await this.#pay(sale, -1);
+    if (!shouldDispense) requireAnswer(paid);
     if (isRefusal(paid)) {
       await this.#clearSale(false);
       return paid;
     }
     const card =
       (sale.failed ? undefined : sale.card) ?? (await this.#readCard(sale, controls, shouldDispense));
-    const sold = isRefusal(card) ? card : await this.#openAccount(sale.user, card);
+    const sold = isRefusal(card) ? card : requireAnswer(await this.#openAccount(sale.user, card));
     if (isRefusal(sold)) {
       // Mark the sale as failed before refunding, so that a card read later is not given to any user.
       await this.#parts.file.change((record) => ({ ...record, card: { ...sale, failed: true } }));
-      const refund = await this.#pay(sale, 1);
+      const refund = requireAnswer(await this.#pay(sale, 1));
       if (isRefusal(refund))
         log.warn("the price of a card that was not sold could not be paid back", { refused: refund.refused });
     }

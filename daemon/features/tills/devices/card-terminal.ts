@@ -8,7 +8,12 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CardPaymentRecord, CashRecord } from "./device-state-file.ts";
-import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
+import {
+  bookingRetryMs,
+  type CashlessParts,
+  reportInterruptedPayment,
+  requireAnswer,
+} from "./interrupted.ts";
 
 /** A card payment that is authorised but not yet captured or reverted. */
 export interface CardPayment {
@@ -191,18 +196,14 @@ export class CardTerminal {
 
   /** Reverses a payment's credit if it is still unspent, and returns whether that worked. */
   async #takeBack(record: CardPaymentRecord): Promise<boolean> {
-    const { accounting, by, till, title } = this.#parts;
+    const { accounting, by, till, title, file } = this.#parts;
     const payment = rowId(this.#id(record), 0);
-    return !isRefusal(
-      await accounting.execute({
-        name: "take-back",
-        by,
-        id: takeBackCommandId(payment),
-        till,
-        payment,
-        reason: title,
-      }),
-    );
+    const mark = (each: CardPaymentRecord): CardPaymentRecord =>
+      each.n === record.n ? { ...each, isTakeBackSent: true } : each;
+    await file.change((stored) => ({ ...stored, cards: (stored.cards ?? []).map(mark) }));
+    const id = takeBackCommandId(payment);
+    const outcome = await accounting.execute({ name: "take-back", by, id, till, payment, reason: title });
+    return !isRefusal(record.isTakeBackSent ? requireAnswer(outcome) : outcome);
   }
 
   #spendable(user: UserId): Money {

@@ -362,7 +362,12 @@ export class CashPoint {
 
   async #runHoppers(user: UserId, amount: Money): Promise<Money> {
     const { file, clock } = this.#parts;
-    const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
+    // An interrupted pay-out is settled by its hoppers' counts, which another person's coins would falsify.
+    const unsettled = file.record.waiting.flatMap((each) => (each.kind === "back" ? each.orders : []));
+    const hoppers = this.#workingHoppers.filter(
+      ({ name }) => !unsettled.some(({ hopper }) => hopper === name),
+    );
+    const orders = await planHopperOrders(hoppers, Math.floor((amount * 100) / currencyUnit));
     const sum = centsToMoney(sumBy(orders, (order) => order.cents * order.coins));
     if (sum === 0) return sum;
     const n = file.record.next;

@@ -8,7 +8,7 @@ import type { CommandId, TillName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
 import { maxCoinsPerHopper } from "#domain/printers/copy-offer.ts";
-import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { isRefusal, isRefusedUnasked } from "#domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 
 export interface CoinPayOutParts {
@@ -23,9 +23,6 @@ export interface CoinPayOutParts {
   readonly file: string;
   readonly hoppers: readonly Hopper[];
 }
-
-/** A box gives these without asking the cluster, so they say nothing of an earlier attempt. */
-const refusalsOfBox: readonly RefusalCode[] = ["box-cut-off", "box-quarantined", "box-shut-out"];
 
 /** Splits an amount across the hoppers, largest coins first. Unresponsive hoppers are skipped. */
 export async function planHopperOrders(
@@ -55,7 +52,7 @@ export async function payOutCoins(
 ): Promise<Money | undefined> {
   const id = `coin.${file}.${n}` as CommandId;
   const debit = await accounting.execute({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
-  if (isRefusal(debit)) return !shouldDispense && refusalsOfBox.includes(debit.refused) ? undefined : zero;
+  if (isRefusal(debit)) return !shouldDispense && isRefusedUnasked(debit) ? undefined : zero;
   let dispensedCents = 0;
   for (const { hopper: name, cents, coins, before } of orders) {
     const hopper = hoppers.find((each) => each.name === name);

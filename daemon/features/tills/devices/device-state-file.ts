@@ -49,6 +49,8 @@ const cardPayment = z.object({
    * the card reader.
    */
   stage: z.enum(["requested", "approved", "take", "revert"]).exactOptional(),
+  /** The box has asked to take the credit back, and that may have been booked. */
+  isTakeBackSent: z.literal(true).exactOptional(),
 });
 export type CardPaymentRecord = Stored<typeof cardPayment>;
 

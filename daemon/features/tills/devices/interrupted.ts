@@ -6,7 +6,7 @@ import type { Core } from "#core.ts";
 import type { CommandId, TillName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedUnasked } from "#domain/refusal.ts";
 import type { CashFile } from "./device-state-file.ts";
 
 /** Dependencies shared by card terminals and vending machines. */
@@ -29,6 +29,12 @@ export interface CashlessParts extends Pick<Core, "clock" | "log"> {
 
 /** Pause before a step that could not be booked is tried again. */
 export const bookingRetryMs = 5_000;
+
+/** For a step that may have been booked before. Throws unless the cluster has answered, so that it is tried again. */
+export function requireAnswer<Outcome>(outcome: Outcome): Outcome {
+  if (isRefusedUnasked(outcome)) throw new Error("a payment waits for the cluster");
+  return outcome;
+}
 
 /**
  * Adds a payment whose result the payment device never confirmed to the till's list of such payments. `at` is

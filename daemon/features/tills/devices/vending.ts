@@ -11,7 +11,12 @@ import { currencyUnit, money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { VendingSale } from "./device-state-file.ts";
-import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
+import {
+  bookingRetryMs,
+  type CashlessParts,
+  reportInterruptedPayment,
+  requireAnswer,
+} from "./interrupted.ts";
 
 export class VendingPoint {
   readonly #parts: CashlessParts;
@@ -89,27 +94,18 @@ export class VendingPoint {
       at: clock.now(),
     };
     await file.change((record) => ({ ...record, next: sale.n + 1, sale: { ...sale, outcome: "failed" } }));
-    const isPaid = await this.#debit(sale);
+    const isPaid = !isRefusal(await this.#book(sale, -1));
     await file.change(({ sale: _, ...record }) => (isPaid ? { ...record, sale } : record));
     return isPaid;
   }
 
-  /** Debits the buyer's account, idempotently. Returns false if the debit was refused. */
-  async #debit(sale: VendingSale): Promise<boolean> {
+  /** Debits the price (`sign` -1) or refunds it (`sign` 1). Idempotent. */
+  #book(sale: VendingSale, sign: 1 | -1): Promise<unknown> {
     const { accounting, by, soldAt } = this.#parts;
     const { user, amount, reason } = sale;
-    return !isRefusal(
-      await accounting.execute({
-        name: "adjust",
-        by,
-        id: this.#id(sale),
-        user,
-        amount: money(-amount),
-        reason,
-        own: true,
-        ...defined({ soldAt }),
-      }),
-    );
+    const id = `${this.#id(sale)}${sign > 0 ? ".back" : ""}` as CommandId;
+    const purchase = { by, id, user, amount: money(sign * amount), reason, ...defined({ soldAt }) };
+    return accounting.execute({ name: "adjust", ...purchase, own: true });
   }
 
   #setOutcome(outcome: VendingOutcome): Promise<void> {
@@ -147,21 +143,8 @@ export class VendingPoint {
    * been booked, so it is sent again before the refund. That is safe, because the debit is idempotent.
    */
   async #refund(sale: VendingSale): Promise<boolean> {
-    const { accounting, by, soldAt } = this.#parts;
-    const { user, amount, reason } = sale;
-    if (!(await this.#debit(sale))) return true;
-    return !isRefusal(
-      await accounting.execute({
-        name: "adjust",
-        by,
-        id: `${this.#id(sale)}.back` as CommandId,
-        user,
-        amount,
-        reason,
-        own: true,
-        ...defined({ soldAt }),
-      }),
-    );
+    if (isRefusal(requireAnswer(await this.#book(sale, -1)))) return true;
+    return !isRefusal(requireAnswer(await this.#book(sale, 1)));
   }
 
   #id({ n }: VendingSale): CommandId {

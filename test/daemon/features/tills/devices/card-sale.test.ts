@@ -6,7 +6,7 @@ import type { Accounting } from "#accounting.ts";
 import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { Visits } from "#features/people/visits.ts";
 import { CardSales, cardReadTimeoutMs } from "#features/tills/devices/card-sale.ts";
 import type { CashRecord } from "#features/tills/devices/device-state-file.ts";
@@ -35,6 +35,8 @@ class DispenserTerminal {
   given = 0;
   /** If true, the reader reads a dispensed card. */
   reads = true;
+  /** If true, the box is cut off from the moment at which a card has come out. */
+  losesLink = false;
   /** Number of steps left before the simulated kill. */
   left = Number.POSITIVE_INFINITY;
   /** Counts restarts, so that a killed process can do nothing more. */
@@ -57,7 +59,10 @@ class DispenserTerminal {
     const shared = {
       accounting: partial<Accounting>({
         query: accounting.query.bind(accounting),
-        execute: (command) => around(() => accounting.execute(command)),
+        execute: (command) =>
+          around(async () =>
+            this.losesLink && this.given > 0 ? refuse("box-cut-off") : accounting.execute(command),
+          ),
       }),
       secrets,
       clock: this.clock,
@@ -259,4 +264,19 @@ test("a crash at any step of a card sale creates at most one account and loses n
     }
   assert.ok(accounts > 0 && accounts < kills);
   t.diagnostic(`killed ${kills} times: ${accounts} accounts, and the money of the others is there`);
+});
+
+test("a card that comes out as the link fails gets its account when the box is connected again", async () => {
+  const terminal = new DispenserTerminal();
+  const sales = terminal.start();
+  const user = await beginSale(sales);
+  terminal.pay(user);
+  terminal.losesLink = true;
+  await assert.rejects(sales.sell(user), /waits for the cluster/);
+  terminal.losesLink = false;
+  await terminal.pass();
+  assert.deepEqual(
+    [terminal.users().map(({ cards }) => cards.length), terminal.creditOf(user), terminal.disk.card],
+    [[1], paid - price, undefined],
+  );
 });

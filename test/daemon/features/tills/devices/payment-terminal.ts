@@ -6,6 +6,7 @@ import type { Closable, Driver, Timers } from "#devices/driver-interface.ts";
 import type { DeviceFault } from "#devices/faults.ts";
 import type { CommandId, TillName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
 import type { CashRecord } from "#features/tills/devices/device-state-file.ts";
 import type { CashlessParts } from "#features/tills/devices/interrupted.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
@@ -30,6 +31,8 @@ export class PaymentTerminal {
   stepsLeft = Number.POSITIVE_INFINITY;
   /** If true, accounting commands throw, as they do when the box has lost contact with its cluster. */
   isCutOff = false;
+  /** If true, commands are refused without being sent, as they are once the box knows that it is cut off. */
+  isAlone = false;
   readonly #adapter: MdbAdapter | undefined;
   #generation = 0;
   #commands = 0;
@@ -60,7 +63,10 @@ export class PaymentTerminal {
         step(() => void (hall.disk = structuredClone(change(hall.disk)))),
     };
     const propose: Accounting["execute"] = (command) =>
-      step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.execute(command)));
+      step(() => {
+        if (this.isCutOff) return Promise.reject(new Error("cut off"));
+        return this.isAlone ? Promise.resolve(refuse("box-cut-off")) : accounting.execute(command);
+      });
     return {
       file: partial(file),
       accounting: { query: accounting.query.bind(accounting), execute: propose },

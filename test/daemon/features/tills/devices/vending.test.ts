@@ -68,6 +68,19 @@ for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
     assert.deepEqual([hall.credit, hall.disk.sale], [500, undefined]);
   });
 
+test("a vending sale that fails during an outage is refunded when the box is connected again", async () => {
+  const hall = await new VendingFixture().start();
+  hall.machine.outcome = undefined;
+  await hall.buy();
+  hall.isAlone = true;
+  hall.machine.finish("failure");
+  await hall.pass(300);
+  assert.equal(hall.credit, 420);
+  hall.isAlone = false;
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, hall.disk.sale], [500, undefined]);
+});
+
 test("a purchase that the vending machine cancels while the account is being debited is not approved", async () => {
   const hall = await new VendingFixture().start();
   hall.point.visit(user);
