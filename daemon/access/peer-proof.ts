@@ -33,3 +33,9 @@ export function mayPeerActFor(
     isSessionOfCurrentStay(session, person)
   );
 }
+
+/** Returns what this box shows another of a person's token. A voter needs none, and the other box may be stolen. */
+export const tokenForPeers = (
+  { accounting, box }: Pick<Parts, "accounting"> & { readonly box: BoxId },
+  token: string,
+): string => (accounting.query({ name: "box", id: box })?.role === "observer" ? token : "");

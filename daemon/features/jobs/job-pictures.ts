@@ -1,5 +1,5 @@
 // Shows a person the pages of their waiting document, at whichever box took it.
-import { mayPeerActFor } from "#access/peer-proof.ts";
+import { mayPeerActFor, tokenForPeers } from "#access/peer-proof.ts";
 import type { ClusterAccess } from "#boxes/engine.ts";
 import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { JobId } from "#domain/ids.ts";
@@ -52,7 +52,11 @@ export async function readJobPicture(
   const others = findOtherBoxes(context, job);
   if (!others) return readOwnPicture(context, job, page, signal);
   return others.peers
-    .call(job.spoolBox, path, { body: { job: job.id, page, shown }, signal, timeoutMs })
+    .call(job.spoolBox, path, {
+      body: { job: job.id, page, shown: tokenForPeers(context, shown) },
+      signal,
+      timeoutMs,
+    })
     .then((reply) => reply.json<{ png?: string }>())
     .then(({ png }) => (png === undefined ? undefined : Buffer.from(png, "base64")))
     .catch(() => undefined);

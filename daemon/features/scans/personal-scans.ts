@@ -1,7 +1,7 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 
-import { mayPeerActFor } from "#access/peer-proof.ts";
+import { mayPeerActFor, tokenForPeers } from "#access/peer-proof.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
@@ -95,12 +95,15 @@ export class PersonalScans {
   async list(user: UserId, browserToken = ""): Promise<UserScans> {
     const answers = await Promise.all(
       this.#reachableBoxes().map((box) =>
-        this.#callPeer<UserScans>(box, listPath, { user }, { shown: browserToken }).catch(
-          (error: unknown): UserScans => {
-            this.#parts.log.warn("a box did not tell its scans", { box, error });
-            return { scans: [], unclaimed: [], mayWaitAtDesk: false };
-          },
-        ),
+        this.#callPeer<UserScans>(
+          box,
+          listPath,
+          { user },
+          { shown: tokenForPeers(this.#parts, browserToken) },
+        ).catch((error: unknown): UserScans => {
+          this.#parts.log.warn("a box did not tell its scans", { box, error });
+          return { scans: [], unclaimed: [], mayWaitAtDesk: false };
+        }),
       ),
     );
     const all = [this.#listHere(user), ...answers];
@@ -121,7 +124,7 @@ export class PersonalScans {
         box,
         actPath,
         { user, scan: id },
-        { shown: browserToken, act },
+        { shown: tokenForPeers(this.#parts, browserToken), act },
       ).catch(() => localResult);
       if (!isRefusal(remoteResult) || remoteResult.refused !== "no-such-thing") return remoteResult;
     }
@@ -139,7 +142,11 @@ export class PersonalScans {
     const local = this.#findOwnScan(user, id);
     if (local) return { scan: local, document: this.#parts.scans.read(id) };
     for (const box of this.#reachableBoxes()) {
-      const request = { query: { user, scan: id }, body: { shown: browserToken }, timeoutMs: peerTimeoutMs };
+      const request = {
+        query: { user, scan: id },
+        body: { shown: tokenForPeers(this.#parts, browserToken) },
+        timeoutMs: peerTimeoutMs,
+      };
       const response = await this.#parts.others?.peers
         .call(box, documentPath, request)
         .catch(() => undefined);

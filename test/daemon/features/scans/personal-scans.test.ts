@@ -25,7 +25,7 @@ async function* bytes(text: string): AsyncGenerator<Uint8Array> {
 /**
  * Sets up two connected boxes: one with a vote in the cluster, which has a scan of Ann's, and one without.
  */
-function setUpBoxes(session: object) {
+function setUpBoxes(session: object, at: BoxId = branch, sent: unknown[] = []) {
   const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
   const ask = ({ name, id }: { name: string; id?: string }): unknown => {
     if (name === "boxes") return [{ id: office }, { id: branch, role: "observer" }];
@@ -41,6 +41,7 @@ function setUpBoxes(session: object) {
     const peers: DocumentPeers = {
       serve: (path, handler) => void served.set(`${box} ${path}`, handler),
       call: async (to, path, { query = {}, body = {} }) => {
+        sent.push(body);
         const call = {
           node: box,
           query: new URLSearchParams(query),
@@ -75,9 +76,15 @@ function setUpBoxes(session: object) {
       log: createLog({ level: "error" }),
     } as unknown as PersonalScansParts);
   };
-  const [, there] = [open(office), open(branch)];
-  return there;
+  const [voter, observer] = [open(office), open(branch)];
+  return at === office ? voter : observer;
 }
+
+test("a voter asks other boxes for a person's scans without showing them the session's token", async () => {
+  const sent: unknown[] = [];
+  assert.equal((await setUpBoxes({}, office, sent).list(ann, "token")).scans.length, 1);
+  assert.deepEqual(sent, [{ shown: "" }]);
+});
 
 test("a non-voting box can fetch a user's scans from other boxes only with that user's session", async () => {
   const there = setUpBoxes({});
