@@ -28,33 +28,20 @@ export async function submitTestPrint(
   });
   if (isRefusal(job)) return job;
   const refusal = await context.refundTest({ job: job.id, reason: title, by });
-  if (refusal?.refused !== "box-cut-off") {
-    if (refusal) context.log.warn("test print not refunded", { job: job.id, refused: refusal.refused });
-    return job;
-  }
-  await deleteTestPrint(context, job.id);
-  return refusal;
+  if (refusal) context.log.warn("test print not refunded", { job: job.id, refused: refusal.refused });
+  return job;
 }
-
-const deleteTestPrint = ({ accounting, box }: FirstRunContext, job: JobId): Promise<unknown> =>
-  accounting.execute({
-    name: "cancel-job",
-    by: { kind: "box", name: box },
-    job,
-    reason: defaultDeletionReason,
-  });
 
 const pollMs = 100;
 const pricingTimeoutMs = 60_000;
 
 /** Prints the test once it is priced. If that is refused, the job is deleted, so that nothing is left waiting. */
 export async function releaseTestPrint(
-  context: FirstRunContext,
+  { accounting, clock, release, box }: FirstRunContext,
   job: JobId,
   printer: PrinterName,
   by: Actor,
 ): Promise<Refusal | undefined> {
-  const { accounting, clock, release } = context;
   const until = clock.monotonic() + pricingTimeoutMs;
   // An uploaded job reaches the state a moment after the upload has answered.
   const isBeingPriced = (): boolean => {
@@ -67,6 +54,7 @@ export async function releaseTestPrint(
   // A direct or tracked queue may have released the job first.
   const isReleased = live ? !isHeld(live) : accounting.query({ name: "ended-job", id: job })?.impressions;
   if (!isRefusal(outcome) || isReleased) return undefined;
-  await deleteTestPrint(context, job);
+  const byBox = { kind: "box", name: box } as const;
+  await accounting.execute({ name: "cancel-job", by: byBox, job, reason: defaultDeletionReason });
   return outcome;
 }

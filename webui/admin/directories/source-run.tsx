@@ -179,14 +179,14 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
           {say("source.brake.hint")} {say("source.brake.credit")}
         </Text>
         {left && <NameList {...left} />}
-        <AtMainBox act="directory-run">
-          <Group gap="xs">
-            {!left && <ActionButton action={preview}>{say("source.brake.who")}</ActionButton>}
+        <Group gap="xs">
+          {!left && <ActionButton action={preview}>{say("source.brake.who")}</ActionButton>}
+          <AtMainBox act="directory-run">
             <ActionButton action={confirmClosure} c="var(--quoin-danger)">
               {say("source.brake.yes", { n: leavers })}
             </ActionButton>
-          </Group>
-        </AtMainBox>
+          </AtMainBox>
+        </Group>
         <ProblemNotice error={preview.error ?? confirmClosure.error} />
       </Stack>
     </Alert>

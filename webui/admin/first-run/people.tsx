@@ -13,7 +13,7 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload } from "../parts/lists/list-upload.tsx";
-import { AtMainBox } from "../parts/main-box.tsx";
+import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 import { SchoolGroupsContext } from "../parts/school-groups.ts";
 import { SlipsForm, SlipsGiven } from "../parts/slips-form.tsx";
 import { AddAccountForm } from "../people/add-account.tsx";
@@ -24,22 +24,22 @@ import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
 export function PeopleStep(props: StepProps) {
+  const { say } = useWords();
+  const isElsewhere = useIsElsewhere();
   const { data: sources, error } = useQuery(sourcesQuery);
   const [way, setWay] = useState<"directory" | "list">();
   if (!sources) return <Pending error={error} height={320} />;
   const isStaffOnly = placePresets[props.choice.kind].audience === "none";
   const [source] = sources;
-  return (way ?? (source ? "directory" : "list")) === "directory" ? (
-    <AtMainBox act="directory-run">
-      <DirectoryStep
-        source={source}
-        isStaffOnly={isStaffOnly}
-        back={() => setWay("list")}
-        next={props.next}
-      />
-    </AtMainBox>
+  if ((way ?? (source ? "directory" : "list")) === "list")
+    return <ListsStep {...props} isStaffOnly={isStaffOnly} connect={() => setWay("directory")} />;
+  const back = (): void => setWay("list");
+  return isElsewhere("directory-run") ? (
+    <WizardStep title={say("first-run.directory")} back={back} skip={props.next}>
+      <AtMainBox act="directory-run" />
+    </WizardStep>
   ) : (
-    <ListsStep {...props} isStaffOnly={isStaffOnly} connect={() => setWay("directory")} />
+    <DirectoryStep source={source} isStaffOnly={isStaffOnly} back={back} next={props.next} />
   );
 }
 

@@ -14,7 +14,16 @@ test("a reader profile that another box uses is removed only after that box", as
   };
   Object.assign(deps, { sharedSettings: { state } });
   const remove = () => removeReaderProfile(deps, "office", operator);
-  assert.deepEqual(await remove(), { refused: "still-in-use", with: { kind: "terminal", name: "loft" } });
+  assert.deepEqual(await remove(), {
+    refused: "still-in-use",
+    with: {
+      kind: "terminal",
+      name: "loft",
+      titles: "loft",
+      removedKind: "reader-profile",
+      removed: "office",
+    },
+  });
   setBox("attic", { removed: { at: 1, reason: "dead" } });
   assert.partialDeepStrictEqual(await remove(), { refused: "no-such-thing" });
 });
