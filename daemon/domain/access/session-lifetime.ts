@@ -22,6 +22,8 @@ export interface BrowserSession {
    * Set to a non-voting box if only that box verified the password. No other box then accepts the session.
    */
   readonly onlyAt?: BoxId;
+  /** For a visit that an observer began. Only that observer may turn it into a sold card, or close it. */
+  readonly begunAt?: BoxId;
   /** The identity provider at which the user signed in; `ticket` is the hash of its session id. */
   readonly provider?: ProviderName;
   readonly ticket?: string;

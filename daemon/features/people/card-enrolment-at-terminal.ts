@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { type ActingBox, actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
-import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { BoxId, TerminalName, UserId } from "#domain/ids.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
@@ -51,14 +51,18 @@ const addShownCard: VoterAct<BindingParts, NewCard, User> = {
     const { number, replace } = request;
     const user = parts.accounting.query({ name: "user", id: request.user });
     if (!user) return refuse("sign-in-failed");
-    const proven = from === parts.box ? user : await checkProof(parts, user, request);
+    const proven = from === parts.box ? user : await checkProof(parts, user, request, from);
     if (isRefusal(proven)) return proven;
     if (proven.id !== user.id) return refuse("sign-in-failed");
     return addCard(parts, user, actorOfUser("user", user), { number, replace });
   },
 };
 
-async function checkProof({ signIn }: BindingParts, user: User, { proof, terminal }: NewCard) {
+async function checkProof({ accounting, signIn }: BindingParts, user: User, card: NewCard, from: BoxId) {
+  const { proof } = card;
+  // Failures are counted by terminal, so an invented name must not begin a new count.
+  const terminal =
+    accounting.query({ name: "terminal", terminal: card.terminal as TerminalName })?.name ?? from;
   if ("pin" in proof) return signIn.checkPin(user, proof.pin, terminal);
   if ("login" in proof) return signIn.byPasswordOrPin(proof.login, proof.secret, terminal);
   // A code is not enough for a user who has a PIN.

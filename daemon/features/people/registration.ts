@@ -18,7 +18,7 @@ import { isLogin, normalizeEmail, normalizeLogin } from "#domain/people/login.ts
 import { mailboxOf } from "#domain/people/mailbox.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { dayMs } from "#domain/time-units.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
 import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
@@ -53,6 +53,7 @@ interface EncryptedRequest extends RegistrationRequest {
 const codeDigits = 6;
 /** How long a code is valid: enough to find the email even in a spam folder. */
 const codeValidityMs = 30 * 60_000;
+const maxWrongCodesPerHour = 100;
 
 /** A step of the form, with the browser's network address and language. */
 interface Step<Body> {
@@ -67,6 +68,8 @@ const stepOf = <Body>(body: z.ZodType<Body>): z.ZodType<Step<Body>> =>
 export class Registration {
   readonly #parts: RegistrationParts;
   readonly #tries: SignInAttempts;
+  /** When each observer passed on a wrong code. Unlike the stored counts, these cannot be cleared by a stolen one. */
+  readonly #wrongCodes = new Map<BoxId, readonly number[]>();
   readonly #beginning: VoterAct<ActingBox, Step<RegistrationRequest>, { readonly token: string }> = {
     path: "begin-registration",
     request: stepOf(registrationRoutes["POST /api/v1/registration"].body),
@@ -75,7 +78,7 @@ export class Registration {
   readonly #finishing: VoterAct<ActingBox, Step<RegistrationProof>, User> = {
     path: "finish-registration",
     request: stepOf(registrationRoutes["POST /api/v1/registration/confirmation"].body),
-    carryOut: (_, step) => this.#finish(step),
+    carryOut: (_, step, from) => this.#finish(step, from),
   };
 
   constructor(parts: RegistrationParts) {
@@ -160,15 +163,18 @@ export class Registration {
     return { token: (await this.#openCipher()).encrypt(JSON.stringify(sealed)) };
   }
 
-  async #finish({ body, address, language }: Step<RegistrationProof>): Promise<User | Refusal> {
+  async #finish({ body, address, language }: Step<RegistrationProof>, from: BoxId): Promise<User | Refusal> {
     const { token, code, password } = body;
     const { accounting, secrets, config, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
     const request = await this.#decryptRequest(token);
     if (!request) return refuse("registration-over");
+    const isRight = request.code !== "" && code === request.code;
+    const locked = from === this.#parts.box ? undefined : this.#countCodeOf(from, isRight);
+    if (locked) return locked;
     const count = countOfUnknown(secrets, `registration ${mailboxOf(request.email)}`);
     const right = await this.#tries.attempt([count], { way: "web", proof: "code", address }, () =>
-      request.code !== "" && code === request.code ? true : undefined,
+      isRight ? true : undefined,
     );
     if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("registration-code") : right;
     const { login, name, email } = request;
@@ -197,6 +203,15 @@ export class Registration {
     });
     if (isRefusal(created)) return created.refused === "command-conflict" ? taken : created;
     return accounting.execute({ name: "change-user", by, user, change: { password: hash, language } });
+  }
+
+  #countCodeOf(observer: BoxId, isRight: boolean): Refusal | undefined {
+    const now = this.#parts.clock.now();
+    const recent = this.#wrongCodes.get(observer)?.filter((at) => now - at < hourMs) ?? [];
+    if (recent.length >= maxWrongCodesPerHour)
+      return refuse("locked", { until: Math.min(...recent) + hourMs });
+    this.#wrongCodes.set(observer, isRight ? recent : [...recent, now]);
+    return undefined;
   }
 
   #isAccepted(email: string): boolean {

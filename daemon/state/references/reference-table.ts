@@ -316,7 +316,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/card/": { fields: { user: person, setWith: limit } },
   // Trust was given between two accounts, so it ends when one of them is joined to another.
   "/q/delegation/": { fields: { from: person, to: person } },
-  "/q/session/": { fields: { user: person, provider: "own-command", onlyAt: box } },
+  "/q/session/": { fields: { user: person, provider: "own-command", onlyAt: box, begunAt: box } },
   "/q/api-keys": { fields: { makers: person } },
   "/q/recovery": { fields: { written: person, stick: person } },
   "/q/box/": { fields: { id: "own-name", standIn: box, replaces: "history", replacedBy: "history" } },

@@ -28,12 +28,12 @@ export function isMachineSale(command: Command, view: View): boolean {
   return /^card-\d+$/.test(command.login) && isWalkUp(view, command.user, paid);
 }
 
-/** Says whether a user is a visit that began at a terminal, and whose balance lies between nothing and `most`. */
+/** Says whether a user is a visit that began at a terminal of the sender, and whose balance lies between nothing and `most`. */
 function isWalkUp(view: View, user: UserId, most: number): boolean {
   const visit = view.get(keys.user(user))?.visit;
   const balance = view.get(keys.account(userAccount(user)))?.balance ?? 0;
   const session = visit === undefined ? undefined : view.get(keys.session(visit));
-  const isAtTerminal = session?.user === user && session.address === "" && session.onlyAt === undefined;
+  const isAtTerminal = session?.user === user && session.address === "" && session.begunAt === view.box;
   return isAtTerminal && balance >= 0 && balance <= most;
 }
 

@@ -131,8 +131,12 @@ test("an observer gives a card to a terminal's visit that holds only its own coi
   const close = (id: UserId): string => send({ name: "close-user", by, user: id, jobs: [], reason: "ended" });
   const [buyer, onPhone, leaver] = [begin("buyer", ""), begin("phone", "192.0.2.7"), begin("leaver", "")];
   pay(buyer, 2_000, "cash");
+  const observer = world.from;
+  world.from = box;
+  const atVoter = begin("other", "");
+  world.from = observer;
   const forged = [
-    ...[user, onPhone, amelie].flatMap((id) => [sell(id), close(id)]),
+    ...[user, onPhone, atVoter, amelie].flatMap((id) => [sell(id), close(id)]),
     sell(buyer, "head"),
     close(buyer),
   ];
