@@ -15,7 +15,7 @@ import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { addCard } from "../access/credentials.ts";
-import { countObserverTakings } from "../boxes/observers.ts";
+import { countObserverTakings, isObserverBox } from "../boxes/observers.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
