@@ -120,7 +120,7 @@ test("a reading during a calibration print does not count its pages as unexplain
 });
 
 test("pages that are counted while the box is cut off are logged only once its ledger can have their jobs", async (t) => {
-  const { state, note, seen } = await setUpCounter(t);
+  const { state, pages, note, seen } = await setUpCounter(t);
   note(500);
   state.cutOff = true;
   note(520);
@@ -128,4 +128,5 @@ test("pages that are counted while the box is cut off are logged only once its l
   state.cutOff = false;
   note(520);
   assert.deepEqual(seen(), [[20, 0]]);
+  await pages.close();
 });
