@@ -28,7 +28,8 @@ import type { JobPlace } from "./routes/jobs.ts";
 
 /**
  * Lists a job's printers, best first. First come those that can print the job now and exactly as
- * requested: those of this box's site, then the others, each cheapest first. Printers that cannot print the job come last, each with the reason.
+ * requested: those of this box's site, then the others, each cheapest first. Printers that cannot print the job
+ * come last, each with the reason.
  */
 export function printersForJob(
   core: Core,

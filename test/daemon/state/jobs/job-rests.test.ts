@@ -446,6 +446,7 @@ test("the print room's estimate for a jammed job's unprinted part charges bindin
     printers: [],
     "job-printers": [],
     "explain-releases": [],
+    "sites-with-boxes": [],
   };
   const core = { accounting: { query: ({ name }: { name: string }) => answers[name] } } as unknown as Core;
   assert.equal(buildOrderView(core, order, "en")?.estimate, 24_000);
