@@ -4,7 +4,6 @@
 import type { Config } from "#config/index.ts";
 import type { Accounting, BoxAccounting } from "./accounting.ts";
 import type { LedgerReader } from "./books/ledger-reader.ts";
-import type { VoterActs } from "./boxes/voters/voter-acts.ts";
 import type { BoxRole } from "./domain/boxes/box.ts";
 import type { CutOff } from "./domain/boxes/offline-status.ts";
 import type { BoxId, UserId } from "./domain/ids.ts";
@@ -21,6 +20,7 @@ import type { Guard } from "./runtime/outgoing/address-guard.ts";
 import type { HttpClient } from "./runtime/outgoing/http-client.ts";
 import type { Random } from "./runtime/random.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
+import type { VoterActs } from "./runtime/voter-act.ts";
 import type { BoxSettings } from "./settings/layered-settings.ts";
 import type { SharedSettings } from "./settings/shared-settings.ts";
 import type { OperatorScope } from "./state/queries/query-table.ts";

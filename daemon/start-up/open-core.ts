@@ -15,7 +15,7 @@ import { LedgerRepair } from "#boxes/ledger/ledger-repair.ts";
 import { startLedgerReplication } from "#boxes/ledger/ledger-replication-timer.ts";
 import { createCutOffStatus, type EngineAccess, openEngineAccess } from "#boxes/offline-adapter.ts";
 import { followOtherClocks } from "#boxes/other-clocks.ts";
-import { VoterActs } from "#boxes/voters/voter-acts.ts";
+import { ClusterVoterActs } from "#boxes/voters/voter-acts.ts";
 import type { StartupCore } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
@@ -158,7 +158,12 @@ function openVoterActs(
   if (!clustered) return {};
   const isCutOff = (): boolean => link().cutOffSince !== undefined;
   return {
-    voterActs: new VoterActs({ ...parts, cluster: clustered, isObserver: role === "observer", isCutOff }),
+    voterActs: new ClusterVoterActs({
+      ...parts,
+      cluster: clustered,
+      isObserver: role === "observer",
+      isCutOff,
+    }),
   };
 }
 

@@ -321,10 +321,10 @@ const startupRules: readonly IForbiddenRuleType[] = [
       "Only daemon/main.ts starts a box, because it handles signals and exit codes. Start `main.ts run` as a process instead.",
     // box-host.ts is the process that runs the boxes of end-to-end tests. The bench reads the processor time
     // of each turn of a box's event loop, which it can do only in the box's own process. The test of school
-    // years gives the box a clock of its own, and that of the tour looks inside the box.
+    // years gives the box a clock of its own, and the walk and the test of the tour look inside the box.
     from: {
       pathNot:
-        "^(daemon/main|test/e2e/support/box-host|test/bench/overview|test/bench/university/tiny-campus|test/daemon/school-years\\.test|test/e2e/product/tour\\.test)\\.ts$",
+        "^(daemon/main|test/e2e/support/box-host|test/walk/walked-box|test/bench/overview|test/bench/university/tiny-campus|test/daemon/school-years\\.test|test/e2e/product/tour\\.test)\\.ts$",
     },
     to: { path: "^daemon/box\\.ts$", ...valuesOnly },
   },

@@ -1,9 +1,6 @@
-// The one way for an observer to have something done that the voters would not take its word for. It hands over the
-// request with the person's proof, and a voter checks that proof and carries the request out.
+// Carries voter acts (`daemon/runtime/voter-act.ts`) from an observer to a voter, and checks their caller there.
 import { createHmac, createSecretKey } from "node:crypto";
-import type { z } from "zod";
 import type { Accounting } from "#accounting.ts";
-import type { Actor } from "#domain/access/actor.ts";
 import { assert } from "#domain/bug.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
@@ -12,34 +9,9 @@ import type { Clock } from "#runtime/clock.ts";
 import { tokenHash } from "#runtime/crypto/secrets.ts";
 import { createTextCipher, type TextCipher } from "#runtime/crypto/text-encryption.ts";
 import type { Random } from "#runtime/random.ts";
+import type { VoterAct, VoterActs } from "#runtime/voter-act.ts";
 import { readCa } from "../keys/identity-files.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "./voter-calls.ts";
-
-export interface VoterAct<Context, Request, Answer> {
-  readonly path: string;
-  /** The sender may be a stolen box, so a voter takes only what fits. */
-  readonly request: z.ZodType<Request>;
-  /** Names the caller, if the proof is their session or API key. Without it, `carryOut` checks a proof itself. */
-  readonly callerOf?: (request: Request) => Actor;
-  /** `from` is the box at which the person asked. A request whose answer was lost may come a second time. */
-  readonly carryOut: (context: Context, request: Request, from: BoxId) => Promise<Answer | Refusal>;
-}
-
-export interface ActingBox {
-  readonly box: BoxId;
-  /** Absent at a box that works alone. */
-  readonly voterActs?: VoterActs;
-}
-
-/** Carries out an act: here, or at a voter if this box is an observer. */
-export function actAtVoter<Context, Request, Answer>(
-  act: VoterAct<Context, Request, Answer>,
-  context: NoInfer<Context> & ActingBox,
-  request: NoInfer<Request>,
-): Promise<Answer | Refusal> {
-  const { voterActs, box } = context;
-  return voterActs?.isObserver ? voterActs.forward(act, request) : act.carryOut(context, request, box);
-}
 
 interface VoterActParts {
   readonly cluster: Voters & { readonly peers: CallServer };
@@ -67,7 +39,7 @@ interface ActReply<Answer> {
 const timeoutMs = 7_000;
 const catchUp = { withinMs: 2_000, everyMs: 10 };
 
-export class VoterActs {
+export class ClusterVoterActs implements VoterActs {
   readonly #parts: VoterActParts;
 
   constructor(parts: VoterActParts) {
@@ -78,12 +50,10 @@ export class VoterActs {
     return this.#parts.isObserver;
   }
 
-  /** False while a box of the previous release, which knows no acts, could be asked. */
   get areAvailable(): boolean {
     return this.#parts.accounting.query({ name: "every-box-updated" });
   }
 
-  /** Lets observers ask this box for an act. Does nothing at an observer. */
   serve<Context, Request, Answer>(act: VoterAct<Context, Request, Answer>, context: NoInfer<Context>): void {
     const { cluster, accounting } = this.#parts;
     const answer = async (call: ActCall, from: BoxId): Promise<Answer | Refusal> => {
@@ -121,7 +91,6 @@ export class VoterActs {
     return refuse("box-cut-off");
   }
 
-  /** Returns a voter's cipher for texts that every voter can open, and that no observer can read or forge. */
   async openCipher(): Promise<TextCipher> {
     const { data, random } = this.#parts;
     const authority = await readCa(data);

@@ -4,7 +4,6 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { operatorShape } from "#access/operator-shape.ts";
-import { actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { StartupCore } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { JobId } from "#domain/ids.ts";
@@ -17,6 +16,7 @@ import { replaceFile } from "#runtime/files.ts";
 import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
+import { actAtVoter, type VoterAct } from "#runtime/voter-act.ts";
 
 const dueRefund = z.object({
   job: storedText<JobId>(),

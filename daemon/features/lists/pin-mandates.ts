@@ -3,13 +3,13 @@
 import { z } from "zod";
 import { operatorShape } from "#access/operator-shape.ts";
 import type { Accounting } from "#accounting.ts";
-import type { ActingBox, VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { storedText } from "#runtime/formats/json-file.ts";
+import type { ActingBox, VoterAct } from "#runtime/voter-act.ts";
 import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
 
 export interface MandateParts extends ActingBox {

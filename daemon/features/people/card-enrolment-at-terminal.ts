@@ -1,7 +1,6 @@
 // When an unknown card is tapped at a terminal, offers it to the user who signs in there right afterwards.
 // Once that user shows it again, the card is theirs on all boxes, and replaces their other cards unless they keep them.
 import { z } from "zod";
-import { type ActingBox, actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import type { BoxId, TerminalName, UserId } from "#domain/ids.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
@@ -10,6 +9,7 @@ import type { Message } from "#domain/reports/user-notification.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { storedText } from "#runtime/formats/json-file.ts";
+import { type ActingBox, actAtVoter, type VoterAct } from "#runtime/voter-act.ts";
 import { addCard, type CardParts } from "./cards.ts";
 
 /**

@@ -9,7 +9,6 @@ import {
   listAddressCounts,
   SignInAttempts,
 } from "#access/sign-in-rate-limit.ts";
-import { type ActingBox, actAtVoter, type VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { Config } from "#config/index.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
@@ -25,6 +24,7 @@ import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
 import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
+import { type ActingBox, actAtVoter, type VoterAct } from "#runtime/voter-act.ts";
 import { type Language, say } from "#words/index.ts";
 import { allLanguages } from "#words/languages.ts";
 import { registrationRoutes } from "./routes/registration.ts";

@@ -1,6 +1,5 @@
 // The API handlers of the terminals feature.
 
-import { actAtVoter } from "#boxes/voters/voter-acts.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { toCents } from "#domain/money/money.ts";
@@ -12,6 +11,7 @@ import { completeView } from "#http/complete-view.ts";
 import { refuseFields } from "#http/error-responses.ts";
 import type { Call, Handlers } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
+import { actAtVoter } from "#runtime/voter-act.ts";
 import { findTerminalBox } from "#settings/terminal-boxes.ts";
 import { cardFormText } from "#words/card-form.ts";
 import type { Language } from "#words/index.ts";

@@ -1,7 +1,6 @@
 // The receipt of a whole visit. Its key outlasts the visitor's session, perhaps in a shared browser, so all that is
 // worth money also takes the visit's code: reading its vouchers, and turning the unused rest into one.
 import { z } from "zod";
-import type { VoterAct } from "#boxes/voters/voter-acts.ts";
 import type { Core } from "#core.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -11,6 +10,7 @@ import { notFound } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
 import { giveRestAsVoucher, listVouchers } from "#features/people/index.ts";
 import { uuidv7 } from "#runtime/random.ts";
+import type { VoterAct } from "#runtime/voter-act.ts";
 import type { TerminalsContext } from "../service.ts";
 import { createVisitKey, readVisitKey } from "./links.ts";
 import { buildVisitReceipt, listVisitRows } from "./receipt.ts";

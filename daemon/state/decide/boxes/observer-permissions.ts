@@ -1,6 +1,6 @@
 // Limits which commands an observer is allowed to send. An observer's disk could be stolen, so on its own it
 // is trusted only with commands about jobs, cards, printers and its machines' change and sales. Any other
-// command must come with a user's browser session, opened by a voter, or be left to a voter (`voter-acts.ts`).
+// command must come with a user's browser session, opened by a voter, or be left to a voter (`voter-act.ts`).
 
 import { isUser } from "#domain/access/actor.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
