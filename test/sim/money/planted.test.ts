@@ -11,6 +11,8 @@ import { EventCounts } from "./events.ts";
 import { MoneySimulation } from "./simulation.ts";
 
 const maxSimulations = 100;
+/** A bug may take a dozen lives to show, on a machine that other tests keep busy. */
+const searchTimeoutMs = 15 * 60_000;
 /**
  * Bugs that take several simulations to show, or whose rule has a quicker one. Only the exhaustive test run
  * (`npm run sweeps`) searches for them.
@@ -50,7 +52,9 @@ for (const bug of bugs) {
     terminalDays: "needsTerminals" in moneyBugs[bug] ? 1 : 0,
     hasRestore: rule === "restores",
   };
-  test(`the money simulation reports rule ${rule} for a planted bug: ${bug}`, async (t) => {
+  test(`the money simulation reports rule ${rule} for a planted bug: ${bug}`, {
+    timeout: searchTimeoutMs,
+  }, async (t) => {
     for (let seed = 1; seed <= maxSimulations; seed++) {
       const { violations } = await new MoneySimulation({ seed, ...options }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));

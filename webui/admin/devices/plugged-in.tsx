@@ -120,9 +120,11 @@ export function usePluggedIn(places: readonly DevicePlace[]) {
     tilesOf: (place: DevicePlace): Tile[] => offers.flatMap(([at, tile]) => (at === place ? tile : [])),
     drawer: (
       <Aside title={opened?.name ?? say("devices.install")} close={close}>
-        <AtMainBox act={actOf(opened?.box)}>
-          {opened && <InstallForm key={aside.open} found={opened} places={places} install={install} />}
-        </AtMainBox>
+        {opened && (
+          <AtMainBox act={actOf(opened.box)}>
+            <InstallForm key={aside.open} found={opened} places={places} install={install} />
+          </AtMainBox>
+        )}
       </Aside>
     ),
   };
