@@ -4,7 +4,8 @@ import type { Site } from "./site.ts";
 import { type Action, type Answer, isDone, isRequest, Labels, type Request, type Step } from "./steps.ts";
 
 const stepsBetweenAudits = 150;
-const maxEvidenceLength = 900;
+const maxAuditTries = 4;
+const maxEvidenceLength = 1_500;
 
 export class Life {
   readonly site: Site;
@@ -55,20 +56,19 @@ export class Life {
     return answer;
   }
 
-  /** The box may finish some work between two readings. An audit counts only if the state stood still meanwhile. */
+  /**
+   * The box may finish some work between two readings, such as an erasure in its ledger. So a complaint counts only if
+   * a further audit makes it again, and the state stood still during that one.
+   */
   async audit(): Promise<void> {
     for (const [name, demand] of Object.entries(this.#demands))
-      for (let tries = 0; tries < 3 && demand.audit; tries++) {
+      for (let tries = 1; tries <= maxAuditTries && demand.audit; tries++) {
         const complaints: Parameters<Complain>[] = [];
         const { revision } = this.site.box.core.accounting;
         await demand.audit(this.site, (...complaint) => void complaints.push(complaint));
+        const isSteady = tries > 1 && revision === this.site.box.core.accounting.revision;
         // The log is read only once.
-        if (
-          complaints.length > 0 &&
-          name !== "no-bugs" &&
-          revision !== this.site.box.core.accounting.revision
-        )
-          continue;
+        if (complaints.length > 0 && name !== "no-bugs" && !isSteady) continue;
         for (const complaint of complaints) this.#complainAs(name)(...complaint);
         break;
       }

@@ -19,7 +19,7 @@ const usualNames = {
   contract: ["cards"],
   provider: ["campus"],
   scanner: ["flatbed"],
-  profile: ["reversed"],
+  profile: ["door-reader"],
 } as const;
 
 export type Kind = keyof typeof usualNames;

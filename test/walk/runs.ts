@@ -3,7 +3,6 @@ import { DeadlineError } from "#test/runner/deadline.ts";
 import type { Fault } from "./demand.ts";
 import { demands } from "./demands/index.ts";
 import type { Ground } from "./ground.ts";
-import { isKnown } from "./known-faults.ts";
 import { Life } from "./life.ts";
 import { shrink } from "./shrink.ts";
 import { type Place, Site } from "./site.ts";
@@ -42,7 +41,7 @@ async function live(
   return life;
 }
 
-/** With `goesOn`, a life does not stop at its first new fault. */
+/** With `goesOn`, a life does not stop at its first fault. */
 export const walkFromSeed = (
   conditions: Conditions,
   seed: number,
@@ -50,7 +49,7 @@ export const walkFromSeed = (
   goesOn = false,
 ): Promise<Life> =>
   live(conditions, async (life) => {
-    await new Walker(life, seed).walk(steps, goesOn ? () => true : isKnown);
+    await new Walker(life, seed).walk(steps, goesOn);
     await life.end();
   });
 

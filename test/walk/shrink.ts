@@ -21,7 +21,8 @@ export async function shrink(
   };
   const isIdle = (step: Step): boolean =>
     (isRequest(step) && isReading(step.route)) || (statuses.get(step.n) ?? 0) >= 400;
-  const isNamed = ({ n }: Step): boolean => JSON.stringify(steps).includes(`"<${n}.`);
+  const text = JSON.stringify(steps);
+  const isNamed = ({ n }: Step): boolean => text.includes(`"<${n}.`);
   await keepIfFailing(kept.filter((step) => step === steps.at(-1) || !isIdle(step) || isNamed(step)));
   for (let size = Math.ceil(kept.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
     for (let end = kept.length; end > 0; end -= size) {

@@ -26,11 +26,12 @@ const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
 const passed: Answer = { status: 200, json: {} };
 
 /**
- * A box ends its ledger readers when they have been idle. Starting them again after each leap would
- * take most of the walk's time, so their timers keep the machine's.
+ * Two timers keep the machine's time. A box ends its ledger readers when they have been idle, and starting them again
+ * after each leap would take most of the walk's time. And it reopens its copy of the state in a turn of the event loop
+ * of its own, whereas the walk's clock fires many timers in one.
  */
-const isReaderTimer = (ms: number): boolean =>
-  ms >= 10_000 && /books\/reading\.ts/.test(new Error().stack?.split("\n")[3] ?? "");
+const keepsRealTime = (ms: number): boolean =>
+  ms >= 5_000 && /books\/reading\.ts|local-replica-file\.ts/.test(new Error().stack?.split("\n", 5).join() ?? "");
 
 export class Site {
   readonly place: Place;
@@ -61,7 +62,7 @@ export class Site {
     const clock: Clock = {
       now: () => manual.now(),
       monotonic: () => manual.monotonic(),
-      after: (ms, act) => (isReaderTimer(ms) ? systemClock : manual).after(Math.max(1, Math.ceil(ms)), act),
+      after: (ms, act) => (keepsRealTime(ms) ? systemClock : manual).after(Math.max(1, Math.ceil(ms)), act),
       sleep: (ms, signal) => manual.sleep(Math.max(1, Math.ceil(ms)), signal),
       timeout: systemClock.timeout,
     };

@@ -6,7 +6,6 @@ import { parseArgs } from "node:util";
 import { minuteMs } from "#domain/time-units.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { prepareGround } from "./ground.ts";
-import { isKnown } from "./known-faults.ts";
 import type { Life } from "./life.ts";
 import { plants } from "./plants.ts";
 import { aimFromSeed, type Conditions, demandOf, replay, shrinkFault, walkFromSeed } from "./runs.ts";
@@ -27,6 +26,8 @@ const { values: options } = parseArgs({
     /** The most replays that are spent on shrinking a fault. */
     replays: { type: "string", default: "150" },
     replay: { type: "string" },
+    /** The name of the only demand that judges. */
+    only: { type: "string", default: "" },
     /** First replays the planted faults of the place, and fails if one is not found. */
     plants: { type: "boolean", default: false },
     /** Goes on after a fault, and reports each kind once. */
@@ -37,7 +38,11 @@ const { values: options } = parseArgs({
 });
 
 const recorded = options.replay && JSON.parse(readFileSync(options.replay, "utf8"));
-const conditions: Conditions = { ground: prepareGround(), place: (recorded?.at ?? options.at) as Place };
+const conditions: Conditions = {
+  ground: prepareGround(),
+  place: (recorded?.at ?? options.at) as Place,
+  only: options.only,
+};
 const reported = new Set<string>();
 const refusals = new Map<string, string>();
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -47,8 +52,7 @@ async function report(life: Life, name: string): Promise<void> {
   for (const fault of life.faults) {
     if (reported.has(fault.kind)) continue;
     reported.add(fault.kind);
-    say(`${isKnown(fault.kind) ? "known" : "FAULT"} ${fault.kind} (${name}, step ${fault.after})`);
-    if (isKnown(fault.kind)) continue;
+    say(`FAULT ${fault.kind} (${name}, step ${fault.after})`);
     process.exitCode = 1;
     const steps = await shrinkFault(conditions, life, fault, Number(options.replays));
     const file = join(tmpdir(), `quoin-walk-${name.replace(/\W+/g, "-")}-${reported.size}.json`);

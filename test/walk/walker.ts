@@ -59,11 +59,11 @@ export class Walker {
     this.#favourites = walkedRoutes.filter((route) => !isReading(route) && liked.includes(folderOf(route)));
   }
 
-  /** Stops at the first fault that is not `isKnown`. */
-  async walk(steps: number, isKnown: (kind: string) => boolean): Promise<void> {
+  /** Stops at the first fault, unless it `goesOn`. */
+  async walk(steps: number, goesOn: boolean): Promise<void> {
     const { life } = this;
     await furnish(this);
-    for (let move = 1; life.steps.length < steps && life.faults.every(({ kind }) => isKnown(kind)); move++) {
+    for (let move = 1; life.steps.length < steps && (goesOn || life.faults.length === 0); move++) {
       this.chance = new Chance(this.#seed * 100_003 + move);
       const isTurn = life.site.place === "cut-off" && move % movesBetweenCuts === firstCutMove;
       await (isTurn ? life.take({ link: life.site.isCut ? "healed" : "cut" }) : this.#move());

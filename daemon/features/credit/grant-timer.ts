@@ -24,7 +24,7 @@ export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>
  * Books the grants that are due, one batch of users at a time. Any voting box of the cluster may run this,
  * because each grant is booked only once, whichever box submits it.
  */
-export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
+async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
   if (accounting.query({ name: "box", id: box })?.role === "observer") return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
     const { users, next } = accounting.query({ name: "due-grants", limit: batchSize, ...defined({ after }) });
@@ -33,4 +33,14 @@ export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts
     if (next === undefined) return;
     after = next;
   }
+}
+
+/**
+ * A balance counts free credit from the moment it is due. Call this before reading a statement, so that its rows add
+ * up to that balance. A cut-off box cannot book, and shows the rows that it has.
+ */
+export async function bookBeforeStatement({ accounting, box, catchUp }: Core, user: UserId): Promise<void> {
+  if (!accounting.query({ name: "has-due-grants", user })) return;
+  await accounting.execute({ name: "book-grants", by: { kind: "box", name: box }, users: [user] });
+  await catchUp();
 }

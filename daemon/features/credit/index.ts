@@ -14,6 +14,7 @@ export {
 } from "./credit-booking.ts";
 export { buildCreditBreakdown, describeMovementReason } from "./credit-breakdown-view.ts";
 export { measureGroupJoin } from "./grant-approval-size.ts";
+export { bookBeforeStatement } from "./grant-timer.ts";
 export { handlers } from "./handlers.ts";
 export {
   chargesOfJob,

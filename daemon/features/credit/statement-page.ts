@@ -4,17 +4,19 @@ import { type RowId, userAccount } from "#domain/ids.ts";
 import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
+import { bookBeforeStatement } from "./grant-timer.ts";
 import type { ledgerRoutes, StatementRow } from "./routes/ledger.ts";
 import { actorName, jobDetailsOf, toStatementRows } from "./statement-view.ts";
 
 type StatementQuery = Call<(typeof ledgerRoutes)["GET /api/v1/ledger/statements/{login}"]>["query"];
 
-export function readStatementPage(
+export async function readStatementPage(
   core: Core,
   user: User,
   query: StatementQuery,
   language: Language,
-): { login: string; rows: StatementRow[]; next?: RowId } {
+): Promise<{ login: string; rows: StatementRow[]; next?: RowId }> {
+  await bookBeforeStatement(core, user.id);
   const account = userAccount(user.id);
   const { after, limit } = query;
   const before = after === undefined ? {} : { before: after as RowId };

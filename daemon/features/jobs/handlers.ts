@@ -8,6 +8,7 @@ import { money } from "#domain/money/money.ts";
 import { listOwnAccounts } from "#domain/people/user.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
+  bookBeforeStatement,
   jobDetailsOf,
   listPriceLines,
   measureMove,
@@ -299,7 +300,8 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     };
   },
 
-  "GET /api/v1/me/statement": (core, { me, query, language }) => {
+  "GET /api/v1/me/statement": async (core, { me, query, language }) => {
+    await bookBeforeStatement(core, me.id);
     const rows = core.books.statement(userAccount(me.id), { ...query, joined: me.joinedFrom });
     const rowsById = new Map(rows.map((row) => [row.id as string, row]));
     return {

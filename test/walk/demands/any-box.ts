@@ -10,8 +10,8 @@ import { readLedger } from "./totals.ts";
 
 /** At the main box these would be another screen, visitor or machine, and so another request. */
 const localCallers = ["kiosk", "visitor", "owner"];
-/** What these name stands at one box. */
-const localThings = /\/(terminals|tills|report-files)\//;
+/** What these name stands at one box. So does a simulated printer, which may have stopped at one box only. */
+const localThings = /\/(terminals|tills|report-files)\/|\/rerouting$/;
 const maxLooks = 50;
 
 async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
@@ -36,7 +36,16 @@ export const anyBox: Demand = {
     const isListed = code === "box-observes" && route.replace(" ", " /api/v1") in mainBoxRoutes;
     if (isListed || code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
     const atMain = await site.insist(action, site.mainCallers);
-    if (isDone(atMain) || (code !== atMain.json.code && !atMain.json.code.startsWith("approval-")))
+    const isAlike = (here: Json): boolean => here.code === atMain.json.code;
+    // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.
+    if (
+      isDone(atMain) ||
+      !(
+        isAlike(answer.json) ||
+        /^approval-/.test(atMain.json.code) ||
+        isAlike((await site.insist(action)).json)
+      )
+    )
       complain(`${route} is refused as ${code} only at an ordinary box`, {
         detail,
         atMain: atMain.json.code ?? atMain.status,

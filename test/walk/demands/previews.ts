@@ -9,8 +9,8 @@ import type { Site } from "../site.ts";
 import { isDone, isRequest, type Json, type Request } from "../steps.ts";
 import { listDifferences } from "../views.ts";
 
-/** A preview does not ask for a password or a second administrator. */
-const safeguard = /^(proof-needed|approval-|not-authenticated)/;
+/** A preview does not ask for a password, a second administrator, a main box or the link to one. */
+const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-cut-off)/;
 /** Records that any request may touch, or that the box writes by itself. */
 const incidental =
   /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|\w+-backup|count)/;

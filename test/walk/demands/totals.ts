@@ -1,6 +1,7 @@
 // A total is the sum of the rows behind it. The ledger's rows are added up here, without the product's code.
 import { sumBy } from "#domain/sum.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { staff } from "../callers.ts";
 import type { Complain, Demand } from "../demand.ts";
 import type { Site } from "../site.ts";
 import type { Json } from "../steps.ts";
@@ -22,28 +23,25 @@ const createCheck = (complain: Complain) => (what: string, shown: number, sum: n
   if (shown !== sum) complain(`${what} is not the sum of its rows`, { shown, sum, about });
 };
 
+/** These come first, because reading a statement books the free credit that is due. */
+async function checkStatements(site: Site, complain: Complain): Promise<void> {
+  for (const { login, balance } of (await site.read("GET /users")).users) {
+    if (balance === 0 && login in staff) continue;
+    const { rows } = await site.read("GET /ledger/statements/{login}", {
+      params: { login },
+      query: { limit: 1_000 },
+    });
+    const sum = sumBy(rows, ({ amount }: Json) => amount);
+    createCheck(complain)("a statement's balance", balance, sum, login);
+  }
+}
+
 async function checkBalances(site: Site, rows: readonly Json[], complain: Complain): Promise<void> {
   const check = createCheck(complain);
   for (const { id, login, balance, own, debt = 0, grants } of (await site.read("GET /users")).users) {
     const sum = sumLegs(rows, (account) => account === `user.${id}`);
-    const [stored] = site.box.scan(`/q/account/user.${id}`);
-    if (balance > sum && stored?.balance === sum && grants.length > 0) {
-      complain("free credit is shown before it has a row", { login, balance, sum });
-      continue;
-    }
     check("a balance", balance, sum, login);
     check("a balance by its parts", balance, own - debt + sumBy(grants, ({ amount }: Json) => amount), login);
-    if (!rows.some(({ user, legs }) => legs && user === id)) continue;
-    const statement = await site.read("GET /ledger/statements/{login}", {
-      params: { login },
-      query: { limit: 1_000 },
-    });
-    check(
-      "a statement's balance",
-      balance,
-      sumBy(statement.rows, ({ amount }: Json) => amount),
-      login,
-    );
   }
   for (const { kind, name, balance } of (await site.read("GET /budgets")).budgets)
     check(
@@ -105,6 +103,7 @@ export const totals: Demand = {
   async audit(site, complain) {
     // A cut-off box adds its journal to what it shows, and has it in no ledger yet.
     if (site.isCut) return;
+    await checkStatements(site, complain);
     const rows = await readLedger(site);
     await checkBalances(site, rows, complain);
     await checkPeriod(site, rows, complain);

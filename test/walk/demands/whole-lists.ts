@@ -2,6 +2,7 @@
 import type { Demand } from "../demand.ts";
 import { fieldsOf, findRoute, isReading } from "../routes.ts";
 import { isDone, isRequest, type Json } from "../steps.ts";
+import { listDifferences } from "../views.ts";
 
 const pageSize = 2;
 const maxPages = 6;
@@ -22,7 +23,8 @@ export const wholeLists: Demand = {
     if (!("limit" in parameters) || route === "GET /log" || findRoute(route)?.file) return;
     const read = async (more: object): Promise<Json> =>
       (await site.perform({ ...action, query: { ...action.query, ...more } })).json;
-    const whole = await read({ limit: Math.min(100, parameters["limit"]?.maximum ?? 100) });
+    const readWhole = () => read({ limit: Math.min(100, parameters["limit"]?.maximum ?? 100) });
+    const whole = await readWhole();
     let page = await read({ limit: pageSize });
     const field = Object.keys(whole).find(
       (key) => Array.isArray(whole[key]) && whole[key].length > page[key]?.length,
@@ -39,10 +41,12 @@ export const wholeLists: Demand = {
       rows.push(...(page[field] ?? []));
     }
     const expected = page.next === undefined ? whole[field] : whole[field].slice(0, rows.length);
-    if (JSON.stringify(rows) !== JSON.stringify(expected))
-      complain(`the pages of ${route} are not the whole list`, {
-        rows: rows.length,
-        expected: expected.length,
-      });
+    const [first] = listDifferences(rows, expected);
+    // The box may have finished some work between the readings.
+    if (first && listDifferences(whole, await readWhole(), [field]).length === 0)
+      complain(`the pages of ${route} are not the whole list`, [
+        first[0],
+        listDifferences(first[1], first[2]),
+      ]);
   },
 };

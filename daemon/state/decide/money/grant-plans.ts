@@ -19,7 +19,8 @@ export interface GrantPlanCommands {
 }
 
 export const grantPlanCommands: CommandTable<GrantPlanCommands> = {
-  "book-grants": { decide: bookGrants, ...usualRules.voter("none") },
+  // It books only what is due anyway, so a stolen box gains nothing by it.
+  "book-grants": { decide: bookGrants, ...usualRules.anyBox("none") },
   "set-grant-plan": { decide: setGrantPlan, ...usualRules.operator("local.change") },
 };
 

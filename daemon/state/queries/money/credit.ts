@@ -10,7 +10,6 @@ import { type Money, money } from "#domain/money/money.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
 import { findNextGrant } from "#domain/money/regular-grant.ts";
 import type { VatRule } from "#domain/money/vat.ts";
-import type { User } from "#domain/people/user.ts";
 import { totalAmount } from "#domain/sum.ts";
 import { listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
@@ -37,6 +36,7 @@ export interface CreditQueries {
     input: { after?: UserId; limit: number };
     answer: { readonly users: readonly UserId[]; readonly next?: UserId };
   };
+  "has-due-grants": { input: { user: UserId }; answer: boolean };
   /** Newest first. */
   "refund-requests": { input: object; answer: readonly RefundRequest[] };
   /** Whether users may transfer credit to each other. */
@@ -96,6 +96,7 @@ export const creditQueries: QueryTable<CreditQueries> = {
     scope: "unscoped",
   },
   "due-grants": { answer: listDueGrants, scope: { filter: () => ({ users: [] }) } },
+  "has-due-grants": { answer: (state, { user }) => hasDueGrants(state, user), scope: "unscoped" },
   "refund-requests": {
     answer: (state) => [...state.scan("/q/refund/")].sort((a, b) => b.at - a.at),
     scope: recordsInScope,
@@ -126,6 +127,9 @@ function buildUserCredit(state: StateReader, id: UserId): PersonCredit | undefin
   };
 }
 
+const hasDueGrants = (state: StateReader, user: UserId): boolean =>
+  computeCurrentCredit(state, user, state.today)?.isDue ?? false;
+
 function listDueGrants(
   state: StateReader,
   { after, limit }: QueryOf<CreditQueries, "due-grants">,
@@ -133,10 +137,9 @@ function listDueGrants(
   const page = [
     ...state.scan("/q/user/", { limit, ...(after === undefined ? {} : { after: keys.user(after) }) }),
   ];
-  const isDue = ({ id }: User): boolean => computeCurrentCredit(state, id, state.today)?.isDue ?? false;
   const last = page.at(-1);
   return {
-    users: page.filter(isDue).map(({ id }) => id),
+    users: page.map(({ id }) => id).filter((id) => hasDueGrants(state, id)),
     ...(page.length === limit && last ? { next: last.id } : {}),
   };
 }

@@ -359,7 +359,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     "an administrator",
     { ...person, amount: money(100), next: "2099-01-01", zone: "UTC", reason: "new term" },
   ],
-  "book-grants": ["nobody there", { users: [amelie] }],
+  "book-grants": ["the box", { users: [amelie] }],
   "set-grant-plan": [
     "an administrator",
     { group: "staff", plan: { amount: money(100), span: "month", zone: "UTC" } },
