@@ -3,10 +3,11 @@
 // the bank card must equal the amount credited to the user or spent on printing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Accounting } from "#accounting.ts";
 import { mdbCardTerminal } from "#devices/payments/mdb/card-terminal.ts";
 import type { UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { type CardPayment, CardTerminal } from "#features/tills/devices/card-terminal.ts";
 import { CardOnReader, type ReaderProfile, readers } from "#test/fakes/devices/mdb-adapter.ts";
@@ -127,6 +128,27 @@ for (const [name, profile] of Object.entries(readers)) {
     assert.ok(kills > 15);
   });
 }
+
+test("an unused bank card payment that was taken back as the link failed is reverted after the cut", async () => {
+  const hall = new CardTerminalFixture();
+  const parts = hall.restart();
+  let link: "failing" | "cut" | "up" = "failing";
+  const execute: Accounting["execute"] = async (command) => {
+    if (command.name !== "take-back" || link === "up") return parts.accounting.execute(command);
+    if (link === "cut") return refuse("box-cut-off");
+    link = "cut";
+    await parts.accounting.execute(command);
+    throw new Error("no answer");
+  };
+  hall.terminal = new CardTerminal({ ...parts, accounting: { ...parts.accounting, execute } });
+  await hall.open(mdbCardTerminal, hall.terminal.reports, 500);
+  assert.ok(await hall.pay());
+  await hall.endPrint();
+  await hall.pass(6_000);
+  link = "up";
+  await hall.pass(6_000);
+  assert.deepEqual([hall.money, hall.disk.cards], [[1_000, 0, []], []]);
+});
 
 test("a bank card approval that races with its cancellation is refunded", async () => {
   const hall = await new CardTerminalFixture().start();

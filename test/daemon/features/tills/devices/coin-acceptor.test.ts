@@ -72,6 +72,43 @@ test("change that was debited as the link failed is credited again after the cut
   assert.deepEqual([hall.credit, hall.disk.waiting], [220, []]);
 });
 
+test("a hopper whose pay-out waits to be settled gives no other change, which would count as that pay-out's", async () => {
+  const hall = new PaymentTerminal();
+  const parts = hall.restart();
+  let fault: "no answer" | "cut" | undefined = "no answer";
+  let first: string | undefined;
+  const execute: Accounting["execute"] = async (command) => {
+    if (command.name === "pay-out-cash") first ??= command.id;
+    if (first === undefined || command.id !== first || !fault) return parts.accounting.execute(command);
+    if (fault === "cut") return refuse("box-cut-off");
+    fault = "cut";
+    await parts.accounting.execute(command);
+    throw new Error("no answer");
+  };
+  const accounting: typeof parts.accounting = { query: (query) => parts.accounting.query(query), execute };
+  const point = new CashPoint({ ...parts, accounting, box: hall.box.deps.box });
+  const given = { 50: 0, 10: 0 };
+  const hoppers = ([50, 10] as const).map(
+    (cents): Hopper => ({
+      name: `hopper of ${cents}`,
+      cents,
+      canGive: true,
+      countDispensed: async () => given[cents],
+      give: async (coins) => void (given[cents] += coins),
+    }),
+  );
+  point.reports.ready({ admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers });
+  point.expect(user);
+  await hall.pass(50);
+  await point.reports.taken({ position: {}, amounts: [200] });
+  await hall.pass(50);
+  await assert.rejects(point.payOut(user, money(10_000)), /no answer/);
+  await point.payOut(user, money(5_000));
+  fault = undefined;
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, given, hall.disk.waiting], [150, { 50: 0, 10: 5 }, []]);
+});
+
 test("the coin slot stays closed while the box is unable to accept payments", async () => {
   for (const mayTake of [false, true]) {
     const hall = new PaymentTerminal();
