@@ -95,6 +95,7 @@ export function buildJobView(
       ? { problem: refusal.refused, sentence: refusalSentence(language, refusal, context.currency) }
       : {}),
     ...describeDelay(context, job, language),
+    ...(away && isReleased(job) ? { sentence: say(language, "job.away.released", { box: away.box }) } : {}),
   };
 }
 

@@ -71,6 +71,8 @@ export const labels = {
   "job.deleted": "deleted",
   "job.away": "last seen {at}",
   "job.away.never": "on a box that is away",
+  "job.away.released":
+    "The box {box} doesn't answer, but may still print this document.[[ Its price stays reserved until that box is back, or an administrator frees it.]]",
   "job.later.day-time": "prints by day, from 6 to 18",
   "job.later.evening": "prints in the evening, from 18",
   "job.later.night": "prints at night, from 22",

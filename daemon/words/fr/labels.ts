@@ -73,6 +73,8 @@ export const labels: Translation<typeof english> = {
   "job.deleted": "supprimée",
   "job.away": "vu le {at}",
   "job.away.never": "sur un boîtier absent",
+  "job.away.released":
+    "Le boîtier {box} ne répond pas, mais peut encore imprimer ce document.[[ Son prix reste réservé jusqu'au retour du boîtier, ou jusqu'à ce qu'un administrateur le libère.]]",
   "job.later.day-time": "s'imprime le jour, de 6 h à 18 h",
   "job.later.evening": "s'imprime le soir, dès 18 h",
   "job.later.night": "s'imprime la nuit, dès 22 h",

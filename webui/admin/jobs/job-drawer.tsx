@@ -23,7 +23,7 @@ import { Facts } from "../parts/facts.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { accountUrl } from "../parts/urls.ts";
+import { accountUrl, boxUrl } from "../parts/urls.ts";
 import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
 import { ChargeMove } from "./charge-move.tsx";
 import { useJobAction } from "./job-actions.tsx";
@@ -73,6 +73,11 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
         <StatusBadge tone={tone}>{word}</StatusBadge>
       </Group>
       {reason !== undefined && <Text>{reason}</Text>}
+      {job.away && !job.held && (
+        <Allowed to="cluster.change">
+          <PageLink href={boxUrl(job.away.box)}>{say("boxes.without.of", { name: job.away.box })}</PageLink>
+        </Allowed>
+      )}
       {job.colorEstimated && <Text size="sm">{say("job.color-estimated")}</Text>}
       <Allowed to="jobs.change">
         <ApproveChargeButton key={`${job.id} approve`} job={job} />

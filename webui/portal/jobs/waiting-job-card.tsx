@@ -181,7 +181,7 @@ function JobWarnings({ job }: { readonly job: MyJobView }) {
       {job.away && (
         <div>
           <StatusBadge tone="unknown">{away(job.away)}</StatusBadge>
-          <Text size="sm">{say("refused.job-not-here.named", { box: job.away.box })}</Text>
+          {job.held && <Text size="sm">{say("refused.job-not-here.named", { box: job.away.box })}</Text>}
         </div>
       )}
       {job.later && (

@@ -134,6 +134,8 @@ export const boxes = {
   "boxes.free.what": "{amount} set aside for {name} can be spent everywhere again.",
   "boxes.free.risk": "If {name} is still running, this money could be spent twice: {amount} at most.",
   "boxes.free.late": "When {name} is back, its earlier prints will have to be checked.",
+  "boxes.free.prints":
+    "Documents that it had not begun wait again. Those that it was printing are listed for review.",
   "boxes.free.done": "{amount} set aside for {name} can be spent again.",
   "boxes.replace": "Replace",
   "boxes.replace.post": "The new box takes its name, site, role, settings, terminals, copiers and tills.",

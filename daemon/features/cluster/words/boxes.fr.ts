@@ -140,6 +140,8 @@ export const boxes: Translation<typeof english> = {
   "boxes.free.what": "{amount} réservés sur {name} redeviennent disponibles partout.",
   "boxes.free.risk": "Si {name} marche encore, cet argent peut être dépensé deux fois : {amount} au plus.",
   "boxes.free.late": "Au retour de {name}, ses anciennes impressions seront à vérifier.",
+  "boxes.free.prints":
+    "Les documents qu'il n'avait pas commencés sont remis en attente. Ceux qu'il imprimait sont à vérifier.",
   "boxes.free.done": "{amount} réservés sur {name} sont de nouveau disponibles.",
   "boxes.replace": "Remplacer",
   "boxes.replace.post":

@@ -1,10 +1,12 @@
 // Tests undoable job deletions: the result reported to the administrator is accurate and stays so.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import { toPrintingJob } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { deleteSoon, keepJob } from "#features/jobs/job-stop.ts";
+import { buildJobView } from "#features/jobs/job-view.ts";
 import { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
 import { Fault } from "#runtime/faults.ts";
 import type { Command } from "#state/commands.ts";
@@ -116,6 +118,19 @@ test("deleting a job stored on an unreachable box takes effect at once, with no 
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
   assert.deepEqual(await deleteSoon(silent, deletion, 10, "en"), { done: true });
   assert.equal(isThere(), false);
+});
+
+test("a job that was released at a silent box says that it may still print, and why its price is held", () => {
+  const { deps, job } = setUpHeldJob();
+  const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
+  const held = deps.accounting.query({ name: "job", id: job }) ?? assert.fail();
+  const queued = toPrintingJob(held, { id: "r" as ReservationId, attempt: 1, printer: hall }, true);
+  assert.match(
+    buildJobView(silent, queued, "en").sentence ?? "",
+    /^The box south doesn't answer, but may still print .* stays reserved until/,
+  );
+  assert.equal(buildJobView(silent, held, "en").sentence, undefined);
+  assert.equal(buildJobView(deps, queued, "en").sentence, undefined);
 });
 
 test("a pending job deletion is retried if the store does not respond", async () => {
