@@ -81,11 +81,13 @@ export class RefundCheck implements Check {
    * exceed the job's amount or pages.
    */
   #isDue({ reservation, user, amount, pages }: Command<"refund">): boolean {
-    const { refunds, erased } = this.#records;
+    const { refunds, erased, endings } = this.#records;
     const printed = this.#records.paperOfCharge(reservation);
     if (
       printed?.user !== user ||
       refunds.has(printed.job) ||
+      // A box that was declared dead has yet to report these pages.
+      endings.get(printed.job)?.reason === "box-lost" ||
       this.#records.wasMoved(reservation) ||
       erased.has(user) ||
       this.#isForgottenGuest(printed)

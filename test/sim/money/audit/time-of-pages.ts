@@ -21,7 +21,9 @@ export class TimeOfPagesCheck implements Check {
     for (const row of observation.rows) {
       if (row.kind !== "job" && (row.kind !== "charge" || row.corrects)) continue;
       const window = this.#records.windows.get(row.job ?? "");
-      if (!window || (row.kind === "job" && row.ended === "canceled")) continue;
+      // A print that ends because its box is declared dead has no pages. The box reports them in another row.
+      if (!window || (row.kind === "job" && (row.ended === "canceled" || row.reason === "box-lost")))
+        continue;
       this.#checkDays(row, window);
       if (row.kind === "job") this.#checkGroups(row, window);
       else if (creditIn(row) < 0) this.#checkVat(row, window);
