@@ -29,6 +29,7 @@ import { Releases } from "./jobs/release.ts";
 import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
 import { Reprints } from "./jobs/reprints.ts";
 import { withResending } from "./jobs/resending.ts";
+import { isOrphaned } from "./jobs/settlements.ts";
 import { SmallWindows } from "./jobs/small-windows.ts";
 import { findHighestJobNumber, recoverSpool } from "./jobs/spool-recovery.ts";
 import { Stops, type StopsDeps } from "./jobs/stop-printing.ts";
@@ -101,6 +102,7 @@ export async function startPrinting(
     monitor,
     habits: monitor.habits,
     unconfirmed: await followUnconfirmedPrints(parts, spool, delivery),
+    keepsPrinted: () => config.spool.keepPrintedHours > 0,
     log: log.child("release"),
     isLeaving: (job: JobId) => deletions.has(job),
     locked: (job) => locks.of(job) !== undefined,
@@ -270,7 +272,7 @@ const spoolLimits = ({ spool }: Config): SpoolLimits => ({
 });
 
 async function openSpool(parts: PrintingParts): Promise<Spool> {
-  const { data, boxKey, config, clock, random, log, shutdown } = parts;
+  const { data, boxKey, config, clock, random, log, shutdown, accounting, others } = parts;
   const limits = spoolLimits(config);
   const spool = await Spool.open({
     directory: join(data, "spool"),
@@ -279,6 +281,7 @@ async function openSpool(parts: PrintingParts): Promise<Spool> {
     random,
     limits,
     log: log.child("spool"),
+    ...(others ? { keepsDelivery: ({ pinned }) => isOrphaned(accounting, pinned) } : {}),
   });
   shutdown.add("spool", () => spool.close());
   await spool.passOver(findHighestJobNumber(parts));

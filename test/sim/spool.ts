@@ -56,6 +56,7 @@ export const simSpool = (disk: SpoolDisk, step: Step) => ({
     await step("handle-after");
   },
   deliveryOf: async (job: JobId) => disk.deliveries.get(job),
+  deliveryIds: async () => [...disk.deliveries.keys()],
   clearDelivery: async (job: JobId): Promise<void> => {
     await step("clear-before");
     disk.deliveries.delete(job);

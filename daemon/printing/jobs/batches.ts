@@ -28,6 +28,8 @@ export async function printBatches(
 
 export interface DeliveryRecord {
   readonly reservation: ReservationId;
+  /** The reservation itself, by which the pages are reported if the box is declared dead meanwhile. */
+  readonly pinned?: Reservation;
   readonly handle?: string;
   readonly uri?: string;
   readonly firstBatch?: Evidence;

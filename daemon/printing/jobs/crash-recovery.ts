@@ -1,7 +1,8 @@
 // Recovers after a power cut by ending each open credit reservation exactly once. A delivery record is
 // written to disk before a job is sent to a printer. If a job has no such record, nothing was sent, so its
 // reservation is voided. If it has one, the document is never resent. Instead the printer is asked what it
-// printed. Pages proven to have printed are charged, and the rest is listed for an administrator.
+// printed. Pages proven to have printed are charged, and the rest is listed for an administrator. If the
+// box was declared dead meanwhile, the reservation is gone, and the pages are reported by the record's copy of it.
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, ReservationId } from "#domain/ids.ts";
@@ -10,7 +11,7 @@ import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money, zero } from "#domain/money/money.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, isRefusedUnasked, refuse } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
 import type { BoxBasics } from "#runtime/box-basics.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -18,12 +19,13 @@ import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 import { tellOfConfirmedJob } from "./refused-release.ts";
 import type { Releases } from "./release.ts";
-import { ReservationClosed } from "./settlements.ts";
+import { isOrphaned, ReservationClosed } from "./settlements.ts";
 
 export interface RecoveryDeps extends Pick<BoxBasics, "clock" | "log" | "box"> {
   readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: {
     deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>;
+    deliveryIds(): Promise<readonly JobId[]>;
     clearDelivery(id: JobId): Promise<void>;
   };
   readonly releases: Pick<Releases, "knows" | "settle">;
@@ -65,6 +67,10 @@ export class Recovery {
   readonly #silentSince = new Map<ReservationId, number>();
   /** Stop requests by reservation. Once the printer responds, it is told to cancel the job. */
   readonly #stops = new Map<ReservationId, StopState>();
+  /** Prints that were sent before this box was declared dead, and whose pages it has not reported. */
+  readonly #orphans = new Map<ReservationId, { reservation: Reservation; record: DeliveryRecord }>();
+  /** All records of earlier epochs than this one are in `#orphans`. */
+  #searchedEpoch = 1;
   readonly #actor: Actor;
 
   constructor(deps: RecoveryDeps) {
@@ -80,7 +86,35 @@ export class Recovery {
     const ownReservations = this.#deps.accounting
       .query({ name: "reservations" })
       .filter((reservation) => reservation.settler === this.#deps.box);
-    await Promise.all(ownReservations.map((reservation) => this.#resolve(reservation)));
+    await Promise.all([...ownReservations.map((each) => this.#resolve(each)), this.#reportOrphans()]);
+  }
+
+  async #reportOrphans(): Promise<void> {
+    const { accounting, log, box } = this.#deps;
+    const epoch = accounting.query({ name: "box-epoch", box });
+    if (epoch > this.#searchedEpoch)
+      await this.#findOrphans(epoch).catch((error: unknown) =>
+        log.warn("delivery records not read yet; tried again shortly", { error }),
+      );
+    await Promise.all(
+      [...this.#orphans.values()].map(({ reservation, record }) =>
+        this.#attempt(reservation, () => this.#settle(reservation, record)),
+      ),
+    );
+  }
+
+  /** A running print reports its own pages, so its record is looked at again later. */
+  async #findOrphans(epoch: number): Promise<void> {
+    const { accounting, spool, releases } = this.#deps;
+    let isComplete = true;
+    for (const id of await spool.deliveryIds()) {
+      const wasRunning = releases.knows(id);
+      const record = await this.#recordOf(id);
+      if (record === "damaged" || !record || !isOrphaned(accounting, record.pinned)) continue;
+      if (wasRunning || releases.knows(id)) isComplete = false;
+      else this.#orphans.set(record.reservation, { reservation: record.pinned, record });
+    }
+    if (isComplete) this.#searchedEpoch = epoch;
   }
 
   /**
@@ -109,9 +143,8 @@ export class Recovery {
   }
 
   async #resolve(reservation: Reservation): Promise<void> {
-    if (this.#deps.releases.knows(reservation.job) || this.#resolving.has(reservation.id)) return;
-    this.#resolving.add(reservation.id);
-    try {
+    if (this.#deps.releases.knows(reservation.job)) return;
+    await this.#attempt(reservation, async () => {
       const record = await this.#recordOf(reservation.job);
       if (record === "damaged")
         this.#finishStop(
@@ -120,12 +153,21 @@ export class Recovery {
         );
       else if (record?.reservation === reservation.id) await this.#settle(reservation, record);
       else await this.#void(reservation);
+    });
+  }
+
+  async #attempt({ id }: Reservation, resolve: () => Promise<void>): Promise<void> {
+    if (this.#resolving.has(id)) return;
+    this.#resolving.add(id);
+    try {
+      await resolve();
     } catch (error) {
-      if (error instanceof ReservationClosed) this.#stops.delete(reservation.id);
-      else
-        this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: reservation.id });
+      if (error instanceof ReservationClosed) {
+        this.#stops.delete(id);
+        if (!isRefusedUnasked(error.refusal)) this.#orphans.delete(id);
+      } else this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: id });
     } finally {
-      this.#resolving.delete(reservation.id);
+      this.#resolving.delete(id);
     }
   }
 
@@ -172,6 +214,7 @@ export class Recovery {
       reservation.id,
       await this.#deps.releases.settle(reservation.job, reservation, finalEvidence),
     );
+    this.#orphans.delete(reservation.id);
   }
 
   /**

@@ -59,6 +59,8 @@ export interface DeliveryObserver {
   readonly signal: AbortSignal;
   /** Aborts when the user leaves the terminal. Omitted if no terminal is involved. */
   readonly left?: AbortSignal;
+  /** The reservation of all batches, for the delivery record. */
+  readonly pinned?: Reservation;
   /** Called with the format in which the document goes to the printer. */
   readonly sending?: (format: string) => void;
 }
@@ -126,10 +128,11 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
     const uri = deps.addressOf(printer);
     const device = deviceFor(printer, uri);
     const { firstBatch } = order;
+    const { pinned } = observer;
     const file = firstPartOf(job.id);
     if (!firstBatch) await deps.cover?.print(job.id, device, printer, observer.signal);
     const recordSending = (): Promise<void> =>
-      record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch }) });
+      record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch, pinned }) });
     await recordSending();
     observer.sending?.(order.format);
     const guard = { pulled: false, over: false };

@@ -303,7 +303,7 @@ export class Releases {
     const done = this.#print(
       job,
       reservation,
-      { progress, signal: stop.signal, left: left.signal },
+      { progress, signal: stop.signal, left: left.signal, pinned: reservation },
       () => firstStop,
       turn?.promise,
     ).finally(() => {

@@ -5,21 +5,28 @@ import { listHabitsShown, withIgnoredOptions } from "#domain/jobs/charges/ignore
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedUnasked, type Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import type { Command } from "#state/commands.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import type { HabitBook } from "../printers/habit-book.ts";
+import type { DeliveryRecord } from "./batches.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 import type { UnconfirmedPrints } from "./unconfirmed-prints.ts";
 
 export interface SettlementDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
-  readonly spool: { clearDelivery(id: JobId): Promise<void> };
+  readonly spool: {
+    deliveryOf?(id: JobId): Promise<DeliveryRecord | undefined>;
+    clearDelivery(id: JobId): Promise<void>;
+  };
   readonly documents?: Pick<RemoteDocuments, "leave">;
   readonly unconfirmed?: Pick<UnconfirmedPrints, "remember">;
   readonly habits?: Pick<HabitBook, "of" | "learn">;
+  /** Says whether printed documents stay in the spool, for reprints. */
+  readonly keepsPrinted?: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -29,6 +36,14 @@ export interface SettlementDeps {
  * and the delivery record stays on disk.
  */
 const settleRetryMs = 1_000;
+
+/** Says whether a reservation's box was declared dead since, which ends the reservation without its pages. */
+export const isOrphaned = (
+  accounting: Pick<Accounting, "query">,
+  reservation: Reservation | undefined,
+): reservation is Reservation =>
+  reservation !== undefined &&
+  (reservation.epoch ?? 1) < accounting.query({ name: "box-epoch", box: reservation.settler });
 
 export class Settlements {
   readonly #deps: SettlementDeps;
@@ -48,13 +63,25 @@ export class Settlements {
     const settled = await this.#commitSettlement(reservation, evidence);
     await this.#removeForeignDocument(job);
     // If the job or its rest waits, clear its delivery record, so that it does not look half sent. An ended job's
-    // record is deleted with its spool file anyway. If clearing fails, the stale record is harmless and the
-    // next attempt replaces it.
-    if (settled.heldAgain || settled.rest)
-      await this.#deps.spool
-        .clearDelivery(firstPartOf(job))
-        .catch((error: unknown) => this.#deps.log.warn("delivery record not cleared", { error, job }));
+    // record is deleted with its spool file, unless that is kept. If clearing fails, the stale record is harmless
+    // and the next attempt replaces it.
+    if (settled.heldAgain || settled.rest || this.#deps.keepsPrinted?.()) await this.#clearRecord(job);
     return settled;
+  }
+
+  #clearRecord(job: JobId): Promise<void> {
+    return this.#deps.spool
+      .clearDelivery(firstPartOf(job))
+      .catch((error: unknown) => this.#deps.log.warn("delivery record not cleared", { error, job }));
+  }
+
+  /** Reports the pages of a reservation that has ended. Its job may have been released again since. */
+  async #reportOrphan(command: Command<"settle">, pinned: Reservation): Promise<void> {
+    const { accounting, spool } = this.#deps;
+    const isReported = isOrphaned(accounting, pinned);
+    if (isRefusedUnasked(await accounting.execute({ ...command, pinned })) || !isReported) return;
+    const record = await spool.deliveryOf?.(firstPartOf(pinned.job)).catch(() => undefined);
+    if (record?.reservation === pinned.id) await this.#clearRecord(pinned.job);
   }
 
   #addIgnoredOptions(id: JobId, reservation: Reservation, evidence: Evidence): Evidence {
@@ -85,7 +112,7 @@ export class Settlements {
       try {
         const settled = await this.#deps.accounting.execute(command);
         if (!isRefusal(settled)) return settled;
-        await this.#deps.accounting.execute({ ...command, pinned: reservation });
+        await this.#reportOrphan(command, reservation);
         throw new ReservationClosed(settled);
       } catch (error) {
         if (!isFault(error) || error.retry === "never" || this.#stopped) throw error;

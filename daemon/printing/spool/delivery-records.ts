@@ -8,12 +8,15 @@ import { crc32 } from "node:zlib";
 import { assert } from "#domain/bug.ts";
 import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { Fault } from "#runtime/faults.ts";
 import { isMissing, replaceFile } from "#runtime/files.ts";
 import { type DirectorySync, datasync, diskFault, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {
   readonly reservation: ReservationId;
+  /** Absent in older records. */
+  readonly pinned?: Reservation;
   /**
    * The address that the job was sent to, because the printer's name may refer to another device by the time
    * it is queried. Absent in older records.

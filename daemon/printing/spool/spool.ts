@@ -53,6 +53,8 @@ export interface SpoolParts {
   readonly random: Random;
   readonly limits: SpoolLimits;
   readonly log: Log;
+  /** Says whether a delivery record has to outlive its document. */
+  readonly keepsDelivery?: (record: Delivery) => boolean;
 }
 
 export interface SpoolUsage {
@@ -82,6 +84,7 @@ export class Spool {
   private readonly keys: SpoolKeys;
   private readonly random: Random;
   private readonly log: Log;
+  private readonly keepsDelivery: SpoolParts["keepsDelivery"];
   private readonly room: SpoolQuota;
   private readonly entriesSync: DirectorySync;
   private readonly smallFiles: SmallFileWriter;
@@ -114,6 +117,7 @@ export class Spool {
     this.smallFiles = new SmallFileWriter(parts.directory, this.keys, parts.clock);
     this.random = parts.random;
     this.log = parts.log;
+    this.keepsDelivery = parts.keepsDelivery;
     this.entriesSync = directory;
     this.numbers = numbers;
     this.handed = new HandOvers(directory, (id) => this.path(id, "handed"));
@@ -142,10 +146,7 @@ export class Spool {
         await withFile(dirname(parts.directory), "r", sync);
       await WriteAheadLog.recover(parts.directory, parts.clock, parts.random);
       const names = await readdir(parts.directory);
-      const idsOf = (kind: FileKind): JobId[] =>
-        names
-          .filter((name) => name.endsWith(suffix[kind]))
-          .map((name) => name.slice(0, -suffix[kind].length) as JobId);
+      const idsOf = (kind: FileKind): JobId[] => listIds(names, kind);
       const numbers = await JobNumbers.open(join(parts.directory, "numbers"));
       const { type } = await statfs(parts.directory);
       const directory = new DirectorySync(await open(parts.directory, "r"), syncsEntryWithFile(type));
@@ -260,7 +261,8 @@ export class Spool {
     await this.writing.get(id)?.abort();
     try {
       const existed = await destroyFile(this.path(id, "job"), async () => {
-        await removeDelivery(this.path(id, "delivery"));
+        const record = this.keepsDelivery && (await this.deliveryOf(id).catch(() => undefined));
+        if (!record || !this.keepsDelivery?.(record)) await removeDelivery(this.path(id, "delivery"));
         await removeDelivery(this.path(id, "handed"));
         await this.removeSideFiles(id);
       });
@@ -294,6 +296,11 @@ export class Spool {
 
   deliveryOf(id: JobId): Promise<Delivery | undefined> {
     return readDelivery(this.path(id, "delivery"), id);
+  }
+
+  /** The ids of all delivery records. */
+  async deliveryIds(): Promise<JobId[]> {
+    return listIds(await readdir(this.directory), "delivery");
   }
 
   has(id: JobId): boolean {
@@ -419,3 +426,8 @@ const suffix = {
   pdf: ".converted",
 } as const;
 type FileKind = keyof typeof suffix;
+
+const listIds = (names: readonly string[], kind: FileKind): JobId[] =>
+  names
+    .filter((name) => name.endsWith(suffix[kind]))
+    .map((name) => name.slice(0, -suffix[kind].length) as JobId);

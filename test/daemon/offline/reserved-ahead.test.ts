@@ -2,13 +2,17 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
 import type { JobId, ReservationId } from "#domain/ids.ts";
 import { plainTicket } from "#domain/jobs/document.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { readEpoch } from "#offline/cluster-interface.ts";
 import { declareDead } from "#offline/index.ts";
-import { Releases, type RunningRelease } from "#printing/jobs/release.ts";
+import type { DeliveryRecord } from "#printing/jobs/batches.ts";
+import { Recovery, type RecoveryDeps } from "#printing/jobs/crash-recovery.ts";
+import { type ReleaseDeps, Releases, type RunningRelease } from "#printing/jobs/release.ts";
 import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import { hall, printedEvidence } from "../state/school.ts";
@@ -22,14 +26,24 @@ async function confirmThree(t: TestContext) {
   const place = await OfflineBox.open(t, cluster);
   const read = (key: string): unknown =>
     JSON.parse(place.offline.replica.get(key)?.value ?? "null") ?? undefined;
-  const query = ({ name, id }: { name: string; id: JobId & ReservationId }): unknown =>
-    name === "job" || name === "reservation" ? read(keys[name](id)) : undefined;
+  const query = ({ name, id }: { name: string; id: JobId & ReservationId }): unknown => {
+    if (name === "box-epoch") return readEpoch(place.offline.replica, place.box).epoch;
+    if (name === "reservations") return [];
+    return name === "job" || name === "reservation" ? read(keys[name](id)) : undefined;
+  };
   const first = Promise.withResolvers<void>();
   const sent: string[] = [];
-  const releases = new Releases({
+  const records = new Map<JobId, DeliveryRecord>();
+  const parts: ReleaseDeps & Pick<RecoveryDeps, "spool"> = {
     accounting: { execute: (command: Command) => place.ask(command), query } as unknown as Accounting,
-    spool: { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined },
-    deliver: async (_order, { id }) => {
+    spool: {
+      read: () => assert.fail("nothing is read"),
+      deliveryIds: async () => [...records.keys()],
+      deliveryOf: async (id) => records.get(id),
+      clearDelivery: async (id) => void records.delete(id),
+    },
+    deliver: async (_order, { id }, reservation, { pinned }) => {
+      records.set(id, { reservation: reservation.id, ...defined({ pinned }) });
       sent.push(id);
       await first.promise;
       return printedEvidence(3);
@@ -37,7 +51,8 @@ async function confirmThree(t: TestContext) {
     clock: cluster.clock,
     log: silentLog,
     box: place.box,
-  });
+  };
+  const releases = new Releases(parts);
   const release = async (name: string, more: { ahead?: true }) => {
     const { id: job } = await place.accept(name);
     return releases.release({ job, printer: hall, ticket: plainTicket, by: asAmelie, ...more });
@@ -72,7 +87,7 @@ async function confirmThree(t: TestContext) {
     assert.equal(await declareDead({ copy: new TestCopy(cluster.durable), propose }, order), undefined);
   };
   const listEnded = () => cluster.rows.flatMap((row) => (row.kind === "job" ? [row.job] : [])).toSorted();
-  return { cluster, place, later, sent, goOn, stored, listHeld, listEnded, giveUp };
+  return { cluster, place, parts, records, later, sent, goOn, stored, listHeld, listEnded, giveUp };
 }
 
 const otherBox = "elsewhere" as OfflineBox["box"];
@@ -115,6 +130,28 @@ test("documents that a box printed while it was taken for dead are booked once w
   await place.heal();
   const inSuspense = cluster.rows.filter((row) => isMoneyRow(row) && row.suspense !== undefined);
   assert.deepEqual([listHeld(), inSuspense.length, cluster.account.balance], [[], 3, 50_000]);
+  assert.deepEqual(cluster.breaches(), []);
+});
+
+test("a box that was taken for dead and crashed during a print reports its pages once", async (t) => {
+  const { cluster, place, parts, records, giveUp } = await confirmThree(t);
+  await place.cut();
+  await giveUp();
+  await place.heal();
+  const beforeCrash = [...records];
+  // The second time, it has crashed between its report and the removal of the record.
+  for (let restarts = 0; restarts < 2; restarts++) {
+    for (const [job, record] of beforeCrash) records.set(job, record);
+    await new Recovery({
+      ...parts,
+      releases: new Releases(parts),
+      recall: async () => printedEvidence(3),
+    }).pass();
+    await place.heal();
+    const pages = cluster.rows.flatMap((row) => (row.kind === "job" ? [row.impressions] : []));
+    const inSuspense = cluster.rows.filter((row) => isMoneyRow(row) && row.suspense !== undefined);
+    assert.deepEqual([pages, inSuspense.length, records.size], [[0, 3], 1, 0]);
+  }
   assert.deepEqual(cluster.breaches(), []);
 });
 

@@ -119,6 +119,7 @@ function setUpPausedCleanup(
       throw new Fault("data-damaged", "not what was written", { retry: "never" });
     },
     deliveryOf: async () => undefined,
+    deliveryIds: async () => [],
     clearDelivery: async () => {
       clearing.resolve();
       await cleared.promise;
@@ -283,7 +284,11 @@ test("reusing the idempotency key of a failed job release is refused while the j
   const left = await accounting.execute({ name: "reserve", settler: box, ...request });
   assert.ok(!isRefusal(left));
   const releases = started(() => Promise.reject(printerOffFault));
-  const nothing = { deliveryOf: async () => undefined, clearDelivery: async () => undefined };
+  const nothing = {
+    deliveryOf: async () => undefined,
+    deliveryIds: async () => [],
+    clearDelivery: async () => undefined,
+  };
   const recall = async (): Promise<never> => assert.fail("nothing was sent");
   await new Recovery({ accounting, spool: nothing, releases, recall, clock, log: discardingLog, box }).pass();
   const voided = { refused: "job-not-possible", with: { reservation: left.id } };

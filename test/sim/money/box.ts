@@ -158,14 +158,15 @@ export class SiteBox {
     const payments = startPayments(site, this, { ...tools, accounting: atBrowser, books, openFolder });
     const printing = this.printers.start(own, tools);
     this.run = { offline, accounting: atBrowser, payments, releases: printing.releases };
-    startTerminal(site, this, {
-      ...tools,
-      ...printing,
-      offline,
-      accounting: own,
-      cutOff: createCutOffStatus({ offline, shutOut: () => undefined }),
-      stateFiles: this.deviceFiles.open(tools.step),
-    });
+    if (site.hasTerminals)
+      startTerminal(site, this, {
+        ...tools,
+        ...printing,
+        offline,
+        accounting: own,
+        cutOff: createCutOffStatus({ offline, shutOut: () => undefined }),
+        stateFiles: this.deviceFiles.open(tools.step),
+      });
     accounting.follow((fact) => {
       if (fact.kind !== "message") return;
       const messages = accounting.query({ name: "messages", user: fact.user });
@@ -184,18 +185,11 @@ export class SiteBox {
     this.feed();
   }
 
-  /**
-   * Simulates a power cut, except during a print of a box that was declared dead. Such a print's reservation is then
-   * only in the box's memory, so the product would lose its pages.
-   */
+  /** Simulates a power cut. The box starts again within a few seconds. */
   crash(): void {
-    if (!this.printers.hasOrphanedPrint) this.restart();
-  }
-
-  /** Stops the box at once. It starts again within a few seconds. */
-  restart(): void {
     const { chance, time, events, auditor } = this.#site;
     if (!this.life.alive) return;
+    if (this.printers.hasOrphanedPrint) events.count("crash of a dead box that prints");
     this.life.alive = false;
     this.run = undefined;
     this.#journalDisk.crash(chance);

@@ -41,7 +41,6 @@ export class SimPrinters {
   readonly #backOffice: SimPrinter;
   readonly #deliveries = new Map<JobId, DeliveryRecord>();
   readonly #destroyed = new Set<string>();
-  #releases: Releases | undefined;
   #accounting: Accounting | undefined;
 
   constructor(site: World, box: BoxId) {
@@ -58,19 +57,14 @@ export class SimPrinters {
   }
 
   get isSettled(): boolean {
-    return (
-      this.#accounting?.query({ name: "reservations" }).every(({ settler }) => settler !== this.#box) ?? false
-    );
+    const reservations = this.#accounting?.query({ name: "reservations" });
+    return reservations?.every(({ settler }) => settler !== this.#box) === true && !this.hasOrphanedPrint;
   }
 
-  /** A print goes on although its box was declared dead since its release. */
+  /** The box has yet to report a print that it sent before it was declared dead. */
   get hasOrphanedPrint(): boolean {
     const { epoch } = readEpoch(this.#site.cluster.store.projection, this.#box);
-    return this.#deliveries
-      .entries()
-      .some(
-        ([job, { reservation }]) => this.#releases?.knows(job) && Number(reservation.split(".")[2]) < epoch,
-      );
+    return this.#deliveries.values().some(({ pinned }) => (pinned?.epoch ?? 1) < epoch);
   }
 
   /** A box destroys a document when its job ends. That shows only if a restore brings the job back. */
@@ -100,7 +94,7 @@ export class SimPrinters {
     const parts = { ...tools, accounting, spool };
     const isDocumentLost = ({ id }: Job): boolean => this.#destroyed.has(firstPartOf(id));
     const refuses = (job: Job) => (isDocumentLost(job) ? refuse("document-lost") : undefined);
-    const releases = new Releases({ ...parts, deliver, refuses });
+    const releases = new Releases({ ...parts, deliver, refuses, keepsPrinted: () => true });
     const recovery = new Recovery({ ...parts, releases, recall });
     const condition = (name: PrinterName): PrinterCondition => {
       const isJammed = printerOf(name)
@@ -112,7 +106,6 @@ export class SimPrinters {
     };
     const monitor = { condition };
     this.#accounting = accounting;
-    this.#releases = releases;
     void runEvery(recoverEveryMs, "recovery", () => void recovery.pass(), tools).runNow();
     return { releases, monitor, isDocumentLost, stops: new Stops({ ...parts, releases, recovery, monitor }) };
   }

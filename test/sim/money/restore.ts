@@ -38,7 +38,7 @@ export async function restore(site: Site, backup: Backup): Promise<void> {
   cluster.calm = true;
   // A box that was off already may start in between.
   for (let round = 0; round < 2; round++) {
-    for (const box of boxes) box.restart();
+    for (const box of boxes) box.crash();
     cluster.dropMessages();
     await clock.sleep(20);
   }

@@ -37,6 +37,8 @@ export interface MoneySimulationOptions {
   readonly terminalDays?: number;
   /** Whether the life ends with a restore from a backup. By default, for every third seed. */
   readonly hasRestore?: boolean;
+  /** The number of working days, unless a violation ends the life earlier. */
+  readonly days?: number;
 }
 
 export interface MoneyOutcome {
@@ -44,7 +46,6 @@ export interface MoneyOutcome {
   readonly events: EventCounts;
 }
 
-const workingDays = 7;
 const actionsPerDay = 30;
 /** Possible numbers of days between two working days. */
 const gaps = [1, 1, 1, 2, 3, 8, 20, 35, 75, 130];
@@ -80,6 +81,7 @@ export class MoneySimulation {
   #running = 0;
   readonly #terminalDays: number;
   readonly #hasRestore: boolean;
+  readonly #days: number;
 
   constructor({
     seed,
@@ -87,20 +89,23 @@ export class MoneySimulation {
     hasPayers = seed % 2 === 0,
     terminalDays = 0.3,
     hasRestore = seed % 3 === 0,
+    days = 7,
   }: MoneySimulationOptions) {
+    this.#days = days;
     this.#hasRestore = hasRestore;
     this.#terminalDays = terminalDays;
     const { plant, atTerminal = {} }: Partial<PlantedBug> = bug === undefined ? {} : moneyBugs[bug];
     this.site = new Site(seed, plant?.(decideOnKeys) ?? decideOnKeys, atTerminal, hasPayers);
+    this.site.hasTerminals = terminalDays > 0 || hasRestore;
   }
 
   async run(): Promise<MoneyOutcome> {
     const { auditor, events, chance } = this.site;
     this.#skipDays(1 + chance.below(365));
     await this.#finish(() => this.#found());
-    for (let day = 1; day <= workingDays && auditor.findings.size === 0; day++) {
+    for (let day = 1; day <= this.#days && auditor.findings.size === 0; day++) {
       await this.#work();
-      const isLast = day === workingDays;
+      const isLast = day === this.#days;
       await this.#endDay(isLast || chance.is(0.75));
       this.#skipDays(chance.pick(gaps));
       await this.#audit();
@@ -281,7 +286,7 @@ export class MoneySimulation {
 
   /** Advances the time until every action has ended and every box whose link is up has caught up. */
   #settle(): Promise<void> {
-    const { boxes, provider } = this.site;
+    const { boxes, provider, hasTerminals } = this.site;
     let busyAt = this.site.now;
     const hasCaughtUp = ({
       link,
@@ -292,12 +297,18 @@ export class MoneySimulation {
       copier,
       deviceFiles,
     }: SiteBox): boolean => {
-      if (!run || !terminal.isIdle || !printers.isIdle || copier.isRunning || (link.up && !isLinked)) {
+      if (
+        !run ||
+        (hasTerminals && !terminal.isIdle) ||
+        !printers.isIdle ||
+        copier.isRunning ||
+        (link.up && !isLinked)
+      ) {
         busyAt = this.site.now;
         return false;
       }
       return (
-        (copier.isRead && printers.isSettled && !deviceFiles.hasUnbooked) ||
+        ((!hasTerminals || copier.isRead) && printers.isSettled && !deviceFiles.hasUnbooked) ||
         this.site.now > busyAt + bookingMs
       );
     };

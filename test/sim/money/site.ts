@@ -56,6 +56,8 @@ export class Site implements PaymentWorld {
   readonly #followers = new Set<(changes: RevisionChanges) => void>();
   #serial = 0;
   isQuiet = false;
+  /** Without terminals, a life takes far less processor time. */
+  hasTerminals = true;
   /** Today people print and copy at the terminals. On other days they release their documents in the portal. */
   usesTerminals = false;
 

@@ -47,6 +47,7 @@ export interface World {
   readonly auditor: Auditor;
   /** No message is lost, no setting changes, and one person acts at a time. */
   readonly isQuiet: boolean;
+  readonly hasTerminals: boolean;
   /** Lists the other boxes whose links are down. */
   listSilentBoxes(asking: BoxId): readonly BoxId[];
   /** Returns the browser session that is sent with an actor's commands. */

@@ -81,6 +81,7 @@ function connectToMachine(machine: Machine, crashed: AbortSignal) {
           yield survivesStep() ? part : never;
       },
       deliveryOf: async (id: JobId) => records.get(id),
+      deliveryIds: async () => [...records.keys()],
       clearDelivery: (id: JobId) => write(() => void records.delete(id)),
       sending: (id: JobId, record: DeliveryRecord) => write(() => void records.set(id, record)),
       handle: (id: JobId, handle: string) =>

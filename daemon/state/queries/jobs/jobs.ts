@@ -1,7 +1,7 @@
 // Queries about jobs, their prices and their releases.
 
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
-import type { CommandId, JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import type { BoxId, CommandId, JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
 import type { Overrun } from "#domain/jobs/charges/overrun.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
@@ -53,6 +53,8 @@ export interface JobQueries {
   };
   reservation: { input: { id: ReservationId }; answer: Reservation | undefined };
   reservations: { input: object; answer: readonly Reservation[] };
+  /** A box's epoch, which rises each time that it is declared dead. */
+  "box-epoch": { input: { box: BoxId }; answer: number };
   /** How a reservation ended when nothing was printed; kept for as long as its job is live. */
   resolution: { input: { id: ReservationId }; answer: Resolution | undefined };
   /** The job that the command with this id released, for as long as its answer is stored. */
@@ -114,6 +116,7 @@ export const jobQueries: QueryTable<JobQueries> = {
     scope: { whole: "Its id is known only from a job, which is found with a scoped query." },
   },
   reservations: { answer: (state) => [...state.scan("/q/reservation/")], scope: emptyInScope },
+  "box-epoch": { answer: (state, query) => state.get(keys.epoch(query.box))?.epoch ?? 1, scope: "unscoped" },
   resolution: { answer: (state, query) => state.get(keys.resolve(query.id)), scope: "unscoped" },
   "released-job": {
     answer: findReleasedJob,

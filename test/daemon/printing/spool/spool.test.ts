@@ -145,6 +145,17 @@ test("destroying a document overwrites its key before the file is removed", asyn
   await spool.destroy("01-not-there" as JobId);
 });
 
+test("the delivery record of a print that is not reported yet outlives its document", async (t) => {
+  const spool = await openSpool(t, await createTempDirectory(t), { keepsDelivery: ({ at }) => at === 1 });
+  const job = buildSpoolJob();
+  for (const at of [2, 1]) {
+    await putDocument(spool, job, randomDocument(50));
+    await spool.markSending(job.id, { reservation: "r" as ReservationId, at });
+    await spool.destroy(job.id);
+    assert.deepEqual([await spool.ids(), await spool.deliveryIds()], [[], at === 1 ? [job.id] : []]);
+  }
+});
+
 test("two concurrent requests to destroy one document both succeed", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);

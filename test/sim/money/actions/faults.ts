@@ -54,7 +54,7 @@ async function copyDuringCut(scene: Scene): Promise<void> {
   if (chance.is(0.6)) scene.box.mendLink();
 }
 
-/** A box is declared dead before, while or after it prints for somebody who has money. */
+/** A box is declared dead before, while or after it prints for somebody who has money. It may then crash. */
 async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
   const { chance, clock, boxes, people, office } = site;
   const hasMoney = ({ id: user }: Person): boolean =>
@@ -65,6 +65,7 @@ async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
   await clock.sleep(1_000 + chance.below(6_000));
   await declareSilentBoxDead(scene);
   scene.box.mendLink();
+  if (chance.is(0.5)) site.time.at(chance.below(2_000), () => scene.box.crash());
   await printing;
   await clock.sleep(5_000);
   await clearSuspense(scene);
