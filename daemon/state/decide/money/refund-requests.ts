@@ -1,19 +1,16 @@
 // Decides users' refund requests. Approving one refunds the charge in the same transaction.
-import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { type OrderId, type ReservationId, refundCommandId, rowId, type UserId } from "#domain/ids.ts";
+import { type OrderId, type ReservationId, refundCommandId, type UserId } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { toPurseFacts } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isInLedger, storeIdempotencyRecord } from "../repeated-commands.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { notifyUserAlways } from "../reports/notifications.ts";
 import { type RefundCommands, refundCharge } from "./refund.ts";
-import { findMoneyRow } from "./rows.ts";
+import { answerRefundRequest, isGranted } from "./refund-answer.ts";
 
 export interface RefundRequestCommands {
   "request-refund": {
@@ -58,14 +55,13 @@ function requestRefund({ user, request }: Command<"request-refund">, view: View)
 }
 
 function decideRefund(command: Command<"decide-refund">, view: View): RefundRequest | Refusal {
-  const { user: id, reservation, amount, pages, reason, title, granted, order, by } = command;
+  const { user: id, reservation, amount, pages, reason, order, by } = command;
   const request = view.get(keys.refundRequest(reservation));
   const user = view.get(keys.user(id));
   if (!user || request?.user !== id) return notFound("refund request", reservation);
   if (request.decision) return refuse("refunded-before");
   if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
-  const isGranted = amount > 0 || granted === true;
-  if (isGranted) {
+  if (isGranted(command)) {
     const size = defined({ pages, colorPages: command.colorPages, order });
     const refundCommand: CommandOf<RefundCommands, "refund"> = {
       name: "refund",
@@ -80,24 +76,8 @@ function decideRefund(command: Command<"decide-refund">, view: View): RefundRequ
     const refused = refundOnce(refundCommand, view);
     if (refused) return refused;
   }
-  const decision = { amount, ...defined({ pages, granted }), reason, ...signatureOf(by), at: view.at };
-  const decided: RefundRequest = { ...request, decision };
-  view.put(keys.refundRequest(reservation), decided);
-  if (!isGranted) appendAuditRow(view, command, "refund refused", user.login, undefined, reason);
-  const refund = isGranted ? findMoneyRow(view, rowId(refundCommandId(reservation), 0)) : undefined;
-  const facts = {
-    decision: isGranted ? "given" : "refused",
-    reason,
-    ...(granted ? defined({ pages }) : toPurseFacts(view, refund?.purse)),
-  };
-  if (!user.closed)
-    notifyUserAlways(view, user, "refunded", {
-      id: `refund ${reservation}`,
-      refunded: amount,
-      facts,
-      ...defined({ title }),
-    });
-  return decided;
+  if (!isGranted(command)) appendAuditRow(view, command, "refund refused", user.login, undefined, reason);
+  return answerRefundRequest(view, request, command);
 }
 
 /**

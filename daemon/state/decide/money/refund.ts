@@ -47,7 +47,7 @@ import {
   refundedUse,
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
 import { mayPrintFor } from "#state/money/activities.ts";
@@ -60,6 +60,7 @@ import { countUnreservedQuotaUse, quotasOfAccounts } from "../limits/quota-count
 import { isSameMovement } from "../repeated-commands.ts";
 import { settlementActionId } from "./charge.ts";
 import { type MovementRequest, moveCredit } from "./movement.ts";
+import { answerRefundRequest } from "./refund-answer.ts";
 import { findMoneyRow } from "./rows.ts";
 import { findCorrectedVat, taxRefund, toPaidPart } from "./vat.ts";
 
@@ -86,7 +87,7 @@ export interface RefundCommands {
 
 export const refundCommands: CommandTable<RefundCommands> = {
   refund: {
-    decide: refundCharge,
+    decide: refundAndAnswer,
     observer: "administrator",
     permission: "money.refund",
     offline: "never",
@@ -96,6 +97,15 @@ export const refundCommands: CommandTable<RefundCommands> = {
 };
 
 type Command<N extends keyof RefundCommands> = CommandOf<RefundCommands, N>;
+
+/** A charge is refunded only once, so the refund also answers its owner's open request. */
+function refundAndAnswer(command: Command<"refund">, view: View): { balance: Money } | Refusal {
+  const outcome = refundCharge(command, view);
+  const request = view.get(keys.refundRequest(command.reservation));
+  if (!isRefusal(outcome) && request && !request.decision)
+    answerRefundRequest(view, request, { ...command, ...(command.amount === 0 && { granted: true }) });
+  return outcome;
+}
 
 /**
  * Refunds all or part of a charge, once: money to the account that paid, and pages and money to the quotas

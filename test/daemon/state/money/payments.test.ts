@@ -243,7 +243,7 @@ test("a refund request for three pages can be granted for two, once, and the use
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a rejected refund request pays nothing, and a refund made at the desk meanwhile is not repeated", () => {
+test("a rejected refund request pays nothing, and a refund made at the desk meanwhile answers it", () => {
   const refused = setUpRefundRequest();
   const no = {
     name: "decide-refund",
@@ -263,6 +263,10 @@ test("a rejected refund request pays nothing, and a refund made at the desk mean
     user: amelie,
     reservation,
     amount: money(5_000),
+    reason: "all",
+  });
+  assert.partialDeepStrictEqual(world.get(keys.refundRequest(reservation))?.decision, {
+    amount: 5_000,
     reason: "all",
   });
   assert.deepEqual(world.execute({ ...no, reservation, amount: money(1_000) }), refuse("refunded-before"));
