@@ -24,6 +24,8 @@ export class WalkedBox {
   /** Set while the box's services are there. */
   core!: Core;
   commandsUnderWay = 0;
+  /** Counts the commands that are not the box's own work. */
+  commandsOfCallers = 0;
   readonly #options: BoxOptions;
   #box!: Box;
   #starting: Promise<void> = Promise.resolve();
@@ -99,6 +101,7 @@ export class WalkedBox {
     const execute = core.accounting.execute.bind(core.accounting);
     core.accounting.execute = (command) => {
       this.commandsUnderWay++;
+      if (command.by.kind !== "box") this.commandsOfCallers++;
       return execute(command).finally(() => this.commandsUnderWay--);
     };
   }

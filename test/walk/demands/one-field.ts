@@ -13,8 +13,10 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 
 /** For a route: the field that is sent, and the others that follow from it. */
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
-  // A group's regular free credit, and a budget's first refill, come at once.
-  "PATCH /users/{login}": { groups: /balance/ },
+  // A group's regular free credit, and a budget's first refill, come at once. A former login stays an alternative.
+  "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
+  // A source is of one kind.
+  "PUT /sources/{source}": { list: /scim/, scim: /list/ },
   "PATCH /budgets/{kind}/{name}": { refill: /balance/ },
   "PATCH /bookkeeping": { language: /journalCode|accounts/, preset: /journalCode|accounts|language/ },
 };

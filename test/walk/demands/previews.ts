@@ -54,10 +54,11 @@ export const previews: Demand = {
     if (!request) return undefined;
     const { route } = action;
     const before = new Map(site.box.records);
+    const { commandsOfCallers } = site.box;
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
-    if (written.length > 0 && !written.some((key) => key.startsWith("/q/job/")))
+    if (written.length > 0 && site.box.commandsOfCallers > commandsOfCallers)
       complain(`${request.route} changes the state`, written);
     return async (answer) => {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
