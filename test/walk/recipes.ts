@@ -173,7 +173,7 @@ const addCopier = async (walk: Walking, body: object): Promise<{ params: Json }>
   const params = { copier: walk.name("copier", 0.5) };
   await walk.send("PUT /copiers/{copier}", {
     params,
-    body: { address: `simulated:${params.copier}`, ...body },
+    body: { address: `simulated:${walk.chance.below(1_000)}`, ...body },
   });
   return { params };
 };

@@ -302,7 +302,13 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/me/statement": async (core, { me, query, language }) => {
     await bookBeforeStatement(core, me.id);
-    const rows = core.books.statement(userAccount(me.id), { ...query, joined: me.joinedFrom });
+    // The extra row shows whether there is a next page.
+    const found = core.books.statement(userAccount(me.id), {
+      ...query,
+      limit: query.limit + 1,
+      joined: me.joinedFrom,
+    });
+    const rows = found.slice(0, query.limit);
     const rowsById = new Map(rows.map((row) => [row.id as string, row]));
     return {
       rows: toStatementRows(core, language, rows, ...listOwnAccounts(me)).map((row) => ({
@@ -310,6 +316,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
         lines: listPriceLines(core, rowsById.get(row.id)),
         ...jobDetailsOf(core, row),
       })),
+      ...defined({ next: found.length > rows.length ? rows.at(-1)?.id : undefined }),
     };
   },
 

@@ -12,8 +12,6 @@ import {
   buildEndedJobView,
   buildJobView,
   buildJustEndedView,
-  toReleaserField,
-  toWatermarkField,
 } from "./job-view.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -48,11 +46,10 @@ export async function describeJob(
   if (just && !money.moved && (ended?.job ?? id) === id)
     return {
       ...buildJustEndedView(context, just, language),
-      // The ledger keeps no title of a visitor's job, or of one that did not print.
-      ...(ended || just.state === "canceled" ? { title: ended?.title ?? "" } : {}),
-      ...defined({ activity: ended?.activity, namedActivity: ended?.namedActivity, restJob: ended?.restJob }),
-      ...(ended ? toReleaserField(context, ended, language) : {}),
-      ...toWatermarkField(just.job.id, ended?.watermarked),
+      // The ledger keeps no title of a job that did not print.
+      ...(just.state === "canceled" ? { title: "" } : {}),
+      // Where both know a field, the ledger's row counts, as in every list. An erasure changes only the row.
+      ...(ended && buildEndedJobView(context, ended, language)),
       ...money,
     };
   return ended ? { ...buildEndedJobView(context, ended, language), ...money } : refuseJobRef(context, ref);

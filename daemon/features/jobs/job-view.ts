@@ -232,7 +232,7 @@ const isByOwner = ({ by, user, login }: Pick<JobRow, "by" | "user" | "login">): 
   by.user === undefined ? by.name === login && !isProgram(by) : by.user === user;
 
 /** Names who printed a job, unless its owner or the box did. Copies and logged prints have no release. */
-export function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobView, "releasedBy"> {
+function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobView, "releasedBy"> {
   const { by, at } = row;
   const hasRelease = row.reservation !== undefined && row.service === undefined;
   return hasRelease && by.kind !== "box" && !isByOwner(row)
@@ -285,7 +285,7 @@ const toEndedJobView = (
   ...(row.verified === false ? { unproven: true } : {}),
 });
 
-export const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
+const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
   isStamped ? { watermark: watermarkNumberOf(sentPartOf(job)) } : {};
 
 const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>

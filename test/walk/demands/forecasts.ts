@@ -43,9 +43,10 @@ async function watchTime(site: Site, complain: Complain): Promise<Judge> {
     for (const user of before.users) {
       const now = after.users.find(({ id }) => id === user.id);
       const hasEnded = user.endsAt !== undefined && user.endsAt <= site.now;
-      if (user.endsAt !== undefined)
+      // An account is closed only once its print has been charged.
+      if (user.endsAt !== undefined && user.reserved === 0)
         expect(
-          hasEnded === (!now || now.closed || "refusal" in now),
+          hasEnded === (!now || now.closed),
           "an account does not end on its day",
           user,
           now,

@@ -16,7 +16,7 @@ const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   // A group's regular free credit, and a budget's first refill, come at once. A former login stays an alternative.
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
   // A source is of one kind.
-  "PUT /sources/{source}": { list: /scim/, scim: /list/ },
+  "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
   "PATCH /budgets/{kind}/{name}": { refill: /balance/ },
   "PATCH /bookkeeping": { language: /journalCode|accounts/, preset: /journalCode|accounts|language/ },
 };

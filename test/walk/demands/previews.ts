@@ -55,14 +55,18 @@ export const previews: Demand = {
     const { route } = action;
     const before = new Map(site.box.records);
     const { commandsOfCallers } = site.box;
+    // A print may end meanwhile, and the box charges it in its owner's name.
+    const hasPrintEnded = (): boolean =>
+      !/jobs|printers/.test(route) &&
+      [...before.keys()].some((key) => key.startsWith("/q/reservation/") && !site.box.records.has(key));
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
-    if (written.length > 0 && site.box.commandsOfCallers > commandsOfCallers)
+    if (written.length > 0 && site.box.commandsOfCallers > commandsOfCallers && !hasPrintEnded())
       complain(`${request.route} changes the state`, written);
     return async (answer) => {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
-      if (codes.some((code) => safeguard.test(code))) return;
+      if (codes.some((code) => safeguard.test(code)) || hasPrintEnded()) return;
       const isDerived = findRoute(route)?.rehearsable;
       if (isDerived && codes[0] !== codes[1])
         complain(`${route} is previewed as ${codes.join(" and ends as ")}`, [

@@ -261,7 +261,7 @@ function Statement() {
         query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: pageSize },
       }),
     initialPageParam: "",
-    getNextPageParam: ({ rows }) => (rows.length < pageSize ? undefined : rows.at(-1)?.id),
+    getNextPageParam: ({ next }) => next,
   });
   if (error && !data) return <UnreachableNotice />;
   const rows = data?.pages.flatMap((page) => page.rows);

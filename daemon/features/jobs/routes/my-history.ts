@@ -57,7 +57,10 @@ export const myHistoryRoutes = defineRoutes("me", {
         .exactOptional(),
       limit: count(200).default(50),
     }),
-    answer: z.object({ rows: z.array(myStatementRow) }),
+    answer: z.object({
+      rows: z.array(myStatementRow),
+      next: z.string().exactOptional().describe("The cursor for the next page; absent on the last one."),
+    }),
   },
   "GET /api/v1/me/use": {
     summary: {
