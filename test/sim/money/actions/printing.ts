@@ -77,6 +77,7 @@ export async function release(
   const { site, box } = scene;
   const { chance, clock } = site;
   const by = isOrder ? admin : actorOf(scene.person);
+  const { life } = box;
   const ticket = box.run?.accounting.query({ name: "job", id: job })?.ticket;
   const running =
     ticket &&
@@ -84,6 +85,8 @@ export async function release(
   if (running === undefined || isRefusal(running)) return false;
   if (chance.is(isOrder ? 0.7 : 0.05)) {
     await clock.sleep(backOfficePageMs * (1.5 + chance.below(sides - 1)));
+    // After a crash the print belongs to the recovery, and `running` never ends.
+    if (!life.alive) return true;
     await box.request(async () => running.stop());
   }
   await box.request(() => Promise.allSettled([running.done]));

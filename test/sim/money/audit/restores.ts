@@ -12,6 +12,7 @@ function nameOf(row: Row): readonly string[] {
 
 export class RestoreCheck implements Check {
   readonly #journalled = new Set<string>();
+  readonly #visitorsJobs = new Set<string>();
   #awaited: Set<string> | undefined;
   readonly #records: Records;
   readonly #report: (text: string) => void;
@@ -22,13 +23,21 @@ export class RestoreCheck implements Check {
   }
 
   observe(observation: Observation): void {
-    if (observation.kind === "restore")
-      this.#awaited = new Set(observation.lost.filter(({ id }) => this.#journalled.has(id)).flatMap(nameOf));
+    if (observation.kind === "restore") this.#await(observation.lost);
     if (observation.kind !== "booking") return;
     for (const row of observation.rows) {
       if (observation.command.name === "drain") this.#journalled.add(row.id);
       for (const name of nameOf(row)) this.#awaited?.delete(name);
+      // A visitor who came after the backup has no account any more, so their copies are listed as nobody's.
+      if (row.kind === "job" && row.review === "copied-by-nobody" && this.#visitorsJobs.has(row.job))
+        this.#awaited?.delete(row.reservation ?? "");
     }
+  }
+
+  #await(lost: readonly Row[]): void {
+    this.#awaited = new Set(lost.filter(({ id }) => this.#journalled.has(id)).flatMap(nameOf));
+    for (const row of lost)
+      if (row.kind === "job" && row.login?.startsWith("visit-")) this.#visitorsJobs.add(row.job);
   }
 
   atRest(): void {
