@@ -42,8 +42,9 @@ export class UnprintedCheck implements Check {
     if (observation.kind !== "messages") return;
     for (const { title = "", event, at } of observation.messages) {
       const document = awaited.get(title);
-      if (document?.user === observation.user && at >= document.at && event !== "printed")
-        awaited.delete(title);
+      // Every waiting job is deleted in the evening, and that message comes too late.
+      const isNews = event !== "printed" && event !== "expired";
+      if (document?.user === observation.user && at >= document.at && isNews) awaited.delete(title);
     }
   }
 
