@@ -255,6 +255,10 @@ export const moneyBugs = {
     needsTerminals: true,
     plant: judgingCopiesLate,
   },
+  "a print is dated a day early": {
+    rule: "time-of-pages",
+    plant: miswriting("settle", "/k/row/", (row) => ({ ...row, at: Number(row["at"]) - dayMs })),
+  },
   "copies bear another rate of VAT than prints": {
     rule: "time-of-pages",
     needsTerminals: true,

@@ -8,6 +8,7 @@ import { isSweep } from "#test/runner/sweeps.ts";
 import { rules } from "./audit/observations.ts";
 import { type MoneyBug, moneyBugs } from "./bugs.ts";
 import { EventCounts } from "./events.ts";
+import { firstLives } from "./first-lives.ts";
 import { MoneySimulation } from "./simulation.ts";
 
 const maxSimulations = 100;
@@ -34,11 +35,10 @@ const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "an order that is canceled while a cut-off box prints it is free",
   "the rest of a stopped order is free if it is finished by hand",
   "copies of a cut get the payer of the day on which they are booked",
+  "copies of a cut count in the quota of the day on which they are booked",
   "copies bear another rate of VAT than prints",
   "a forgiven debt is booked as cash",
   "copies ignore a member's share",
-  "coins that an empty hopper did not give are not credited again",
-  "after a restore, a journal that is sent again writes no rows",
   "the terminal leaves no message for somebody who has walked away",
 ]);
 const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !rareBugs.has(bug));
@@ -55,8 +55,9 @@ for (const bug of bugs) {
   test(`the money simulation reports rule ${rule} for a planted bug: ${bug}`, {
     timeout: searchTimeoutMs,
   }, async (t) => {
-    for (let seed = 1; seed <= maxSimulations; seed++) {
-      const { violations } = await new MoneySimulation({ seed, ...options }).run();
+    const first = firstLives[bug] ?? { seed: 1 };
+    for (let seed = first.seed; seed < first.seed + maxSimulations; seed++) {
+      const { violations } = await new MoneySimulation({ ...first, ...options, seed }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));
       if (finding !== undefined) return t.diagnostic(`life ${seed}: ${finding}`);
     }
@@ -82,9 +83,9 @@ test("the simulation's accounting checker imports only types from the product", 
 
 test("the same seed replays the same simulation, row by row", async () => {
   const rowsOfLife = async (): Promise<unknown> => {
-    const life = new MoneySimulation({ seed: 2, terminalDays: 0.5, hasRestore: true });
+    const life = new MoneySimulation({ seed: 2, days: 2, terminalDays: 0.5, hasRestore: true });
     await life.run();
-    assert.ok(life.site.ledger.rows.length > 100);
+    assert.ok(life.site.ledger.rows.length > 50);
     return life.site.ledger.rows;
   };
   assert.deepEqual(await rowsOfLife(), await rowsOfLife());

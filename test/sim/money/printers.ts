@@ -67,6 +67,11 @@ export class SimPrinters {
     return this.#deliveries.values().some(({ pinned }) => (pinned?.epoch ?? 1) < epoch);
   }
 
+  /** The next print at the terminal that is long enough jams after its first side. */
+  planJam(): void {
+    this.#hall.plannedJams.push(1);
+  }
+
   /** A box destroys a document when its job ends. That shows only if a restore brings the job back. */
   destroyDocument(job: JobId): void {
     this.#destroyed.add(job);

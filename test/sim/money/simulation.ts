@@ -39,6 +39,8 @@ export interface MoneySimulationOptions {
   readonly hasRestore?: boolean;
   /** The number of working days, unless a violation ends the life earlier. */
   readonly days?: number;
+  /** Half of all actions are drawn from these. */
+  readonly favoured?: readonly Action["run"][];
 }
 
 export interface MoneyOutcome {
@@ -82,6 +84,7 @@ export class MoneySimulation {
   readonly #terminalDays: number;
   readonly #hasRestore: boolean;
   readonly #days: number;
+  readonly #favoured: readonly Action["run"][];
 
   constructor({
     seed,
@@ -90,8 +93,10 @@ export class MoneySimulation {
     terminalDays = 0.3,
     hasRestore = seed % 3 === 0,
     days = 7,
+    favoured = [],
   }: MoneySimulationOptions) {
     this.#days = days;
+    this.#favoured = favoured;
     this.#hasRestore = hasRestore;
     this.#terminalDays = terminalDays;
     const { plant, atTerminal = {} }: Partial<PlantedBug> = bug === undefined ? {} : moneyBugs[bug];
@@ -145,7 +150,7 @@ export class MoneySimulation {
     site.usesTerminals = site.chance.is(this.#terminalDays);
     const actions = listActions(site);
     for (let i = 0; i < actionsPerDay; i++) {
-      const action = site.chance.pick(actions);
+      const action = this.#pick(actions);
       this.#begin(() => action(this.#scene()));
       await site.time.pass(site.chance.below(2_500));
     }
@@ -167,7 +172,7 @@ export class MoneySimulation {
     const { chance, time } = site;
     const actions = repeatByWeight([...terminalActions, ...sessionFaultActions]);
     const useTerminals = async (ms: number): Promise<void> => {
-      for (let i = 0; i < 3; i++) this.#begin(() => chance.pick(actions)(this.#scene()));
+      for (let i = 0; i < 3; i++) this.#begin(() => this.#pick(actions)(this.#scene()));
       await time.pass(ms);
     };
     site.cluster.calm = false;
@@ -258,6 +263,11 @@ export class MoneySimulation {
     site.time.skip(periodAt("day", before).start + days * dayMs + 8 * hourMs - before);
     if (site.boxes.every((box) => box.isLinked)) site.auditor.observe({ kind: "linked-night" });
     if (periodAt("month", before).end <= site.now) site.events.count("month that passed");
+  }
+
+  #pick(actions: readonly Action["run"][]): Action["run"] {
+    const { chance } = this.site;
+    return chance.pick(this.#favoured.length > 0 && chance.is(0.5) ? this.#favoured : actions);
   }
 
   #scene(): Scene {

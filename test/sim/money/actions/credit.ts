@@ -78,7 +78,7 @@ function correct(scene: Scene): Promise<unknown> {
   });
 }
 
-async function topUp(scene: Scene): Promise<void> {
+export async function topUp(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (person.neverPays) return;
   await executeWithRetries(scene, {

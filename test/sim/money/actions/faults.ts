@@ -55,7 +55,7 @@ async function copyDuringCut(scene: Scene): Promise<void> {
 }
 
 /** A box is declared dead before, while or after it prints for somebody who has money. It may then crash. */
-async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
+export async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
   const { chance, clock, boxes, people, office } = site;
   const hasMoney = ({ id: user }: Person): boolean =>
     (office.query({ name: "user-credit", user })?.balance ?? 0) > 0;
@@ -72,7 +72,7 @@ async function printAtDeadBox({ site, person: anybody }: Scene): Promise<void> {
 }
 
 /** A box crashes, is cut off or is declared dead soon after somebody's print or copies have begun. */
-function interruptSession(scene: Scene): Promise<void> {
+export function interruptSession(scene: Scene): Promise<void> {
   const { site, box } = scene;
   const { chance, time, events } = site;
   const loseBox = async (): Promise<void> => {

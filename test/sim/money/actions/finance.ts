@@ -11,7 +11,7 @@ import { findCharge, pickCharge, refund } from "./refunds.ts";
  * The new payer may be the same, the establishment, or a budget of which the person is no member. Some of the
  * moved charges are refunded at once.
  */
-async function moveCharge(scene: Scene): Promise<void> {
+export async function moveCharge(scene: Scene): Promise<void> {
   const { site } = scene;
   const picked = pickCharge(site);
   if (!picked) return;

@@ -68,7 +68,7 @@ export async function payOnWeb(scene: Scene): Promise<void> {
   await announce(site, payment, "checkout.session.completed");
 }
 
-async function actAtBank({ site }: Scene): Promise<void> {
+export async function actAtBank({ site }: Scene): Promise<void> {
   const { chance, provider, events } = site;
   const isDisputed = ({ disputes }: ProviderPayment): boolean => disputes?.[0]?.status === "needs_response";
   const candidates = provider.payments.filter(

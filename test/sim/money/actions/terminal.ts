@@ -46,7 +46,7 @@ export const copyAtTerminal = (scene: Scene, errand: Errand = {}): Promise<void>
   runErrand(scene, { copies: pickRun(scene), coins: scene.site.chance.pick([0, 0, 1]), ...errand });
 
 /** Only a copier with a lock serves visitors. */
-function copyAsVisitor({ site }: Scene): Promise<void> {
+export function copyAsVisitor({ site }: Scene): Promise<void> {
   const scene = { site, box: site.chance.pick(site.boxes.filter(({ copier }) => copier.hasLock)) };
   return runErrand(scene, { copies: pickRun(scene), coins: 1 + site.chance.below(3) });
 }
