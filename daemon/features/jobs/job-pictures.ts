@@ -1,24 +1,22 @@
 // Shows a person the pages of their waiting document, at whichever box took it.
-import { mayPeerActFor, tokenForPeers } from "#access/peer-proof.ts";
+import { PersonalCalls, type PersonalRoute } from "#access/personal-calls.ts";
 import type { ClusterAccess } from "#boxes/engine.ts";
-import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { JobId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { hasRenderablePages } from "#printing/jobs/page-pictures.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 
 interface PictureRequest {
-  readonly job: JobId;
   readonly page: number;
   /** The token of the owner's browser session. */
   readonly shown: string;
 }
 
-const path = "job-picture";
-/** Pages are rendered one at a time. */
-const timeoutMs = 30_000;
+/** Pages are rendered one at a time, hence the long wait. */
+const route: PersonalRoute = { path: "job-picture", timeoutMs: 30_000 };
 
 /** Says which pictures of a job can be asked for. For another box's document, its format tells. */
 export function describePictures(
@@ -46,18 +44,16 @@ const findOtherBoxes = ({ box, documentBoxes }: JobsContext, job: Job): ClusterA
 export async function readJobPicture(
   context: JobsContext,
   job: Job,
-  { page, shown }: Omit<PictureRequest, "job">,
+  { page, shown }: PictureRequest,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   const others = findOtherBoxes(context, job);
   if (!others) return readOwnPicture(context, job, page, signal);
-  return others.peers
-    .call(job.spoolBox, path, {
-      body: { job: job.id, page, shown: tokenForPeers(context, shown) },
-      signal,
-      timeoutMs,
-    })
-    .then((reply) => reply.json<{ png?: string }>())
+  const { user } = job.sender;
+  if (user === undefined) return undefined;
+  return new PersonalCalls(context, others)
+    .call(job.spoolBox, route, { user, query: { job: job.id }, body: { page }, signal }, shown)
+    .then(async (answer) => JSON.parse(await readBodyText(answer)) as { png?: string })
     .then(({ png }) => (png === undefined ? undefined : Buffer.from(png, "base64")))
     .catch(() => undefined);
 }
@@ -73,12 +69,11 @@ async function readOwnPicture(
 }
 
 export function serveJobPictures(context: JobsContext): void {
-  context.documentBoxes?.peers.serve(path, async ({ node, body, signal }) => {
-    const { job: id, page, shown } = await readJson<PictureRequest>(body);
-    const job = context.accounting.query({ name: "job", id });
-    const owner = job?.sender.user;
-    if (!job || !owner || lockOf(job) || !mayPeerActFor(context, node, owner, shown)) return { body: {} };
-    const png = await readOwnPicture(context, job, page, signal);
+  const calls = context.documentBoxes && new PersonalCalls(context, context.documentBoxes);
+  calls?.serve<{ readonly page: number }>(route, async ({ user, query, body, signal }) => {
+    const job = context.accounting.query({ name: "job", id: query["job"] as JobId });
+    if (!job || !user || job.sender.user !== user || lockOf(job)) return { body: {} };
+    const png = await readOwnPicture(context, job, body.page, signal);
     return { body: { png: png && Buffer.from(png).toString("base64") } };
   });
 }

@@ -1,14 +1,12 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 
-import { mayPeerActFor, tokenForPeers } from "#access/peer-proof.ts";
+import { type OtherBoxes, PersonalCalls, type PersonalRoute } from "#access/personal-calls.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
-import { defined } from "#domain/defined.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
 import type { ScanTarget } from "#domain/jobs/scans/scan.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
-import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { Scan } from "./scan-store.ts";
@@ -32,60 +30,34 @@ export interface PersonalScansParts extends Pick<Core, "box" | "log"> {
   >;
   readonly accounting: Pick<Accounting, "query">;
   /** Access to the other boxes. Absent if this box is not in a cluster. */
-  readonly others?:
-    | {
-        readonly peers: DocumentPeers;
-        readonly neighbours: { of(box: string): { readonly silent: boolean } | undefined };
-      }
-    | undefined;
+  readonly others?: OtherBoxes | undefined;
   readonly clock: Pick<Clock, "timeout" | "now">;
 }
 
-type PeerCall = Parameters<Parameters<DocumentPeers["serve"]>[1]>[0];
-
-const listPath = "scans";
-const actPath = "scan-act";
-const documentPath = "scan-document";
 /** How long a web request waits for another box. */
-const peerTimeoutMs = 2_000;
+const timeoutMs = 2_000;
+const listRoute: PersonalRoute = { path: "scans", timeoutMs, isOld: true };
+const actRoute: PersonalRoute = { path: "scan-act", timeoutMs, isOld: true };
+const documentRoute: PersonalRoute = { path: "scan-document", timeoutMs, isOld: true };
 
 export class PersonalScans {
   readonly #parts: PersonalScansParts;
+  readonly #calls: PersonalCalls | undefined;
 
   constructor(parts: PersonalScansParts) {
     this.#parts = parts;
-    parts.others?.peers.serve(listPath, async (call) => ({
-      body: this.#listHere((await this.#parsePeerRequest(call)).user),
-    }));
-    parts.others?.peers.serve(actPath, async (call) => {
-      const { user, scan, act } = await this.#parsePeerRequest(call);
+    this.#calls = parts.others && new PersonalCalls(parts, parts.others);
+    this.#calls?.serve(listRoute, async ({ user }) => ({ body: this.#listHere(user) }));
+    this.#calls?.serve<{ readonly act?: ScanAction }>(actRoute, async ({ user, query, body: { act } }) => {
+      const scan = query["scan"] as ScanId;
       return { body: act ? await this.#actHere(user, scan, act) : unknownScan(scan) };
     });
-    parts.others?.peers.serve(documentPath, async (call) => {
-      const { user, scan } = await this.#parsePeerRequest(call);
-      const found = this.#findOwnScan(user, scan);
+    this.#calls?.serve(documentRoute, async ({ user, query }) => {
+      const found = this.#findOwnScan(user, query["scan"] as ScanId);
       return found
         ? { body: parts.scans.read(found.id) }
         : { status: 404, body: { code: "no-scan", problem: "this box has no such scan" } };
     });
-  }
-
-  /**
-   * Parses a request that another box makes on a user's behalf. Without proof of that user, `user` in the result
-   * is empty.
-   */
-  async #parsePeerRequest({
-    node,
-    query,
-    body,
-  }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAction }> {
-    const { shown, act } = JSON.parse(await readBodyText(body)) as {
-      readonly shown: string;
-      readonly act?: ScanAction;
-    };
-    const request = { scan: query.get("scan") as ScanId, ...defined({ act }) };
-    const user = query.get("user") as UserId;
-    return { user: mayPeerActFor(this.#parts, node, user, shown) ? user : ("" as UserId), ...request };
   }
 
   /**
@@ -95,15 +67,12 @@ export class PersonalScans {
   async list(user: UserId, browserToken = ""): Promise<UserScans> {
     const answers = await Promise.all(
       this.#reachableBoxes().map((box) =>
-        this.#callPeer<UserScans>(
-          box,
-          listPath,
-          { user },
-          { shown: tokenForPeers(this.#parts, browserToken) },
-        ).catch((error: unknown): UserScans => {
-          this.#parts.log.warn("a box did not tell its scans", { box, error });
-          return { scans: [], unclaimed: [], mayWaitAtDesk: false };
-        }),
+        this.#callPeer<UserScans>(box, listRoute, { user, query: {}, body: {} }, browserToken).catch(
+          (error: unknown): UserScans => {
+            this.#parts.log.warn("a box did not tell its scans", { box, error });
+            return { scans: [], unclaimed: [], mayWaitAtDesk: false };
+          },
+        ),
       ),
     );
     const all = [this.#listHere(user), ...answers];
@@ -120,12 +89,10 @@ export class PersonalScans {
     const localResult = await this.#actHere(user, id, act);
     if (!isRefusal(localResult) || localResult.refused !== "no-such-thing") return localResult;
     for (const box of this.#reachableBoxes()) {
-      const remoteResult = await this.#callPeer<Scan | Refusal>(
-        box,
-        actPath,
-        { user, scan: id },
-        { shown: tokenForPeers(this.#parts, browserToken), act },
-      ).catch(() => localResult);
+      const question = { user, query: { scan: id }, body: { act } };
+      const remoteResult = await this.#callPeer<Scan | Refusal>(box, actRoute, question, browserToken).catch(
+        () => localResult,
+      );
       if (!isRefusal(remoteResult) || remoteResult.refused !== "no-such-thing") return remoteResult;
     }
     return localResult;
@@ -142,15 +109,10 @@ export class PersonalScans {
     const local = this.#findOwnScan(user, id);
     if (local) return { scan: local, document: this.#parts.scans.read(id) };
     for (const box of this.#reachableBoxes()) {
-      const request = {
-        query: { user, scan: id },
-        body: { shown: tokenForPeers(this.#parts, browserToken) },
-        timeoutMs: peerTimeoutMs,
-      };
-      const response = await this.#parts.others?.peers
-        .call(box, documentPath, request)
+      const document = await this.#calls
+        ?.call(box, documentRoute, { user, query: { scan: id }, body: {} }, browserToken)
         .catch(() => undefined);
-      if (response) return { scan, document: response.body };
+      if (document) return { scan, document };
     }
     return unknownScan(id);
   }
@@ -164,11 +126,10 @@ export class PersonalScans {
       .flatMap(({ id, removed }) => (id === own || removed || others.neighbours.of(id)?.silent ? [] : [id]));
   }
 
-  async #callPeer<T>(box: BoxId, path: string, query: Record<string, string>, body: object): Promise<T> {
-    const { others, clock } = this.#parts;
-    const request = { query, timeoutMs: peerTimeoutMs, signal: clock.timeout(peerTimeoutMs), body };
-    const response = await others?.peers.call(box, path, request);
-    return JSON.parse(await readBodyText(response?.body ?? (async function* () {})())) as T;
+  async #callPeer<T>(...[box, route, question, token]: Parameters<PersonalCalls["call"]>): Promise<T> {
+    const signal = this.#parts.clock.timeout(timeoutMs);
+    const answer = await this.#calls?.call(box, route, { ...question, signal }, token);
+    return JSON.parse(answer ? await readBodyText(answer) : "") as T;
   }
 
   #findOwnScan = (user: UserId, id: ScanId): Scan | undefined =>

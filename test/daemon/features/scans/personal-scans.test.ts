@@ -14,6 +14,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 
 const office = "office" as BoxId;
 const branch = "branch" as BoxId;
+const annex = "annex" as BoxId;
 const ann = "u-ann" as UserId;
 const letter = { id: "s-1" as ScanId, at: 1, name: "Letter.pdf", owner: ann } as Scan;
 const clock = new ManualClock();
@@ -22,14 +23,23 @@ async function* bytes(text: string): AsyncGenerator<Uint8Array> {
   yield Buffer.from(text);
 }
 
-/**
- * Sets up two connected boxes: one with a vote in the cluster, which has a scan of Ann's, and one without.
- */
-function setUpBoxes(session: object, at: BoxId = branch, sent: unknown[] = []) {
+interface Site {
+  /** The box that asks, and the one that has Ann's scan. */
+  readonly at?: BoxId;
+  readonly holder?: BoxId;
+  readonly isUpdated?: boolean;
+  /** Gathers the boxes that were shown the session's token. */
+  readonly told?: Set<string>;
+}
+
+/** Sets up three connected boxes, of which only the office has a vote in the cluster. */
+function setUpBoxes(session: object, { at = branch, holder = office, isUpdated = true, told }: Site = {}) {
   const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
+  const boxes = [office, branch, annex].map((id) => ({ id, role: id === office ? "voter" : "observer" }));
   const ask = ({ name, id }: { name: string; id?: string }): unknown => {
-    if (name === "boxes") return [{ id: office }, { id: branch, role: "observer" }];
-    if (name === "box") return { id, ...(id === branch ? { role: "observer" } : {}) };
+    if (name === "boxes") return boxes;
+    if (name === "box") return boxes.find((box) => box.id === id);
+    if (name === "every-box-updated") return isUpdated;
     if (name === "session")
       return id === tokenHash("token")
         ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session }
@@ -37,11 +47,11 @@ function setUpBoxes(session: object, at: BoxId = branch, sent: unknown[] = []) {
     return name === "user" && id === ann ? { id: ann, closed: false } : undefined;
   };
   const open = (box: BoxId): PersonalScans => {
-    const own = box === office ? [letter] : [];
+    const own = box === holder ? [letter] : [];
     const peers: DocumentPeers = {
       serve: (path, handler) => void served.set(`${box} ${path}`, handler),
       call: async (to, path, { query = {}, body = {} }) => {
-        sent.push(body);
+        if (JSON.stringify([query, body]).includes("token")) told?.add(to);
         const call = {
           node: box,
           query: new URLSearchParams(query),
@@ -76,14 +86,33 @@ function setUpBoxes(session: object, at: BoxId = branch, sent: unknown[] = []) {
       log: createLog({ level: "error" }),
     } as unknown as PersonalScansParts);
   };
-  const [voter, observer] = [open(office), open(branch)];
-  return at === office ? voter : observer;
+  return boxes.map(({ id }) => open(id))[boxes.findIndex(({ id }) => id === at)] ?? assert.fail();
 }
 
 test("a voter asks other boxes for a person's scans without showing them the session's token", async () => {
-  const sent: unknown[] = [];
-  assert.equal((await setUpBoxes({}, office, sent).list(ann, "token")).scans.length, 1);
-  assert.deepEqual(sent, [{ shown: "" }]);
+  const told = new Set<string>();
+  const here = setUpBoxes({}, { at: office, holder: annex, told });
+  assert.equal((await here.list(ann, "token")).scans.length, 1);
+  assert.deepEqual([...told], []);
+});
+
+test("an observer reaches another observer's scans through a voter, which alone sees the token", async () => {
+  const told = new Set<string>();
+  const there = setUpBoxes({}, { holder: annex, told });
+  const read = await there.read(ann, letter.id, "token");
+  assert.equal(!isRefusal(read) && (await readBodyText(read.document)), "the letter");
+  assert.ok(isRefusal(await there.read(ann, letter.id, "another")));
+  assert.ok(isRefusal(await there.act(ann, letter.id, { act: "remove" }, "another")));
+  assert.deepEqual(await there.act(ann, letter.id, { act: "remove" }, "token"), letter);
+  assert.deepEqual((await there.list(ann, "token")).scans, []);
+  assert.deepEqual([...told], [office]);
+});
+
+test("beside the previous release, whose voters pass nothing on, an observer asks another directly", async () => {
+  const told = new Set<string>();
+  const there = setUpBoxes({}, { holder: annex, isUpdated: false, told });
+  assert.equal((await there.list(ann, "token")).scans.length, 1);
+  assert.deepEqual([...told], [office, annex]);
 });
 
 test("a non-voting box can fetch a user's scans from other boxes only with that user's session", async () => {

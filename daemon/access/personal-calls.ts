@@ -1,0 +1,122 @@
+// Lets a box ask another for what is a person's, such as their scans or a picture of their document. An observer
+// must prove that person's session, and shows its token only to a voter, since another observer may be stolen.
+import type { Accounting } from "#accounting.ts";
+import { isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import type { BoxId, UserId } from "#domain/ids.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { tokenHash } from "#runtime/crypto/secrets.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+
+export interface OtherBoxes {
+  readonly peers: DocumentPeers;
+  readonly neighbours: { of(box: string): { readonly silent: boolean } | undefined };
+}
+
+export interface PersonalCallParts {
+  readonly box: BoxId;
+  readonly accounting: Pick<Accounting, "query">;
+  readonly clock: Pick<Clock, "now">;
+}
+
+type PeerHandler = Parameters<DocumentPeers["serve"]>[1];
+
+/** One kind of question. */
+export interface PersonalRoute {
+  readonly path: string;
+  readonly timeoutMs: number;
+  /** Set if the previous release serves the path. Its voters pass nothing on, so its boxes are asked directly. */
+  readonly isOld?: true;
+}
+
+interface Question<Body> {
+  readonly user: UserId;
+  readonly query: Readonly<Record<string, string>>;
+  readonly body: Body;
+  readonly signal?: AbortSignal;
+}
+
+const relayPathOf = (path: string): string => `pass-on-${path}`;
+const unanswered = { status: 404, body: { code: "not-passed-on", problem: "the other box gave nothing" } };
+
+export class PersonalCalls {
+  readonly #parts: PersonalCallParts;
+  readonly #others: OtherBoxes;
+
+  constructor(parts: PersonalCallParts, others: OtherBoxes) {
+    this.#parts = parts;
+    this.#others = others;
+  }
+
+  /** Answers a kind of question, and passes it on for observers. Without proof of the person, `user` is empty. */
+  serve<Body>(
+    route: PersonalRoute,
+    answer: (question: Required<Question<Body>>) => ReturnType<PeerHandler>,
+  ): void {
+    const { peers } = this.#others;
+    peers.serve(route.path, async (call) => answer(await this.#readQuestion(call)));
+    peers.serve(relayPathOf(route.path), async (call) => {
+      const question = await this.#readQuestion<object>(call);
+      const { box, ...query } = question.query;
+      if (!question.user || box === undefined || this.#isObserver(this.#parts.box)) return unanswered;
+      return this.call(box as BoxId, route, { ...question, query }, "").then(
+        (body) => ({ body }),
+        () => unanswered,
+      );
+    });
+  }
+
+  /** Returns the answer of `box`, or throws. `token` is that of the person's browser session. */
+  async call(
+    box: BoxId,
+    { path, timeoutMs, isOld }: PersonalRoute,
+    { user, query, body, signal }: Question<object>,
+    token: string,
+  ): Promise<AsyncIterable<Uint8Array>> {
+    const { accounting, box: own } = this.#parts;
+    const { peers, neighbours } = this.#others;
+    const shown = this.#isObserver(own) ? token : "";
+    const request = {
+      query: { ...query, user },
+      body: { ...body, shown },
+      timeoutMs,
+      ...(signal && { signal }),
+    };
+    const isDirect =
+      shown === "" || !this.#isObserver(box) || (isOld && !accounting.query({ name: "every-box-updated" }));
+    if (isDirect) return (await peers.call(box, path, request)).body;
+    const voter = accounting
+      .query({ name: "boxes" })
+      .find(({ id, role, removed }) => role === "voter" && !removed && !neighbours.of(id)?.silent);
+    if (!voter) throw new Error("no voter answers that could pass the question on");
+    const passedOn = { ...request, query: { ...request.query, box } };
+    return (await peers.call(voter.id, relayPathOf(path), passedOn)).body;
+  }
+
+  async #readQuestion<Body>(call: Parameters<PeerHandler>[0]): Promise<Required<Question<Body>>> {
+    const { shown, ...body } = JSON.parse(await readBodyText(call.body)) as { readonly shown: string };
+    const { user = "", ...query } = Object.fromEntries(call.query);
+    const isProven = !this.#isObserver(call.node as BoxId) || this.#isSessionOf(user as UserId, shown);
+    return { user: (isProven ? user : "") as UserId, query, body: body as Body, signal: call.signal };
+  }
+
+  #isObserver(id: BoxId): boolean {
+    return this.#parts.accounting.query({ name: "box", id })?.role === "observer";
+  }
+
+  /** Only a session that a voter opened counts. */
+  #isSessionOf(user: UserId, token: string): boolean {
+    const { accounting, clock } = this.#parts;
+    const person = accounting.query({ name: "user", id: user });
+    const session = accounting.query({ name: "session", id: tokenHash(token) });
+    return (
+      person !== undefined &&
+      session?.user === user &&
+      session.onlyAt === undefined &&
+      !isSessionExpired(session, clock.now()) &&
+      isUserActive(person, clock.now()) &&
+      isSessionOfCurrentStay(session, person)
+    );
+  }
+}
