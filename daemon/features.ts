@@ -175,7 +175,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     documentFormats: printing.reads,
   });
   credit.start(core);
-  const listsService = lists.start(core, { ledger, clustered });
+  const listsService = lists.start(core, { ledger, clustered, network: networkService });
   return {
     extraParts,
     network: networkService,

@@ -4,38 +4,50 @@ import { z } from "zod";
 import type { ClusterAccess } from "#boxes/engine.ts";
 import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { Core } from "#core.ts";
+import { parsePublicAddress } from "#domain/boxes/public-address.ts";
+import { defined } from "#domain/defined.ts";
 import type { RoleScope } from "#domain/people/user.ts";
 import type { ImportRecords } from "./undo-records.ts";
 
 const path = "import-count";
-const answer = z.object({ n: z.int() });
+const answer = z.object({ n: z.int(), origin: z.string() });
 const timeoutMs = 2_000;
 
-/** Leaves out the boxes that have none within the caller's scope, are silent, or do not know the question. */
+interface BoxImports {
+  readonly box: string;
+  readonly n?: number;
+  /** Where its pages are. */
+  readonly origin?: string;
+}
+
+/** Leaves out the boxes that have none within the caller's scope. One that gives no answer is listed without `n`. */
 export type CountImportsElsewhere = (
   caller: Pick<Core, "accounting" | "box" | "scope">,
-) => Promise<{ box: string; n: number }[]>;
+) => Promise<BoxImports[]>;
 
 /** Serves this box's count, and returns the means to ask for those of the others. */
 export function connectImportCounts(
   clustered: ClusterAccess | undefined,
   records: Pick<ImportRecords, "past">,
+  ownOrigin: () => string,
 ): CountImportsElsewhere {
   clustered?.peers.serve(path, async ({ body }) => {
     const { reach } = await readJson<{ reach?: RoleScope }>(body);
-    return { body: { n: (await records.past(reach)).length } };
+    return { body: { n: (await records.past(reach)).length, origin: ownOrigin() } };
   });
   return async ({ accounting, box, scope }) => {
     if (!clustered) return [];
     const counts = accounting
       .query({ name: "boxes" })
-      .filter(({ id, removed }) => id !== box && !removed && !clustered.neighbours.of(id)?.silent)
-      .map(({ id, name }) =>
-        clustered.peers
+      .filter(({ id, removed, awaited }) => id !== box && !removed && !awaited)
+      .map(async ({ id, name }): Promise<BoxImports> => {
+        if (clustered.neighbours.of(id)?.silent) return { box: name };
+        return clustered.peers
           .call(id, path, { body: { reach: scope?.reach }, timeoutMs })
-          .then(async (reply) => ({ box: name, n: answer.parse(await reply.json()).n }))
-          .catch(() => ({ box: name, n: 0 })),
-      );
-    return (await Promise.all(counts)).filter(({ n }) => n > 0);
+          .then(async (reply) => answer.parse(await reply.json()))
+          .then(({ n, origin }) => ({ box: name, n, ...defined({ origin: parsePublicAddress(origin) }) }))
+          .catch(() => ({ box: name }));
+      });
+    return (await Promise.all(counts)).filter(({ n }) => n !== 0);
   };
 }

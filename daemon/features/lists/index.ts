@@ -4,6 +4,7 @@ import type { OpenLedger } from "#books/ledger-reader.ts";
 import type { ClusterAccess } from "#boxes/engine.ts";
 import type { StartupCore } from "#core.ts";
 import type { CommandId } from "#domain/ids.ts";
+import { boxOrigin, type NetworkService } from "#features/network/index.ts";
 import { AccountImporter } from "./accounts/account-importer.ts";
 import { type BookedCredit, toBooking } from "./credit/booked-lists.ts";
 import { ImportedPins } from "./imported-pins.ts";
@@ -37,9 +38,10 @@ export interface StartedLists extends ListsService, Pick<BookedCredit, "findBook
 interface ListsNeeds {
   readonly ledger: OpenLedger;
   readonly clustered: ClusterAccess | undefined;
+  readonly network: NetworkService;
 }
 
-export function start(core: StartupCore, { ledger, clustered }: ListsNeeds): StartedLists {
+export function start(core: StartupCore, { ledger, clustered, network }: ListsNeeds): StartedLists {
   const { data, config, clock, log, shutdown } = core;
   const pins = new ImportedPins({ ...core, log: log.child("people") });
   shutdown.add("PINs of lists", pins.start());
@@ -59,6 +61,6 @@ export function start(core: StartupCore, { ledger, clustered }: ListsNeeds): Sta
     schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
     pins,
     findBooking: parts.findBooking,
-    countImportsElsewhere: connectImportCounts(clustered, parts.records),
+    countImportsElsewhere: connectImportCounts(clustered, parts.records, () => boxOrigin({ ...core, ...network }, "this-box")),
   };
 }

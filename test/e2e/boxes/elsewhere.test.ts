@@ -224,5 +224,6 @@ test("an ordinary box shows the pages of a document that another took, and count
   const { imports, elsewhere } = await boxes
     .at(1)
     .client.call("GET /api/v1/imports", { query: { elsewhere: true } });
-  assert.deepEqual([imports, elsewhere], [[], [{ box: "box1", n: 1 }]]);
+  assert.deepEqual([imports, elsewhere?.map(({ box, n }) => [box, n])], [[], [["box1", 1]]]);
+  assert.match(elsewhere?.[0]?.origin ?? "", /^https?:\/\//);
 });

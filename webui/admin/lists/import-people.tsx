@@ -1,5 +1,5 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
-import { Button, Group, Stack, Text } from "@mantine/core";
+import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { IconPlus, IconTableImport, IconUsersPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
@@ -106,9 +106,14 @@ export function PastImports() {
           </Button>
         </Group>
       ))}
-      {elsewhere.map((each) => (
-        <Text key={each.box} size="sm">
-          {say("import.past.elsewhere", each)}
+      {elsewhere.map(({ box, n, origin }) => (
+        <Text key={box} size="sm">
+          {n === undefined ? say("import.past.silent", { box }) : say("import.past.elsewhere", { box, n })}{" "}
+          {origin && (
+            <Anchor inherit underline="always" href={`${origin}/admin/accounts?edit=import`}>
+              {say("import.past.open", { box })}
+            </Anchor>
+          )}
         </Text>
       ))}
       {notice}

@@ -134,6 +134,8 @@ export const imports = {
     one: "{n} import was made at {box}. To undo it, use that box's console.",
     other: "{n} imports were made at {box}. To undo one, use that box's console.",
   },
+  "import.past.open": "Open the imports on {box}",
+  "import.past.silent": "{box} didn't answer. Any imports made there are missing here.",
   "import.past.counts": "{added} added, {changed} updated",
   "import.past.partial": "interrupted",
   "import.why.extra-cells":

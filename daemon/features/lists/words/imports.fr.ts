@@ -139,6 +139,8 @@ export const imports: Translation<typeof english> = {
     one: "{n} import a été fait sur {box}. Pour l'annuler, utilisez la console de ce boîtier.",
     other: "{n} imports ont été faits sur {box}. Pour en annuler un, utilisez la console de ce boîtier.",
   },
+  "import.past.open": "Ouvrir les imports sur {box}",
+  "import.past.silent": "{box} n'a pas répondu. Les imports qui y auraient été faits manquent ici.",
   "import.past.counts": "{added} ajoutées, {changed} modifiées",
   "import.past.partial": "interrompu",
   "import.why.extra-cells":
