@@ -1,10 +1,11 @@
 // Shows a person the pages of their waiting document, at whichever box took it.
-import { PersonalCalls, type PersonalRoute } from "#access/personal-calls.ts";
+
 import type { ClusterAccess } from "#boxes/engine.ts";
 import type { JobId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { hasRenderablePages } from "#printing/jobs/page-pictures.ts";
+import { PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";

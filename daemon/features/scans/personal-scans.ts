@@ -1,12 +1,12 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 
-import { type OtherBoxes, PersonalCalls, type PersonalRoute } from "#access/personal-calls.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
 import type { ScanTarget } from "#domain/jobs/scans/scan.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type OtherBoxes, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { Scan } from "./scan-store.ts";

@@ -4,10 +4,10 @@ import type { Accounting } from "#accounting.ts";
 import { isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
 import type { BoxId, UserId } from "#domain/ids.ts";
 import { isUserActive } from "#domain/people/user.ts";
-import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { tokenHash } from "#runtime/crypto/secrets.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
+import type { DocumentPeers } from "./remote-documents.ts";
 
 export interface OtherBoxes {
   readonly peers: DocumentPeers;
