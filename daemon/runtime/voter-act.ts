@@ -10,6 +10,8 @@ export interface VoterAct<Context, Request, Answer> {
   readonly path: string;
   /** The sender may be a stolen box, so a voter takes only what fits. */
   readonly request: z.ZodType<Request>;
+  /** For an act that takes longer than a terminal waits. */
+  readonly timeoutMs?: number;
   /** Names the caller, if the proof is their session or API key. Without it, `carryOut` checks a proof itself. */
   readonly callerOf?: (request: Request) => Actor;
   /** `from` is the box at which the person asked. A request whose answer was lost may come a second time. */

@@ -36,7 +36,7 @@ interface ActReply<Answer> {
 }
 
 /** A terminal waits ten seconds for an answer. */
-const timeoutMs = 7_000;
+const usualTimeoutMs = 7_000;
 const catchUp = { withinMs: 2_000, everyMs: 10 };
 
 export class ClusterVoterActs implements VoterActs {
@@ -73,7 +73,7 @@ export class ClusterVoterActs implements VoterActs {
   }
 
   async forward<Context, Request, Answer>(
-    { path, callerOf }: VoterAct<Context, Request, Answer>,
+    { path, callerOf, timeoutMs = usualTimeoutMs }: VoterAct<Context, Request, Answer>,
     request: Request,
   ): Promise<Answer | Refusal> {
     const { cluster, accounting, isCutOff } = this.#parts;

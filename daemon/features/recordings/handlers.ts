@@ -1,4 +1,5 @@
 // Handlers that record a device and answer with the file. The box neither keeps it nor sends it anywhere.
+import type { Actor } from "#domain/access/actor.ts";
 import { countingOf, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { FileAnswer, Handlers } from "#http/handler.ts";
@@ -10,6 +11,7 @@ import type { RecordingsContext } from "./service.ts";
 
 interface RecordingCall {
   readonly params: MachineNames;
+  readonly by: Actor;
   readonly language: Language;
   readonly signal: AbortSignal;
 }
@@ -18,12 +20,13 @@ const record =
   (kind: keyof MachineNames) =>
   async (
     context: RecordingsContext,
-    { params, language, signal }: RecordingCall,
+    { params, by, language, signal }: RecordingCall,
   ): Promise<FileAnswer | Refusal> => {
     const named = findNamed(context, params);
-    if (!named[kind]) return notFound(kind, params[kind] ?? "");
+    const name = params[kind] ?? "";
+    if (!named[kind]) return notFound(kind, name);
     const machine = completeMachine(context, named);
-    const answers = await context.recordMachine(machine, signal);
+    const answers = await context.recordMachine(machine, { kind, name, by }, signal);
     if (isRefusal(answers)) return answers;
     const text = writeRecording({
       quoinRecording: 1,

@@ -2,7 +2,8 @@
 
 import type { StartupCore } from "#core.ts";
 import { FailedPrintLog } from "./failed-print-log.ts";
-import { type RecorderParts, recordMachine, serveOtherBoxes } from "./recorder.ts";
+import { recordForObserver, recordFromAnyBox } from "./record-at-voter.ts";
+import { type RecorderParts, serveOtherBoxes } from "./recorder.ts";
 import type { RecordingsService } from "./service.ts";
 import { TrialLog } from "./trial-log.ts";
 
@@ -28,5 +29,6 @@ export function start(
   });
   const parts = { ...core, ...needs, failedPrints };
   serveOtherBoxes(parts);
-  return { recordMachine: (machine, signal) => recordMachine(parts, machine, signal) };
+  core.voterActs?.serve(recordForObserver, parts);
+  return { recordMachine: (...call) => recordFromAnyBox(parts, ...call) };
 }

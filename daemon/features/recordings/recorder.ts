@@ -30,11 +30,13 @@ const namesOf = ({ printer, copier, scanner }: Machine): MachineNames => ({
   scanner: scanner?.name,
 });
 
+export type Recorded = DeviceAnswers & Pick<Recording, "trials" | "failedPrints">;
+
 export async function recordMachine(
   parts: RecorderParts,
   machine: Machine,
   signal: AbortSignal,
-): Promise<(DeviceAnswers & Pick<Recording, "trials" | "failedPrints">) | Refusal> {
+): Promise<Recorded | Refusal> {
   const others = parts.accounting
     .query({ name: "boxes" })
     .filter(({ id, removed, awaited }) => id !== parts.box && !removed && !awaited);
