@@ -58,10 +58,11 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
     setUpFirstTerminal(context, body.printer, { by, language }),
 
   "POST /api/v1/first-run/test-print": async (context, { body, by, language, browser }) => {
-    const job = await submitTestPrint(context, body.login, { address: browser.address, language, by });
-    if (isRefusal(job)) return job;
+    const test = await submitTestPrint(context, body.login, { address: browser.address, language, by });
+    if (isRefusal(test)) return test;
+    const { job, isRefunded } = test;
     const refusal = body.printer && (await releaseTestPrint(context, job.id, body.printer, by));
-    return refusal || { job: job.number };
+    return refusal || { job: job.number, ...(!isRefunded && { staysCharged: true as const }) };
   },
 
   "POST /api/v1/terminals/{terminal}/card-readings": async (context, { params, signal }) => {

@@ -7,12 +7,15 @@ import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { type Language, say } from "#words/index.ts";
 import type { FirstRunContext } from "./service.ts";
 
-/** Puts the test document into the default queue, as a job of the user with this login. It will be refunded. */
+/**
+ * Puts the test document into the default queue, as a job of the user with this login.
+ * It will be refunded, unless this is an observer that cannot tell a voter so now.
+ */
 export async function submitTestPrint(
   context: FirstRunContext,
   login: string,
   { address, language, by }: { readonly address: string; readonly language: Language; readonly by: Actor },
-): Promise<Job | Refusal> {
+): Promise<{ readonly job: Job; readonly isRefunded: boolean } | Refusal> {
   const user = context.accounting.query({ name: "user-by-login", login });
   if (!user || user.closed) return notFound("user", login);
   const queue = context.accounting.query({ name: "default-queue" });
@@ -29,7 +32,7 @@ export async function submitTestPrint(
   if (isRefusal(job)) return job;
   const refusal = await context.refundTest({ job: job.id, reason: title, by });
   if (refusal) context.log.warn("test print not refunded", { job: job.id, refused: refusal.refused });
-  return job;
+  return { job, isRefunded: refusal === undefined };
 }
 
 const pollMs = 100;

@@ -209,6 +209,8 @@ export const firstRun = {
   "first-run.how.outside": "Can't be opened from outside? Set a public address.",
   "first-run.code": "Code to scan: {uri}",
   "first-run.test.hint": "Three pages come out at {printer}.[[ You pay nothing.]]",
+  "first-run.test.charged":
+    "Three pages come out at {printer}.[[ This box can't arrange their refund with a main box now, so you pay for them.]]",
   "first-run.test.needs": "The test needs a printer[[ and a price]].",
   "first-run.test.print": "Print a test",
   "first-run.test.title": "Test page",

@@ -224,6 +224,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.how.outside": "Elle ne s'ouvre pas depuis l'extérieur ? Donnez une adresse publique.",
   "first-run.code": "Code à scanner : {uri}",
   "first-run.test.hint": "Trois pages sortent sur {printer}.[[ Vous ne payez rien.]]",
+  "first-run.test.charged":
+    "Trois pages sortent sur {printer}.[[ Ce boîtier ne peut pas convenir de leur remboursement avec un boîtier principal pour l'instant : vous les payez.]]",
   "first-run.test.needs": "Pour l'essai, il faut une imprimante[[ et un prix]].",
   "first-run.test.print": "Imprimer un essai",
   "first-run.test.title": "Page d'essai",

@@ -7,6 +7,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { useIsElsewhere } from "../parts/main-box.tsx";
 
 const pollMs = 500;
 
@@ -37,10 +38,14 @@ export function TestPrint({
   // A job that the printer did not take waits again, and says why.
   const problem = currentJob?.held === true ? currentJob.sentence : undefined;
   const isOver = currentJob?.endedAt !== undefined || problem !== undefined;
+  // An ordinary box needs a main box for the refund.
+  const isOrdinary = useIsElsewhere()("boxes");
+  const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
+  const staysCharged = print.data ? print.data.staysCharged === true : isOrdinary && isCutOff;
   const isUnderWay = print.isPending || (job !== undefined && !isOver);
   return (
     <Stack gap="xs">
-      <Text>{say("first-run.test.hint", { printer: title })}</Text>
+      <Text>{say(staysCharged ? "first-run.test.charged" : "first-run.test.hint", { printer: title })}</Text>
       <Group>
         <Button
           variant="default"

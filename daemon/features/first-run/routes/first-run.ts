@@ -153,13 +153,13 @@ export const firstRunRoutes = defineRoutes("setup", {
   },
   "POST /api/v1/first-run/test-print": {
     summary: {
-      en: "Create a three-page test job for a user, which is refunded once printed. Without `printer`, it waits to be released",
-      fr: "Créer pour une personne une impression d'essai de trois pages, remboursée une fois imprimée. Sans `printer`, elle attend sa libération",
+      en: "Create a three-page test job for a user, which is refunded once printed. Without `printer`, it waits to be released. `staysCharged`: an ordinary box could not arrange the refund with a main box",
+      fr: "Créer pour une personne une impression d'essai de trois pages, remboursée une fois imprimée. Sans `printer`, elle attend sa libération. `staysCharged` : un boîtier ordinaire n'a pas pu convenir du remboursement avec un principal",
     },
     permission: "settings.change",
     ...usualSafeguards,
     body: z.strictObject({ login, printer: printerName.exactOptional() }),
-    answer: z.object({ job: z.int() }),
+    answer: z.object({ job: z.int(), staysCharged: z.literal(true).exactOptional() }),
   },
   "POST /api/v1/terminals/{terminal}/card-readings": {
     summary: {
