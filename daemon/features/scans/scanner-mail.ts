@@ -50,7 +50,8 @@ export function takeMailedScans(
 
 /**
  * Says whether this box should leave a mailed scan in the shared mailbox. The box that knows who was at the
- * scanner takes it, and all parts of a split scan must reach the same box.
+ * scanner takes it, unless that is an observer, which never reads the mailbox. All parts of a split scan must reach
+ * the same box.
  */
 export function isForAnotherBox(
   { accounting, box }: ScansContext,
@@ -58,9 +59,12 @@ export function isForAnotherBox(
   { split }: ReceivedMail,
 ): boolean {
   const scanner = listScanners(accounting).find((each) => each.name === name);
-  const firstBox =
-    split && accounting.query({ name: "boxes" }).find(({ removed, role }) => !removed && role !== "observer");
-  return ((scanner && findSignInBox(accounting, scanner, box)) ?? firstBox?.id ?? box) !== box;
+  const readers = accounting
+    .query({ name: "boxes" })
+    .flatMap(({ id, removed, role }) => (removed || role === "observer" ? [] : id));
+  const signInBox = scanner && findSignInBox(accounting, scanner, box);
+  const taker = readers.find((id) => id === signInBox) ?? (split ? readers[0] : undefined);
+  return (taker ?? box) !== box;
 }
 
 /** Creates the gateway for what scanners mail to other addresses: scans to people of the site, and faxes. */
