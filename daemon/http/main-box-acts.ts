@@ -7,7 +7,7 @@ import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import { type MainBoxAct, mainBoxActNames } from "#domain/boxes/main-box-act.ts";
 import { normalizeFolderPath } from "#domain/jobs/scans/scan.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isObserver } from "./change-settings.ts";
 
 /** The parsed input of a request, with the fields that the conditions below read. */
@@ -43,6 +43,10 @@ const mainBoxActs: Readonly<Record<MainBoxAct, (core: Core) => boolean>> = {
   "nightly-backup": always,
   // Only a main box is believed when it says that it has checked the operator's rights.
   "other-devices": always,
+  // These come without a session, and by no route of the API.
+  "ipp-queue": always,
+  "scim-push": always,
+  "smtp-intake": always,
   // The box that holds the request carries it out later, without a session. Any operator's route that gives money,
   // rights or a key can need a second administrator, so this act has no routes of its own.
   approval: ({ accounting }) => asksApproval(accounting.query({ name: "approval-rule" })),
@@ -136,6 +140,7 @@ export const mainBoxRoutes: Readonly<Record<string, MainBoxRoute>> = {
   "POST /api/v1/terminals/{terminal}/forms": atOtherBox,
   "POST /api/v1/terminals/{terminal}/coins": atOtherBox,
   "POST /api/v1/terminals/{terminal}/coin-trial": atOtherBox,
+  // A main box records for an operator. These refuse only the box's own token, and during an upgrade.
   "POST /api/v1/printers/{printer}/recording": atOtherBox,
   "POST /api/v1/copiers/{copier}/recording": atOtherBox,
   "POST /api/v1/scanning/scanners/{scanner}/recording": atOtherBox,
@@ -155,3 +160,8 @@ export const listActsElsewhere = (core: Core): MainBoxAct[] =>
 
 export const listMainBoxes = ({ accounting }: Pick<Core, "accounting">): BoxRecord[] =>
   accounting.query({ name: "boxes" }).filter(({ role, removed }) => role === "voter" && !removed);
+
+export function refuseNamingMainBoxes(core: Pick<Core, "accounting">): Refusal {
+  const names = listMainBoxes(core).map(({ name }) => name);
+  return refuse("box-observes", { names: names.join(", ") });
+}

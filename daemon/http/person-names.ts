@@ -9,7 +9,7 @@ import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { nameActor } from "#words/actors.ts";
 import { type Language, say } from "#words/say.ts";
 import { type Problem, refusalProblem } from "./error-responses.ts";
-import { listMainBoxes } from "./main-box-acts.ts";
+import { refuseNamingMainBoxes } from "./main-box-acts.ts";
 
 /**
  * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or
@@ -80,10 +80,8 @@ export function nameAuthor(
  * If it sends the caller to a main box, it names them.
  */
 export function toNamedProblem(core: Core, refusal: Refusal, language: Language): Problem {
-  if (isRefusedAs(refusal, "box-observes")) {
-    const names = listMainBoxes(core).map(({ name }) => name);
-    return refusalProblem(language, addFacts(refusal, { names: names.join(", ") }), core);
-  }
+  if (isRefusedAs(refusal, "box-observes"))
+    return refusalProblem(language, refuseNamingMainBoxes(core), core);
   const problem = refusalProblem(language, refusal, core);
   if (!isRefusedAs(refusal, "till-open", "settings-changed") || !refusal.with.by) return problem;
   const by = nameAuthor(core, { kind: "operator", name: refusal.with.by }, core.clock.now(), language);

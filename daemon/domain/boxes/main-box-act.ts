@@ -10,6 +10,9 @@ export const mainBoxActNames = [
   "backup",
   "nightly-backup",
   "other-devices",
+  "ipp-queue",
+  "scim-push",
+  "smtp-intake",
   "approval",
 ] as const;
 export type MainBoxAct = (typeof mainBoxActNames)[number];

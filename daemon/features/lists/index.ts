@@ -61,6 +61,8 @@ export function start(core: StartupCore, { ledger, clustered, network }: ListsNe
     schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
     pins,
     findBooking: parts.findBooking,
-    countImportsElsewhere: connectImportCounts(clustered, parts.records, () => boxOrigin({ ...core, ...network }, "this-box")),
+    countImportsElsewhere: connectImportCounts(clustered, parts.records, () =>
+      boxOrigin({ ...core, ...network }, "this-box"),
+    ),
   };
 }

@@ -6,6 +6,12 @@ import { contract } from "#contract.ts";
 import type { BoxRole } from "#domain/boxes/box.ts";
 import { mainBoxActNames } from "#domain/boxes/main-box-act.ts";
 import type { BoxId } from "#domain/ids.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { refuse } from "#domain/refusal.ts";
+import {
+  createOperatorService,
+  type OperatorServiceParts,
+} from "#features/jobs/listeners/operator-service.ts";
 import { mainBoxRoutes, needsMainBox } from "#http/main-box-acts.ts";
 import { withPreviewRoutes } from "#http/preview-routes.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -23,7 +29,7 @@ function joinCluster({ deps, world }: FakeBox, role: BoxRole): void {
     world.records.set(keys.box(value.id), { value, revision: world.revision });
 }
 
-test("the list names only routes that exist, and every act but the approval has one", () => {
+test("the list names only routes that exist, and every act that the API offers has one", () => {
   const routes = withPreviewRoutes(contract);
   assert.deepEqual(
     Object.keys(mainBoxRoutes).filter((name) => !routes[name]),
@@ -32,7 +38,7 @@ test("the list names only routes that exist, and every act but the approval has 
   const served = new Set(Object.values(mainBoxRoutes).flatMap(({ acts }) => acts));
   assert.deepEqual(
     mainBoxActNames.filter((act) => !served.has(act)),
-    ["approval"],
+    ["ipp-queue", "scim-push", "smtp-intake", "approval"],
   );
 });
 
@@ -60,6 +66,20 @@ test("an ordinary box refuses a directory's file before it creates the source, a
   assert.deepEqual(it.box.deps.accounting.query({ name: "sources" }), []);
 });
 
+test("an ordinary box names the main box to an IPP client that pauses a queue", async () => {
+  const box = fakeBox();
+  joinCluster(box, "observer");
+  const { accounting: state } = box.deps;
+  const accounting = { query: state.query.bind(state), execute: async () => refuse("browser-needed") };
+  const operators = createOperatorService({ accounting } as unknown as OperatorServiceParts);
+  const refusal = await operators.change(
+    { name: "all" } as Queue,
+    { pausedSince: 0 },
+    { kind: "operator", name: "olga" },
+  );
+  assert.deepEqual(refusal, refuse("box-observes", { names: "office" }));
+});
+
 test("an ordinary box still takes the requests of these routes that need no main box", () => {
   const box = fakeBox();
   joinCluster(box, "observer");
@@ -85,7 +105,16 @@ test("an operator learns what an ordinary box leaves to which main box, and a ma
   };
   assert.deepEqual(await read("voter"), { acts: [], boxes: [] });
   assert.deepEqual(await read("observer"), {
-    acts: ["boxes", "directory-run", "backup", "nightly-backup", "other-devices"],
+    acts: [
+      "boxes",
+      "directory-run",
+      "backup",
+      "nightly-backup",
+      "other-devices",
+      "ipp-queue",
+      "scim-push",
+      "smtp-intake",
+    ],
     boxes: [{ name: "office" }],
   });
 });

@@ -12,6 +12,7 @@ import { ErrorAlert } from "#shared/layout/states.tsx";
 import { formatMoney } from "#words/format.ts";
 import { Facts } from "../parts/facts.tsx";
 import { SentenceList } from "../parts/lists/sentence-list.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 interface Props {
   readonly backup: RestoreView;
@@ -112,6 +113,7 @@ function RestoreConfirmation({ backup: { id, confirm }, restarts }: Props) {
   const ready = name.trim().toLowerCase() === confirm.toLowerCase() && password !== "";
   return (
     <Form action={start} isReady={ready} gap="sm">
+      <AtMainBox act="approval" />
       <TextField label={say("restore.typed", { name: confirm })} {...form.bind("name")} isVerbatim />
       <PasswordField
         label={say("restore.password")}

@@ -11,6 +11,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 export interface CreditAct {
   readonly kind: "top-up" | "grant" | "adjustment";
@@ -74,6 +75,7 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
   return (
     <Form action={book} isReady={isReady} onSubmit={() => book.mutate(form.values)} gap="sm">
       {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
+      <AtMainBox act="approval" />
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say(`admin.credit.${kind}.amount`)}

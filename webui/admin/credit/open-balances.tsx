@@ -13,6 +13,7 @@ import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable, type TableProps } from "#shared/tables/table.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { LeaverPayOutButton } from "../tills/pay-out.tsx";
 
@@ -77,6 +78,7 @@ function SettlementForm({
   const disabled = isPending || reason.trim() === "";
   return (
     <>
+      {people.length > 0 && <AtMainBox act="approval" />}
       {people.length > 0 && (
         <Group align="flex-end">
           <TextField

@@ -98,6 +98,7 @@ function ListsStep({ run, isStaffOnly, isDone, connect, next, back }: ListsProps
     >
       <div className={classes.columns}>
         <Stack>
+          <AtMainBox act="approval" />
           <ListUpload bring={setList} accept={peopleFileTypes} />
           <ModelListLink />
         </Stack>

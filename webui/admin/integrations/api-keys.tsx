@@ -15,6 +15,7 @@ import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 type Scope = ApiKeyView["scopes"][number];
 const resources = ["read", "people", "jobs", "money", "counting"] as const;
@@ -114,6 +115,7 @@ function NewKeyForm() {
   return (
     <Section title={say("key.new")}>
       <Form action={add} isReady={name.trim() !== "" && scopes.length > 0}>
+        <AtMainBox act="approval" />
         <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
           <TextField {...labelled("key.name")} {...form.bind("name")} />
           <MultiSelect

@@ -16,6 +16,7 @@ import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { CountInput } from "../parts/inputs/count-input.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();
@@ -130,6 +131,7 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
   });
   return (
     <Form action={save} isReady={amount !== 0 && people !== 0} gap="sm">
+      <AtMainBox act="approval" />
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
         <MoneyInput {...describe("amount")} first={amount} onAmount={form.set("amount")} />
         <CountInput {...describe("people")} value={people} change={form.set("people")} hideControls />

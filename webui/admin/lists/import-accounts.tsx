@@ -12,6 +12,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { Consequences } from "../parts/consequences.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 
@@ -66,6 +67,7 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
   return (
     <Stack>
       {!choices && <Text>{say("import.accounts.hint")}</Text>}
+      <AtMainBox act="approval" />
       {!choices && <ListUpload bring={(list) => mutate({ list })} />}
       <ProblemNotice error={error} />
       {choices && data && (

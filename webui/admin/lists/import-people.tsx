@@ -17,6 +17,7 @@ import { AsideButton } from "../parts/frame/drawer.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload } from "../parts/lists/list-upload.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { rarely } from "../parts/queries.ts";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
@@ -50,6 +51,7 @@ function UserImport({ close }: { readonly close: () => void }) {
   if (list) return <ListImport list={list} back={() => setList(undefined)} finish={finish} />;
   return (
     <Stack>
+      <AtMainBox act="approval" />
       <ListUpload bring={setList} accept={peopleFileTypes} />
       <ModelListLink />
       <PastImports />

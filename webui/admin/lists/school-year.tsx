@@ -17,6 +17,7 @@ import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
@@ -184,6 +185,7 @@ function ListChoice({
         <ChosenList list={list} back={() => change()} />
       ) : (
         <>
+          <AtMainBox act="approval" />
           <ListUpload bring={change} accept={peopleFileTypes} />
           <ModelListLink />
         </>

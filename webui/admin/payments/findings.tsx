@@ -15,6 +15,7 @@ import classes from "#shared/tables/table.module.css";
 import { Facts } from "../parts/facts.tsx";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 /** Only this many of the oldest unresolved payments are shown; newer ones appear as these are resolved. */
@@ -132,6 +133,7 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   return (
     <Form action={settle} isReady={isReady} gap="xs">
       <Divider mb="xs" />
+      <AtMainBox act="approval" />
       {finding.creditable && (
         <Radio.Group
           label={say("payments.settle.how")}

@@ -7,6 +7,7 @@ import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
@@ -96,6 +97,7 @@ function RoleFields({ value: choice, change }: Bound<RoleChoice>) {
     });
   return (
     <>
+      <AtMainBox act="approval" />
       {roles.map((role) => (
         <Checkbox
           key={role}

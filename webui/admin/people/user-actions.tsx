@@ -15,6 +15,7 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { EndingKeys } from "../parts/inputs/ending-keys.tsx";
 import { GroupInput, UnitInput } from "../parts/inputs/unit-input.tsx";
 import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
@@ -200,6 +201,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       : say("consequences.anyway", { act });
   return (
     <Form action={run} isReady={preview.isReady} onSubmit={() => action && run.mutate(action)}>
+      <AtMainBox act="approval" />
       {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
       {isMoney && (
         <MoneyInput

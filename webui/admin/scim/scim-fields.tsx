@@ -12,6 +12,7 @@ import { FieldMapping, SampleUsers } from "../directories/source-directory.tsx";
 import { Steps } from "../directories/steps.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import type { Slots } from "../parts/frame/slots.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 type Props = Slots["pushed-source"];
 
@@ -27,8 +28,10 @@ export function ScimFields({ source, scim, change, children }: Props) {
   const { people = [], unused = [], attributes = [] } = sample.data ?? {};
   return (
     <>
-      <CopyField label={say("source.scim.address")} value={address ?? `${location.origin}/scim/v2`} />
-      {!address && <Text size="sm">{say("source.scim.no-name")}</Text>}
+      <AtMainBox act="scim-push">
+        <CopyField label={say("source.scim.address")} value={address ?? `${location.origin}/scim/v2`} />
+        {!address && <Text size="sm">{say("source.scim.no-name")}</Text>}
+      </AtMainBox>
       <Token source={source} />
       {(["entra", "okta"] as const).map((client) => (
         <Steps

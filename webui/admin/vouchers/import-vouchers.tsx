@@ -13,6 +13,7 @@ import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../pa
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
 const dateOrders = ["list", "day-first", "month-first"] as const;
@@ -56,6 +57,7 @@ export function VoucherImport() {
   if (!upload)
     return (
       <Stack>
+        <AtMainBox act="approval" />
         <ListUpload bring={(file) => read.mutate({ file, dates: "list" })} />
         <ProblemNotice error={read.error} />
       </Stack>

@@ -17,6 +17,7 @@ import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../pa
 import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { VoucherImport } from "./import-vouchers.tsx";
 import { SheetsLink } from "./sheets-link.tsx";
 
@@ -83,6 +84,7 @@ function BatchForm() {
   if (create.data) return <MadeBatch batch={create.data.batch} />;
   return (
     <Form action={create} isReady={title.trim() !== "" && (amount ?? 0) > 0 && creditAs !== undefined}>
+      <AtMainBox act="approval" />
       <TextField {...labelled("voucher.purpose")} {...form.bind("title")} data-autofocus />
       <MoneyInput label={say("voucher.value")} onAmount={form.set("amount")} />
       <NumberInput

@@ -13,6 +13,7 @@ import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { AtMainBox } from "../parts/main-box.tsx";
 import { useReviewed } from "../parts/review.tsx";
 import { quotaSpans } from "./quota-form.tsx";
 
@@ -63,6 +64,7 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
   const isReady = amount !== undefined && amount > 0;
   return (
     <Form action={save} isReady={isReady} gap="sm">
+      <AtMainBox act="approval" />
       <Group gap="sm" align="flex-end">
         <MoneyInput w={160} label={say("grant.amount")} first={amount} onAmount={form.set("amount")} />
         <SelectField

@@ -12,6 +12,9 @@ export const mainBox = {
   "main-box.act.mailbox-test": "test the mailbox for printing by mail",
   "main-box.act.backup": "make a backup of the whole site",
   "main-box.act.nightly-backup": "run or test the nightly backup, or choose a local folder for it",
-  "main-box.act.other-devices": "set up, try or record the devices of another box",
-  "main-box.act.approval": "pass a request on to a second administrator",
+  "main-box.act.other-devices": "set up or try the devices of another box",
+  "main-box.act.ipp-queue": "pause, close or change a queue for an IPP client, such as cupsdisable",
+  "main-box.act.scim-push": "receive people by SCIM",
+  "main-box.act.smtp-intake": "receive documents and scans by SMTP",
+  "main-box.act.approval": "take a request that needs a second administrator",
 } as const;

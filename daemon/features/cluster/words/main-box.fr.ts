@@ -12,6 +12,9 @@ export const mainBox = {
   "main-box.act.mailbox-test": "tester la boîte de l'impression par e-mail",
   "main-box.act.backup": "sauvegarder tout l'ensemble",
   "main-box.act.nightly-backup": "lancer ou tester la sauvegarde de nuit, ou lui choisir un dossier local",
-  "main-box.act.other-devices": "installer, essayer ou enregistrer les appareils d'un autre boîtier",
-  "main-box.act.approval": "transmettre une demande à un second administrateur",
+  "main-box.act.other-devices": "installer ou essayer les appareils d'un autre boîtier",
+  "main-box.act.ipp-queue": "suspendre, fermer ou modifier une file pour un client IPP, comme cupsdisable",
+  "main-box.act.scim-push": "recevoir des personnes par SCIM",
+  "main-box.act.smtp-intake": "recevoir des documents et des numérisations par SMTP",
+  "main-box.act.approval": "prendre une demande qui exige un second administrateur",
 } as const;

@@ -1,7 +1,8 @@
 // Implements the IPP operations that administrators use on a queue, its printers and its jobs.
 import type { Core } from "#core.ts";
 import { isPool } from "#domain/printers/pool.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, refuse } from "#domain/refusal.ts";
+import { refuseNamingMainBoxes } from "#http/main-box-acts.ts";
 import type { OperatorService } from "#ipp/server/print-service-interface.ts";
 import type { Delivery } from "#printing/jobs/delivery.ts";
 import type { Pools } from "#printing/jobs/pool-release.ts";
@@ -42,13 +43,12 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
     (impressions === 0 && accounting.query({ name: "printer", printer })?.evidence !== undefined);
 
   return {
-    change: ({ name, mode, printers }, change, by) =>
-      accounting.execute({
-        name: "set-queue",
-        queue: { name, mode, printers, ...change },
-        makeDefault: false,
-        by,
-      }),
+    async change({ name, mode, printers }, change, by) {
+      const queue = { name, mode, printers, ...change };
+      const changed = await accounting.execute({ name: "set-queue", queue, makeDefault: false, by });
+      // An IPP client has no session with which an observer could prove who asks.
+      return isRefusedAs(changed, "browser-needed") ? refuseNamingMainBoxes(parts) : changed;
+    },
     refreshCapabilities: ({ printers }) => {
       for (const printer of printers)
         monitor

@@ -275,7 +275,9 @@ export const importRoutes = defineRoutes("people", {
         }),
       ),
       pins: z.int().describe("PINs that are not set yet."),
-      elsewhere: z.array(z.object({ box: z.string(), n: z.int().exactOptional(), origin: z.string().exactOptional() })).exactOptional(),
+      elsewhere: z
+        .array(z.object({ box: z.string(), n: z.int().exactOptional(), origin: z.string().exactOptional() }))
+        .exactOptional(),
     }),
   },
   "DELETE /api/v1/imports/{import}": {
