@@ -42,6 +42,27 @@ const waitForEmptySpools = (boxes: Boxes): Promise<unknown> =>
     0,
   );
 
+const givePassword = ({ client }: TestBox) =>
+  client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+
+/** Signs Amélie in at a box, and demands the pictures of the first two pages of her waiting document. */
+async function assertShowsPages({ ready: { http: url } }: TestBox): Promise<void> {
+  const opened = await requestApi({ url }, "POST", "/api/v1/session", {
+    body: { login: "amelie", password },
+  });
+  const browser = { url, headers: { cookie: cookieOf(opened) } };
+  const [job] = (await requestApi(browser, "GET", "/api/v1/me/jobs")).json.jobs;
+  assert.deepEqual([job.picture, job.pagePictures], [true, true]);
+  for (const page of [1, 2]) {
+    const { status, text } = await requestApi(
+      browser,
+      "GET",
+      `/api/v1/me/jobs/${job.id}/picture?page=${page}`,
+    );
+    assert.deepEqual([status, text.slice(1, 4)], [200, "PNG"]);
+  }
+}
+
 test("a job sent to one box and released at another is printed and charged once", {
   skip,
   timeout: timeoutMs,
@@ -50,6 +71,7 @@ test("a job sent to one box and released at another is printed and charged once"
   const printer = await startFakePrinter();
   try {
     await furnishBox(boxes.at(0), printer.uri);
+    await givePassword(boxes.at(0));
     // Form a cluster of one voter and two observers; observers can print just as voters can.
     await formCluster(boxes, 1);
     let sent = 0;
@@ -65,6 +87,8 @@ test("a job sent to one box and released at another is printed and charged once"
         1,
       );
       await waitForPricedJobs(boxes.at(to), 1);
+      // One observer asks the other through the voter.
+      if (at === 2) await waitForPricedJobs(boxes.at(1), 1).then(() => assertShowsPages(boxes.at(1)));
       await releaseWithCard(boxes.at(to));
       await until(async () => (await fetchUser(boxes.at(0))).balance < before, "it is charged");
       await untilEqualInCluster(
@@ -191,10 +215,7 @@ test("an ordinary box shows the pages of a document that another took, and count
   t.after(() => printer.close());
   const main = boxes.at(0);
   await furnishBox(main, printer.uri);
-  await main.client.call("PUT /api/v1/users/{login}/password", {
-    params: { login: "amelie" },
-    body: { password },
-  });
+  await givePassword(main);
   const list = {
     raw: "login;name\nhugo;Hugo\n",
     headers: { "content-type": "text/csv", "idempotency-key": "first-list" },
@@ -206,21 +227,7 @@ test("an ordinary box shows the pages of a document that another took, and count
   await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Homework"));
   await waitForPricedJobs(boxes.at(1), 1);
 
-  const url = boxes.at(1).ready.http;
-  const opened = await requestApi({ url }, "POST", "/api/v1/session", {
-    body: { login: "amelie", password },
-  });
-  const browser = { url, headers: { cookie: cookieOf(opened) } };
-  const [job] = (await requestApi(browser, "GET", "/api/v1/me/jobs")).json.jobs;
-  assert.deepEqual([job.picture, job.pagePictures], [true, true]);
-  for (const page of [1, 2]) {
-    const { status, text } = await requestApi(
-      browser,
-      "GET",
-      `/api/v1/me/jobs/${job.id}/picture?page=${page}`,
-    );
-    assert.deepEqual([status, text.slice(1, 4)], [200, "PNG"]);
-  }
+  await assertShowsPages(boxes.at(1));
   const { imports, elsewhere } = await boxes
     .at(1)
     .client.call("GET /api/v1/imports", { query: { elsewhere: true } });

@@ -61,7 +61,7 @@ visits: { open: true }`;
   const forge = async (path: string, request: object): Promise<string | undefined> =>
     (await callAs<{ answer: { refused?: string } }>(observer, address, path, { request, revision: 0 })).answer
       .refused;
-  return { stack, mail, boxes, voter, observer, address, office, odile, post, forge };
+  return { stack, mail, printer, boxes, voter, observer, address, office, odile, post, forge };
 }
 
 const countCards = async (office: Send, login: string): Promise<number> =>
@@ -213,6 +213,40 @@ async function refundTestPrint(): Promise<void> {
   assert.equal(await forge("note-test-print", { job: "j", reason: "test", by }), "browser-needed");
 }
 
+async function movePayer(): Promise<void> {
+  const { observer, odile, office } = site;
+  const [{ id: job } = assert.fail()] = await waitForPricedJobs(observer.box, 1);
+  await odile("POST", `jobs/${job}/release`, { printer: "hall" });
+  const balance = async (): Promise<number> => (await office("GET", "users/amelie")).balance;
+  await untilEqualInCluster("her credit", balance, 47_000);
+  await waitForEndedJobs(observer.box, 2);
+  await odile("PATCH", "users/amelie", { department: "Lettres" });
+  await odile("PATCH", "budgets/department/Lettres", {});
+  await odile("POST", "budgets/department/Lettres/allocations", { amount: 10_000, reason: "year" });
+  const purse = "department:Lettres";
+  assert.equal((await odile("GET", `jobs/${job}?payer=${purse}`)).refusal, undefined);
+  await odile("PUT", `jobs/${job}/payer`, { purse, reason: "class" });
+  await untilEqualInCluster("her credit", balance, 50_000);
+}
+
+async function recordOthersPrinter(): Promise<void> {
+  const { voter, printer, odile, office, forge } = site;
+  const uri = `ipp://localhost:${printer.port}/ipp/print?box=${voter.box.ready.box}`;
+  await odile("PUT", "printers/office", { uri });
+  assert.ok((await odile("POST", "printers/office/recording")).ipp);
+  const by = { kind: "operator", name: "odile", user: (await office("GET", "users/odile")).id };
+  assert.equal(await forge("record-device", { kind: "printer", name: "office", by }), "browser-needed");
+}
+
+async function auditSupportBundle(): Promise<void> {
+  const { observer, office } = site;
+  const socket = { socketPath: join(observer.data, "quoin.sock") };
+  assert.equal((await requestApi(socket, "GET", "/api/v1/diagnostics")).status, 200);
+  const countRows = async (): Promise<number> =>
+    JSON.stringify(await office("GET", "audit/changes")).split('"diagnostics downloaded"').length - 1;
+  await untilEqualInCluster("the audit rows", countRows, 1);
+}
+
 async function importPins(): Promise<void> {
   const { boxes, observer, office, forge } = site;
   const logins = Array.from({ length: 6 }, (_, n) => `pupil${n}`);
@@ -238,10 +272,12 @@ async function importPins(): Promise<void> {
 
 async function sayWhyItWaits(): Promise<void> {
   const { boxes, observer, post } = site;
+  const odile = await signIn(observer.box, "odile");
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ cutOffSince }) => cutOffSince !== undefined, "it is cut off");
   const { json } = await post("registration", { login: "yan", name: "Yan", email: "yan@school.example" });
   assert.equal(json.code, "box-cut-off");
+  assert.equal((await odile("POST", "first-run/test-print", { login: "amelie" })).staysCharged, true);
   await offerCard("ABCD00CC", "83520797");
   await tapCard(observer.box, "ABCD00CC");
   await waitForScreen(observer.box, /cut off/);
@@ -263,6 +299,15 @@ describe("at an observer", { skip: needs("etcd"), timeout: 600_000 }, () => {
   test("a dispenser sells a card for coins", sellCard);
   test("a visitor turns their rest into a voucher with their code", giveVisitorVoucher);
   test("the first run's test print is refunded", refundTestPrint);
+  test("a charge is moved to another payer, after a page has tried that first", movePayer);
+  test(
+    "a printer that only the voter reaches is recorded, but not with the box's key alone",
+    recordOthersPrinter,
+  );
+  test("a support bundle that the box's own socket fetches leaves an audit row", auditSupportBundle);
   test("the PINs of a list are set after the operator has signed out and the box has restarted", importPins);
-  test("a registration and a new card say why they wait while the box is cut off", sayWhyItWaits);
+  test(
+    "a registration, a test print and a new card say what cannot be done while the box is cut off",
+    sayWhyItWaits,
+  );
 });
