@@ -562,10 +562,12 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ),
   ...forRoutes(
     "GET /copiers/{copier}/codes, DELETE /copiers/{copier}, POST /copiers/{copier}/codes",
-    async (walk) => ({
-      ...(await addCopier(walk, { interface: "codes" })),
-      document: "User,Copier Black & White\n40719253,3\n",
-    }),
+    async (walk) => {
+      const code = "40719253";
+      await walk.send("PUT /users/{login}/code", { params: { login: walk.name("user", 1) }, body: { code } });
+      const document = `User,Copier Black & White\n${code},${walk.chance.below(9)}\n`;
+      return { ...(await addCopier(walk, { interface: "codes" })), document };
+    },
   ),
   "PUT /copiers/{copier}/panel": (walk) => addCopier(walk, { interface: "counters" }),
   ...forRoutes(
@@ -596,19 +598,27 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   }),
   "POST /nightly-backup/run": after("PUT /nightly-backup"),
   "GET /cluster": () => ({ query: { contents: undefined } }),
-  "GET /report-files/{file}": async (walk) => ({
-    as: "administrator",
-    params: { file: (await walk.request("POST /report-files", { as: "administrator" })).json.id ?? "none" },
-  }),
+  "GET /report-files/{file}": async (walk) => {
+    const body = { report: "users", as: "csv" };
+    const { id: file = "none" } = (await walk.send("POST /report-files", { body })).json;
+    await walk.life.take({ passMs: 1_000 });
+    return { as: "administrator", params: { file } };
+  },
+  "POST /webhooks/{hook}/send": fromList("GET /webhooks", "POST /webhooks", ({ id }) => ({ params: { hook: id } })),
   "POST /undo": async (walk, as) => {
     await walk.request(walk.chance.pick(undoable), { as });
     return { body: { act: undefined } };
   },
   "DELETE /locks/{kind}/{name}": async (walk) => {
-    const body = { login: walk.name("user", 1), password: "not the password" };
-    for (let tries = 0; tries < 10; tries++) await walk.send("POST /session", { as: "stranger", body });
-    const { kind, name } = (await walk.pickRow("GET /locks")) ?? {};
+    const body = { code: "AAAA-BBBB-CCCC-DDDD" };
+    for (let tries = 0; tries < 6; tries++) await walk.send("POST /session/recovery", { as: "stranger", body });
+    const { kind, name } = (await walk.pickRow("GET /locks", {}, ({ person }) => !person)) ?? {};
     return name ? { params: { kind, name } } : {};
+  },
+  "DELETE /users/{login}/locks": async (walk) => {
+    const body = { login: walk.name("user", 1), password: "not the password" };
+    for (let tries = 0; tries < 6; tries++) await walk.send("POST /session", { as: "stranger", body });
+    return { params: { login: body.login } };
   },
   "POST /kiosk": async (walk, as) => ({
     body: {

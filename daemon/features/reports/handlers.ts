@@ -101,7 +101,7 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
   },
 
   "GET /api/v1/report-files/{file}": ({ backgroundFiles }, { params, by }) =>
-    backgroundFiles.find(params.file, identityOf(by)) ?? notFound("report", params.file),
+    backgroundFiles.find(params.file, identityOf(by)) ?? notFound("report file", params.file),
 
   // Set which reports are mailed to whom.
 

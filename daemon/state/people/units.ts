@@ -1,12 +1,13 @@
 // Lists and finds sites, groups, departments and activities, with indexes that last until a unit changes.
 import type { UserId } from "#domain/ids.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { deriveFrom } from "../storage/kept-records.ts";
-import { keys } from "../storage/keys.ts";
+import { type Key, keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
 import { type KeyReader, View } from "../storage/transaction-view.ts";
-import { readNesting } from "./groups.ts";
+import { groupsOf, readNesting } from "./groups.ts";
 
 const groupByKind = deriveFrom("/q/unit/", (units) => Map.groupBy(units, ({ kind }) => kind));
 
@@ -83,4 +84,31 @@ export function findUnit(state: StateReader, kind: UnitKind, name: string): Unit
   if (!stored && members === 0 && parent === undefined) return undefined;
   const spelled = parent ?? (kind === "group" ? labels.spellGroup(name, nesting) : undefined);
   return { unit: stored ?? { kind, name: spelled ?? name }, members };
+}
+
+function listMemberships(state: KeyReader, user: User | undefined, kind: UnitKind): readonly string[] {
+  if (!user || user.closed) return [];
+  if (kind === "group") return groupsOf(state, user);
+  if (kind === "activity") return user.activities ?? [];
+  return user[kind] === undefined ? [] : [user[kind]];
+}
+
+/**
+ * The index that counts members does not see a rehearsal. Returns a function that says how many members the
+ * rehearsal has added to a unit, or taken from it. Outside a rehearsal that is 0.
+ */
+export function countRehearsedMembers(state: StateReader, kind: UnitKind): (name: string) => number {
+  const { rehearsal } = state;
+  const changes = new Map<string, number>();
+  const count = (reader: StateReader, key: string, change: number): void => {
+    for (const name of listMemberships(reader, reader.get(key as Key) as User | undefined, kind))
+      changes.set(toKey(kind, name), (changes.get(toKey(kind, name)) ?? 0) + change);
+  };
+  if (rehearsal)
+    for (const key of rehearsal.written.keys)
+      if (key.startsWith("/q/user/")) {
+        count(rehearsal.today, key, -1);
+        count(state, key, 1);
+      }
+  return (name) => changes.get(toKey(kind, name)) ?? 0;
 }

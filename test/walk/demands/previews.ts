@@ -13,7 +13,7 @@ import { listDifferences } from "../views.ts";
 const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-cut-off)/;
 /** Records that any request may touch, or that the box writes by itself. */
 const incidental =
-  /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|\w+-backup|count)/;
+  /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|job|\w+-backup|count)/;
 
 const listChangedKeys = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));

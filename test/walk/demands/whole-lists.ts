@@ -7,11 +7,12 @@ import { listDifferences } from "../views.ts";
 const pageSize = 2;
 const maxPages = 6;
 
-/** An answer says that there is more by a cursor, a mark, or a count above its rows. */
+/** An answer says that there is more by a cursor, a mark, a row for the rest, or a count above its rows. */
 const saysMore = (page: Json, shown: number): boolean =>
   page.next !== undefined ||
   page.more === true ||
   page.left > 0 ||
+  page.rows?.some((row: Json) => row.isRest) ||
   (page.total ?? page.outline?.found) > shown;
 
 export const wholeLists: Demand = {
@@ -34,14 +35,17 @@ export const wholeLists: Demand = {
     if (typeof whole.total === "number" && whole.total !== page.total)
       complain(`${route} has a total that depends on the page`, [whole.total, page.total]);
     const cursor = ["after", "before"].find((name) => name in parameters);
-    if (cursor === undefined || page.next === undefined) return;
+    if (cursor === undefined || page.next === undefined || whole.next !== undefined) return;
+    const limit = Math.max(pageSize, Math.ceil(whole[field].length / maxPages));
     const rows = [...page[field]];
-    for (let n = 1; n < maxPages && page.next !== undefined; n++) {
-      page = await read({ limit: pageSize, [cursor]: page.next });
+    for (let n = 0; n <= maxPages && page.next !== undefined; n++) {
+      page = await read({ limit, [cursor]: page.next });
       rows.push(...(page[field] ?? []));
     }
-    const expected = page.next === undefined ? whole[field] : whole[field].slice(0, rows.length);
-    const [first] = listDifferences(rows, expected);
+    // A timeline has the waiting jobs on its first page, however old they are.
+    const sort = (list: Json[]): Json[] =>
+      route.endsWith("/timeline") ? list.toSorted((a, b) => a.id.localeCompare(b.id)) : list;
+    const [first] = listDifferences(sort(rows), sort(whole[field]));
     // The box may have finished some work between the readings.
     if (first && listDifferences(whole, await readWhole(), [field]).length === 0)
       complain(`the pages of ${route} are not the whole list`, [

@@ -32,8 +32,6 @@ export const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
 
 export interface ChangeRequest extends OperatorChoices {
   readonly by: Actor;
-  /** In a rehearsal, the unit that all its people leave. */
-  readonly emptied?: OperatorChoices["answered"];
 }
 
 /** How many users are written at once, in one batch. A larger batch would delay the release of print jobs. */
@@ -102,7 +100,7 @@ export async function applyComparison(
       done.renamed.push(`${former.name} → ${name}`);
   });
   if (signal.aborted) return { counts, problem: "broken-off" };
-  await units.update(accounting, by, source.name, request.emptied);
+  await units.update(accounting, by, source.name);
   if (isSupann(source)) await setUnitTitles(parts, by, source.name, titles);
   // What a directory changed and this requester may not apply is read again by the box's next run.
   const marker = isRightMissing && readsChanges(source) ? run.marker : compared.marker;

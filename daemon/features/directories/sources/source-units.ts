@@ -25,25 +25,24 @@ export class SourceUnits {
   /**
    * Closes the groups, departments and activities that are now empty, and reopens those that have members
    * again. Only those linked to a user source are reopened. One that an administrator closed has no such
-   * link, so it stays closed. A rehearsal counts today's members, so it has to name a unit that it has `emptied`.
+   * link, so it stays closed.
    */
   async update(
     accounting: Pick<Accounting, "query" | "execute">,
     by: Actor,
     source: SourceName,
-    emptied?: { readonly kind: string; readonly name: string },
   ): Promise<void> {
     for (const kind of kinds) {
       const found = accounting.query({ name: "units", kind });
+      const countRehearsed = accounting.query({ name: "rehearsed-members", kind });
       for (const given of this.#names[kind]) {
         const { unit, members = 0 } = accounting.query({ name: "unit", kind, unit: given }) ?? {};
-        const isEmpty = members === 0 || (emptied?.kind === kind && emptied.name === given);
-        if (!isEmpty || unit?.closed) continue;
+        if (members + countRehearsed(given) > 0 || unit?.closed) continue;
         const name = unit?.name ?? given;
         await accounting.execute({ name: "set-unit", by, unit: { kind, name, source, closed: true } });
       }
       for (const { unit, members } of found)
-        if (unit.closed && unit.source !== undefined && members > 0)
+        if (unit.closed && unit.source !== undefined && members + countRehearsed(unit.name) > 0)
           await accounting.execute({
             name: "set-unit",
             by,

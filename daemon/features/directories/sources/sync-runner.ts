@@ -129,8 +129,7 @@ export class SourceRuns {
     const { by, answer } = request;
     const answered = answer && (await answerDoubt(accounting, source.name, by, answer));
     if (isRefusal(answered)) return answered;
-    const emptied = answer?.isSame ? undefined : answered;
-    const tried = await this.#rehearseRun(accounting, source, { ...request, answered, emptied });
+    const tried = await this.#rehearseRun(accounting, source, { ...request, answered });
     return isSourceProblem(tried)
       ? refuse("source-unread", { name: source.title ?? source.name })
       : undefined;

@@ -159,6 +159,7 @@ export const reports = {
   "report.file.pdf": "PDF",
   "report.print": "Print",
   "thing.report": "mailed report",
+  "thing.report-file": "finished report file",
   "report.mail.more": { one: "{n} more line is in the file.", other: "{n} more lines are in the file." },
   "report.mail.hint": "Sent on the morning after the period.",
   "report.mail.to": "To",

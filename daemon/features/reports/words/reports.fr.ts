@@ -162,6 +162,7 @@ export const reports: Translation<typeof english> = {
   "report.file.pdf": "PDF",
   "report.print": "Imprimer",
   "thing.report": "rapport par e-mail",
+  "thing.report-file": "fichier de rapport terminé",
   "report.mail.more": {
     one: "{n} autre ligne dans le fichier.",
     other: "{n} autres lignes dans le fichier.",

@@ -18,7 +18,7 @@ import { findPurseOutsideActivities } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import type { PeopleQuery } from "#state/people/people-index.ts";
 import type { UnitName } from "#state/people/unit-labels.ts";
-import { findStoredUnit, findUnit, listUnits, readWholeNesting } from "#state/people/units.ts";
+import { countRehearsedMembers, findStoredUnit, findUnit, listUnits, readWholeNesting } from "#state/people/units.ts";
 import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -86,6 +86,8 @@ export interface PeopleQueries {
   "ended-users": { input: object; answer: readonly User[] };
   /** All units of one kind that were set up or have members, sorted by name. */
   units: { input: { kind: UnitKind }; answer: readonly UnitView[] };
+  /** What a rehearsal has added to each unit's members, which `units` and `unit` do not count. */
+  "rehearsed-members": { input: { kind: UnitKind }; answer: (name: string) => number };
   /** Cheaper than `units`, since it counts no members. */
   "sites-with-boxes": { input: object; answer: readonly Unit[] };
   /** One unit, or undefined if it was never set up and has no members. */
@@ -216,6 +218,7 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
         all.filter(({ unit }) => unit.kind !== "site" || reach.sites.includes(unit.name)),
     },
   },
+  "rehearsed-members": { answer: (state, { kind }) => countRehearsedMembers(state, kind), scope: "unscoped" },
   "sites-with-boxes": {
     answer: (state) => [...state.scan("/q/unit/")].filter(({ boxes }) => boxes?.length),
     scope: { filter: (all, { reach }) => all.filter(({ name }) => reach.sites.includes(name)) },
