@@ -412,8 +412,7 @@ export class BoxAccounting implements Accounting {
     if (this.#applied >= revision || replica.revision >= revision || this.#closed) return;
     const applied = new Promise<void>((resolve) => this.#waiting.push({ revision, resolve }));
     if (!sleep) return applied;
-    // A revision that changes none of the keys in this box's copy triggers no notification, so also poll the
-    // copy's revision number.
+    // Short sleeps, so that no long timer outlives a command that has been answered.
     for (
       let waitedMs = 0;
       waitedMs < maxReplicaLagMs && replica.revision < revision && !this.#closed;

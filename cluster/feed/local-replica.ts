@@ -98,6 +98,8 @@ class LocalReplica implements Replica {
    * one.
    */
   #heartbeatRevision: Revision = 0;
+  /** The last heartbeat's revision, until the changes that came before it are written. */
+  #waitingBeat: Revision = 0;
   #state: ReplicaState = { linked: false };
   #feed: Feed | undefined;
 
@@ -238,10 +240,19 @@ class LocalReplica implements Replica {
   }
 
   #onHeartbeat({ beat, executor }: Heartbeat): void {
-    if (this.#waiting.length === 0 && !this.#writing)
-      this.#heartbeatRevision = Math.max(this.#heartbeatRevision, beat);
+    this.#waitingBeat = beat;
+    this.#reachBeat();
     if (executor !== this.#state.executor && executor !== undefined)
       this.#state = { ...this.#state, executor };
+  }
+
+  /** Followers hear of a revision without changes too, because a request may be waiting for it. */
+  #reachBeat(): void {
+    if (this.#waiting.length > 0 || this.#writing || this.#failure !== undefined) return;
+    const revision = this.#waitingBeat;
+    if (revision <= this.revision) return;
+    this.#heartbeatRevision = revision;
+    for (const listener of this.#followers) listener({ revision, changes: [] });
   }
 
   /** Queues a revision. When the current write finishes, everything queued is written together. */
@@ -270,6 +281,7 @@ class LocalReplica implements Replica {
     } finally {
       this.#writing = undefined;
     }
+    this.#reachBeat();
   }
 
   async #flush(): Promise<void> {
@@ -279,6 +291,7 @@ class LocalReplica implements Replica {
   async #loadSnapshot(feed: Feed, reason: Position | string): Promise<void> {
     await this.#flush();
     this.#failure = undefined;
+    this.#waitingBeat = 0;
     const { at, items } = await feed.snapshot();
     const first = this.position.incarnation === "";
     if (!first) this.#options.log.warn("the ledger is read anew", { why: reason, from: this.position, at });

@@ -122,6 +122,19 @@ describe("a replica of an embedded store", () => {
     assert.equal(replica.state().linked, true);
   });
 
+  test("followers hear of a revision that changes only hidden keys, also right after another", async () => {
+    const replica = openReplica(folder(), storeFeed(store, (key) => !key.startsWith("/k/")));
+    await until(() => replica.state().linked, "the link");
+    let heard = 0;
+    replica.follow(({ revision }) => {
+      heard = revision;
+    });
+    await Promise.all([put(store, { "/q/user/1": "shown" }), put(store, { "/k/row/0": "hidden" })]);
+    await put(store, { "/k/row/0": undefined });
+    const { revision } = await store.status();
+    await untilEqual("the last revision", () => heard, revision);
+  });
+
   test("a box's database replica resumes at its last revision, or reloads if that was compacted", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));

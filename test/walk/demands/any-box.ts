@@ -34,7 +34,9 @@ export const anyBox: Demand = {
       return;
     }
     const isListed = code === "box-observes" && route.replace(" ", " /api/v1") in mainBoxRoutes;
-    if (isListed || code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
+    // The main boxes limit the money that a box which may be stolen takes in a day.
+    if (isListed || code === "box-takes-no-more") return;
+    if (code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
     const atMain = await site.insist(action, site.mainCallers);
     const isAlike = (here: Json): boolean => here.code === atMain.json.code;
     // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.

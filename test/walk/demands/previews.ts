@@ -18,10 +18,10 @@ const incidental =
 const listChangedKeys = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));
 
-/** The line on documents comes from an index, which cannot be asked about the past. PINs are stored later. */
+/** The line on documents comes from an index, which cannot be asked about the past. PINs and passwords are stored later. */
 const summarize = ({ lines }: Json): string[] =>
   lines
-    .filter(({ record, field }: Json) => record !== "document" && field !== "pin")
+    .filter(({ record, field }: Json) => record !== "document" && field !== "pin" && field !== "password")
     .map(({ record, way, field = "", count }: Json) => `${count} ${record} ${way} ${field}`.trim())
     .sort();
 
