@@ -106,7 +106,7 @@ const actions = {
     return {
       what: [
         ...(["what", "risk", "late"] as const).map((part) => say(`boxes.free.${part}`, facts)),
-        ...(box.open ? [say("boxes.free.prints", facts)] : []),
+        ...(box.open ? [say("boxes.free.prints")] : []),
         ...(box.late ? [say("boxes.without.updates", facts)] : []),
       ],
       needs: [say("boxes.without.needs")],

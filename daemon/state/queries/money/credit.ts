@@ -96,7 +96,7 @@ export const creditQueries: QueryTable<CreditQueries> = {
     scope: "unscoped",
   },
   "due-grants": { answer: listDueGrants, scope: { filter: () => ({ users: [] }) } },
-  "has-due-grants": { answer: (state, { user }) => hasDueGrants(state, user), scope: "unscoped" },
+  "has-due-grants": { answer: (state, { user }) => hasDueGrants(state, user), scope: ifUserInScope(false) },
   "refund-requests": {
     answer: (state) => [...state.scan("/q/refund/")].sort((a, b) => b.at - a.at),
     scope: recordsInScope,
