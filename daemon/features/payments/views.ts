@@ -8,6 +8,7 @@ import { paymentCreditCommandId, rowId } from "#domain/ids.ts";
 import type { Payment, PaymentContract } from "#domain/money/payment.ts";
 import type { PaymentFinding } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
+import { isObserver } from "#http/change-settings.ts";
 import { completeView } from "#http/complete-view.ts";
 import { userIdOf, userNameOf } from "#http/person-names.ts";
 import type { HandlerAnswer } from "#http/route.ts";
@@ -33,11 +34,19 @@ export function toContractView(
     ...contract,
     offered,
     version,
-    secrets: Object.keys(context.accounting.query({ name: "payment-secrets", contract: name })),
+    secrets: listSetSecrets(context, contract),
     notification: origin && `${origin}/payments/${name}/notification`,
     back: origin && `${origin}/payments/${name}/return`,
     problem: explainConnectionLine(language, failure) ?? failure,
   });
+}
+
+/** An observer has no contract's secrets. It names those without which the contract could not be added. */
+function listSetSecrets(core: Core, { name, provider }: PaymentContract): string[] {
+  if (!isObserver(core))
+    return Object.keys(core.accounting.query({ name: "payment-secrets", contract: name }));
+  const fields = findPaymentProvider(provider)?.fields ?? [];
+  return fields.filter(({ secret, optional }) => secret && !optional).map((field) => field.name);
 }
 
 export const toProviderView = (
