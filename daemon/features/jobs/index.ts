@@ -87,6 +87,6 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     }),
   };
   serveJobPictures({ ...core, ...service });
-  if (core.role !== "observer") await receiveMail({ ...core, ...service }, tls);
+  await receiveMail({ ...core, ...service }, tls);
   return service;
 }

@@ -8,6 +8,7 @@ export type { ScannerSignIn } from "./scan-evidence.ts";
 export type { Scan } from "./scan-store.ts";
 export {
   createScannerGateway,
+  findScannerAt,
   findSendingScanner,
   isForAnotherBox,
   takeMailedScans,

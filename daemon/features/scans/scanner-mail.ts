@@ -35,7 +35,7 @@ export async function findSendingScanner(
   return verdict === "proven" ? byMailAddress : verdict === "unknown" ? "unknown" : "forged";
 }
 
-const findScannerAt = (scans: ScansContext["scans"], address: string): Promise<Scanner | undefined> =>
+export const findScannerAt = (scans: ScansContext["scans"], address: string): Promise<Scanner | undefined> =>
   scans.scannerAt(address.replace(/^::ffff:/, ""));
 
 /** Takes a scanner's mail to the address for documents. */

@@ -62,7 +62,7 @@ export const mailSettings = {
   },
   "mailToPrint.listen": {
     label: "Receive them by SMTP",
-    what: "Address where the mail server delivers these emails. Empty: none.",
+    what: "Address where the mail server delivers these emails. Empty: none. An ordinary box takes only scans there.",
   },
   "mailToPrint.listenTls": {
     label: "Receive them by SMTP over TLS",

@@ -103,7 +103,7 @@ export const mailSettings = {
   },
   "mailToPrint.listen": {
     label: "Les recevoir par SMTP",
-    what: "Adresse où le serveur de messagerie remet ces e-mails. Vide : aucune.",
+    what: "Adresse où le serveur de messagerie remet ces e-mails. Vide : aucune. Un boîtier ordinaire n'y reçoit que les numérisations.",
   },
   "mailToPrint.listenTls": {
     label: "Les recevoir par SMTP sur TLS",

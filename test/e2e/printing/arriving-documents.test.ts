@@ -10,6 +10,7 @@ import { sendByLpd } from "#test/fakes/lpd-sender.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
 import { attachedPart, mailWith } from "#test/fixtures/mails.ts";
+import { documentsMailHost } from "../support/box-pair.ts";
 import { hallConfig, printJob, type TestBox, until } from "../support/box-process.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
 
@@ -55,7 +56,7 @@ mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${mailPort}
   await sendByLpd(lpdPort, "LPD", pcl);
   const email = "amelie@school.example";
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { email } });
-  await createTransport({ host: "127.0.0.1", port: mailPort, ignoreTLS: true }).sendMail({
+  await createTransport({ host: documentsMailHost(box), port: mailPort, ignoreTLS: true }).sendMail({
     envelope: { from: email, to: "documents@school.example" },
     raw: mailWith(attachedPart("Mail.pcl", "application/octet-stream", pcl), {
       subject: "Old",

@@ -15,6 +15,7 @@ import {
   winmailOf,
 } from "#test/fixtures/mails.ts";
 import { needs } from "#test/setup/tools.ts";
+import { documentsMailHost } from "../support/box-pair.ts";
 import { hallConfig, until } from "../support/box-process.ts";
 import { fetchHeldJobs, startHall } from "../support/hall.ts";
 
@@ -34,7 +35,7 @@ mailToPrint: { visitors: true, address: documents@school.example, listen: "127.0
     params: { login: "amelie" },
     body: { email },
   });
-  const transport = createTransport({ host: "127.0.0.1", port, ignoreTLS: true });
+  const transport = createTransport({ host: documentsMailHost(box), port, ignoreTLS: true });
   const send = async (subject: string, body: string): Promise<string> => {
     const fields = ["Authentication-Results: mx; dmarc=pass header.from=school.example"];
     const envelope = { from: email, to: "documents@school.example" };

@@ -1,5 +1,6 @@
 // Makes a test's box the ordinary box of a real cluster. The main box, with its etcd, has the same settings but
 // no terminals and none of the test's ports, and the test does not see it.
+import { readFileSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
@@ -29,6 +30,8 @@ interface Pair {
   /** The directory of that socket. Unlike the box's own, it outlasts a restart. */
   readonly socketDirectory: string;
   readonly main: StartedBox;
+  /** The administrator's API key with which the socket acts. */
+  readonly token: string;
 }
 
 /** By the data directory of the ordinary box. */
@@ -45,15 +48,22 @@ export async function buildClusterSettings(): Promise<string> {
 }
 
 function toMainSettings(settings: string): string {
-  const { terminals: _terminals, listen: _listen, scans, ...shared } = parse(settings);
-  return stringify({ ...shared, box: { name: "main" }, scans: { ...scans, ftp: undefined } });
+  const { terminals: _terminals, listen: _listen, scans, mailToPrint: mail, ...shared } = parse(settings);
+  const move = (address?: string) => address?.replace("127.0.0.1", mainMailHost);
+  const mailToPrint = { ...mail, listen: move(mail?.listen), listenTls: move(mail?.listenTls) };
+  return stringify({ ...shared, box: { name: "main" }, scans: { ...scans, ftp: undefined }, mailToPrint });
 }
 
-/** Only a main box receives mail. */
-function toOrdinarySettings(settings: string): string {
-  const { mailToPrint, ...others } = parse(settings);
-  return stringify({ ...others, mailToPrint: { ...mailToPrint, listen: undefined, listenTls: undefined } });
-}
+/** The main box receives mail on the test's port too, at another loopback address. */
+const mainMailHost = "127.0.0.2";
+
+/** Where a mail server delivers people's documents. An ordinary box takes only scanners' mail. */
+export const documentsMailHost = ({ data }: { readonly data: string }): string =>
+  pairs.has(data) ? mainMailHost : "127.0.0.1";
+
+/** Returns a token with all rights. That in an ordinary box's own file has none, because a thief could read it. */
+export const readOperatorToken = ({ data }: { readonly data: string }): string =>
+  pairs.get(data)?.token ?? readFileSync(join(data, "secrets", "api-token"), "utf8").trim();
 
 /** Returns the ordinary box once it has joined. */
 export async function startPair<Box extends StartedBox>(
@@ -62,7 +72,7 @@ export async function startPair<Box extends StartedBox>(
   startOrdinary: Start<Box>,
 ): Promise<Box> {
   const [mainPorts, ordinaryPorts] = [await buildClusterSettings(), await buildClusterSettings()];
-  const toSettings = (given: string): string => toOrdinarySettings(given) + ordinaryPorts;
+  const toSettings = (given: string): string => stringify(parse(given)) + ordinaryPorts;
   const [{ main, token }, box] = await Promise.all([
     startMain(toMainSettings(settings) + mainPorts).then(foundCluster),
     startOrdinary(toSettings(settings)),
@@ -77,7 +87,7 @@ export async function startPair<Box extends StartedBox>(
   await socket.listen();
   socket.leadTo(box.ready.http);
   await socket.waitForCopy();
-  pairs.set(box.data, { toSettings, socket, socketDirectory, main });
+  pairs.set(box.data, { toSettings, socket, socketDirectory, main, token });
   await addTills(
     new Client({ socketPath: join(socketDirectory, "quoin.sock") }, "en", systemClock),
     settings,

@@ -1,8 +1,8 @@
 // Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by
-// SMTP.
+// SMTP. An observer takes only what scanners send it, because it knows who was signed in beside them.
 import { resolve } from "node:dns/promises";
 import type { StartupCore } from "#core.ts";
-import { createScannerGateway } from "#features/scans/index.ts";
+import { createScannerGateway, findScannerAt } from "#features/scans/index.ts";
 import { type SmtpListenerParts, startSmtpListener } from "#runtime/mail/received/smtp-listener.ts";
 import type { Tls } from "#runtime/network/tls.ts";
 import { fetchMailToPrint, printMail } from "../mail-print.ts";
@@ -11,21 +11,28 @@ import type { JobsContext } from "../service.ts";
 const resolveName = (name: string, type: string): Promise<string[]> =>
   resolve(name, type) as Promise<string[]>;
 
-export async function receiveMail(
-  context: JobsContext & Pick<StartupCore, "shutdown" | "settings">,
-  tls: Tls | undefined,
-): Promise<void> {
-  const { config, log, shutdown } = context;
+type MailContext = JobsContext & Pick<StartupCore, "shutdown" | "settings" | "role">;
+
+function pollMailbox(context: MailContext): void {
   const polling = fetchMailToPrint(context, resolveName);
-  shutdown.add("mail to print", polling.stop);
+  context.shutdown.add("mail to print", polling.stop);
   context.settings.follow(async (changed) => {
     if (changed.some((name) => /^(mailToPrint|mail\.oauth)\./.test(name))) void polling.runNow();
   });
+}
+
+export async function receiveMail(context: MailContext, tls: Tls | undefined): Promise<void> {
+  const { config, log, shutdown } = context;
+  const isObserver = context.role === "observer";
+  if (!isObserver) pollMailbox(context);
   const { listen, listenTls } = config.mailToPrint;
   if (!listen && !listenTls) return;
   const parts: SmtpListenerParts = {
     address: () => config.mailToPrint.address,
-    take: (raw, origin) => printMail(context, raw, origin, resolveName),
+    take: async (raw, origin) =>
+      isObserver && !(await findScannerAt(context.scans, origin.address))
+        ? "not-main-box"
+        : printMail(context, raw, origin, resolveName),
     scanners: createScannerGateway(context),
     tls,
     clock: context.clock,

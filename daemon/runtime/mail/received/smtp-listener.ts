@@ -24,6 +24,8 @@ export type MailOutcome = "done" | "later" | "unreadable" | "too-large";
 /** The SMTP error reply for each outcome. Scanners show these on their panel or in their report. */
 const replies = {
   later: [451, "4.3.0 try again later"],
+  // Not final, so that a mail server tries the domain's next host, and otherwise keeps the mail.
+  "not-main-box": [451, "4.3.2 only a main box takes this mail"],
   "no-sender": [550, "5.7.1 sign in at the terminal, and send the fax from your own e-mail address"],
   "no-right": [550, "5.7.1 you may not send Internet faxes here"],
   "no-tiff": [554, "5.6.1 an Internet fax is one TIFF file"],
@@ -47,7 +49,7 @@ export interface ScannerGateway {
 export interface SmtpListenerParts {
   /** Returns the mail-to-print address. Called for each mail. */
   readonly address: () => string | undefined;
-  readonly take: (raw: Buffer, origin: MailOrigin) => Promise<MailOutcome>;
+  readonly take: (raw: Buffer, origin: MailOrigin) => Promise<MailOutcome | "not-main-box">;
   /** Without a gateway, mail to other addresses is always refused. */
   readonly scanners?: ScannerGateway;
   /** The certificate for STARTTLS. Without it, STARTTLS is not offered. */
