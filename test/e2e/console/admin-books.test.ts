@@ -99,12 +99,14 @@ test("the log page keeps its filter in the URL, uses the site's time and downloa
   await page.getByLabel("Jusqu'à").fill(until);
   await page.getByLabel("Mots").fill("ready");
   const lines = page.getByRole("list", { name: "Lignes" });
-  await lines.getByText("ready", { exact: true }).waitFor();
+  // A box that has joined a cluster has started twice.
+  const start = lines.getByText("ready", { exact: true }).first();
+  await start.waitFor();
   await page.waitForURL(/[?&]q=ready/);
   const query = new URL(page.url()).searchParams;
   assert.deepEqual([query.get("from"), query.get("until"), query.get("level")], [from, until, null]);
   await page.reload();
-  await lines.getByText("ready", { exact: true }).waitFor();
+  await start.waitFor();
   assert.equal(await page.getByLabel("Depuis").inputValue(), from);
   await picture("admin-log-filtered");
   await accessible();

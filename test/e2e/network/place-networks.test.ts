@@ -1,6 +1,6 @@
 // Gives a real box networks and a public address, and connects to each of its listeners from each network.
 import assert from "node:assert/strict";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -9,6 +9,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { cookieOf, type Endpoint, password, requestApi } from "#test/daemon/http/api-fixture.ts";
 import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { freePort } from "#test/fakes/free-port.ts";
+import { readOperatorToken } from "../support/box-pair.ts";
 import {
   fetchEndedJobs,
   furnishBox,
@@ -58,7 +59,7 @@ async function startPlace() {
   await box.quoin("network", "set", "Router", "--ranges", router, "--allows", "print", "--shared");
   await box.quoin("network", "set", "Wi-Fi", "--ranges", "127.0.3.0/24", "--allows", "portal");
   await box.quoin("network", "elsewhere", "--allows", "nothing");
-  const token = (await readFile(join(box.data, "secrets/api-token"), "utf8")).trim();
+  const token = readOperatorToken(box);
   const from = (address: string, headers: Record<string, string> = {}) => ({
     url: ready.http,
     headers: { "x-forwarded-for": address, ...headers },

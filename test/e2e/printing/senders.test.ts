@@ -177,7 +177,8 @@ test("an unauthenticated job on a queue that requires authentication cannot be p
   );
   assert.ok(audit);
   assert.deepEqual(
-    [audit.subject, audit.reason, audit.by.kind],
+    // In a cluster, a job's number is followed by its box.
+    [audit.subject.replace(/@\S+/, ""), audit.reason, audit.by.kind],
     [`${number} to amelie`, "she showed me the page", "operator"],
   );
   assert.equal(printer.paper.length, 0);

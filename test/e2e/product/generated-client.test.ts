@@ -2,13 +2,14 @@
 // openapi.json.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { createClient } from "@hey-api/openapi-ts";
+import { readOperatorToken } from "../support/box-pair.ts";
 import { startHall } from "../support/hall.ts";
 
 const modules = fileURLToPath(new URL("../../../node_modules", import.meta.url));
@@ -67,7 +68,7 @@ test("a client generated from openapi.json compiles, and calls the box with its 
   const { box } = await startHall(t);
   const home = await mkdtemp(join(tmpdir(), "quoin-client-"));
   t.after(() => rm(home, { recursive: true }));
-  const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
+  const token = readOperatorToken(box);
   const response = await fetch(`${box.ready.http}/api/openapi.json`, {
     headers: { authorization: `Bearer ${token}` },
   });
