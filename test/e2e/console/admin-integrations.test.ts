@@ -8,7 +8,7 @@ import { money } from "#domain/money/money.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { printJob, type TestBox } from "../support/box-process.ts";
+import { mainBoxOf, printJob, type TestBox } from "../support/box-process.ts";
 import {
   openBrowser,
   openWindow,
@@ -17,7 +17,7 @@ import {
   browserTestMs as timeout,
   type Window,
 } from "../support/browser/browser.ts";
-import { password } from "../support/browser/console.ts";
+import { followToMainBox, password } from "../support/browser/console.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
 import { takesPictures } from "../support/browser/shared-browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
@@ -109,6 +109,7 @@ test("an order number that a user types into a custom job field appears in the c
   const intranet = await startReceiver(t);
   await page.getByLabel("Adresse").fill(intranet.url);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
+  await followToMainBox(page, box);
   await page.getByRole("button", { name: "Envoyer un essai" }).click();
   await page.getByText("Reçu (204).").waitFor();
   await pay(box, 1);
@@ -118,7 +119,7 @@ test("an order number that a user types into a custom job field appears in the c
   await page.getByText(/Aucun envoi depuis/).waitFor();
   await pictures("webhooks");
 
-  await moveTo(page, "/admin/jobs/fields");
+  await consoleOn("/admin/jobs/fields");
   await page.getByRole("button", { name: "Choisir les champs" }).click();
   await page.getByRole("button", { name: "Ajouter un champ" }).click();
   await page.getByLabel("Question").fill("N° de commande");
@@ -161,7 +162,9 @@ test("starting a school year needs a second administrator's approval, and can be
   await page.getByRole("link", { name: "Voir les demandes" }).click();
   await page.getByText("Rien à approuver.").waitFor();
 
-  await moveTo(page, "/admin/school-year");
+  // Only a main box passes a request on to a second administrator.
+  const main = mainBoxOf(box);
+  await page.goto(new URL("/admin/school-year", main.ready.http).href);
   await page.getByLabel("Ou collez une liste").fill("login;classe\namelie;3A\nbob;3A\neve;3B");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByRole("combobox", { name: "Groupe" }).fill("élèves");
@@ -177,7 +180,7 @@ test("starting a school year needs a second administrator's approval, and can be
   await page.getByText("Faire la rentrée").waitFor();
   await pictures("approvals");
 
-  const paul = await openAsPaul(t, box);
+  const paul = await openAsPaul(t, main);
   await paul.page.getByRole("link", { name: "Voir les demandes" }).click();
   await paul.picture("approval-asked", true);
   await paul.page.getByRole("button", { name: "Approuver" }).click();

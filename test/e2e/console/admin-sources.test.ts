@@ -9,7 +9,7 @@ import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "#test/
 import { freePort } from "#test/fakes/free-port.ts";
 import { needs } from "#test/setup/tools.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
-import { openConsole } from "../support/browser/console.ts";
+import { followToMainBox, openConsole } from "../support/browser/console.ts";
 import { fetchUser, startHall } from "../support/hall.ts";
 
 const realm = "lycee";
@@ -65,13 +65,14 @@ test("after an LDAP directory is added and synced in the console, its users have
   await form.getByRole("button", { name: "Ajouter un annuaire" }).click();
   await form.getByRole("button", { name: "Vérifier d'abord" }).click();
   await form.getByText("81 personnes à ajouter").waitFor();
+  const main = await followToMainBox(page, box);
   await form.getByRole("button", { name: "Lire maintenant" }).click();
   await form.getByText("81 ajoutées").waitFor();
   await picture("admin-source-read");
   await server.replace(buildRealms(10));
   await form.getByRole("button", { name: "Lire maintenant" }).click();
   await form.getByText("70 personnes manquent dans l'annuaire").waitFor();
-  const { findings } = await box.client.call("GET /api/v1/findings", {});
+  const { findings } = await main.client.call("GET /api/v1/findings", {});
   const { remedy = "" } = findings.find(({ code }) => code === "source-awaits") ?? {};
   assert.match(remedy, / quoin sources run Lycee --leavers 70$/, "the command has the name, not the title");
   await form.getByRole("button", { name: "Voir leurs noms" }).click();
@@ -129,6 +130,7 @@ test("the console sets up an LDAP client certificate and a fallback server, whic
   await form.getByRole("button", { name: "Choisir les fichiers" }).scrollIntoViewIfNeeded();
   await picture("admin-source-servers-phone");
   await form.getByRole("button", { name: "Ajouter un annuaire" }).click();
+  await followToMainBox(page, box);
   await form.getByRole("button", { name: "Lire maintenant" }).click();
   await form.getByText("2 ajoutées").waitFor();
   assert.doesNotMatch(JSON.stringify(await box.quoin("sources", "list")), /PRIVATE KEY|sealedKey/);

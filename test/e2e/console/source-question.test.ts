@@ -9,6 +9,7 @@ import {
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { followToMainBox } from "../support/browser/console.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { fetchUser, shareHall } from "../support/hall.ts";
 
@@ -48,6 +49,7 @@ test("a directory's questions come one after the other, and the lines follow the
   await box.quoin("sources", "run", "univ");
 
   const { page, picture, assertAccessible } = await consoleOn("/admin/sources?open=univ");
+  const main = await followToMainBox(page, box);
   const pictures = async (name: string): Promise<void> => {
     await picture(name);
     await page.setViewportSize(sizes.phone);
@@ -73,8 +75,8 @@ test("a directory's questions come one after the other, and the lines follow the
   await press("Renommer le département");
   await press("Garder un seul compte");
   await page.getByRole("dialog").getByText("À jour", { exact: true }).waitFor();
-  const unit = await box.client.call("GET /api/v1/departments/{name}", { params: { name: params.name } });
-  assert.deepEqual([unit.title, (await fetchUser(box, "zoe")).id], ["Service des études", id]);
+  const unit = await main.client.call("GET /api/v1/departments/{name}", { params: { name: params.name } });
+  assert.deepEqual([unit.title, (await fetchUser(main, "zoe")).id], ["Service des études", id]);
 });
 
 test("an operator renames a department and a group by hand", { skip, timeout }, async () => {

@@ -13,7 +13,7 @@ import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
-import { openConsole } from "../support/browser/console.ts";
+import { followToMainBox, openConsole } from "../support/browser/console.ts";
 import { fetchHeldJobs, startHallInOwnProcess } from "../support/hall.ts";
 
 const skip = needs("chromium-headless-shell", "dovecot", "submission-login", "root", "openssl");
@@ -125,6 +125,7 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
     client.call("POST /api/v1/mail/trial", { body: { to: "it@school.example" } }),
     /secret/,
   );
+  await followToMainBox(page, box);
   await page.getByRole("button", { name: "Tester la boîte" }).click();
   await page.getByRole("status").getByText("Le secret a expiré.").nth(1).waitFor();
   await picture("mail-secret-expired");

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { mainBoxOf } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { shareHall } from "../support/hall.ts";
@@ -120,6 +121,9 @@ test("the console previews how a synced user list is read before importing it", 
 }, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/sources");
+  // Only a main box takes in a directory's file.
+  const main = mainBoxOf(box);
+  if (main !== box) await page.goto(new URL("/admin/sources", main.ready.http).href);
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();
   await page.getByRole("dialog").getByText("Liste", { exact: true }).click();
   await page.getByRole("textbox", { name: "Nom", exact: true }).fill("pronote");
@@ -132,7 +136,7 @@ test("the console previews how a synced user list is read before importing it", 
     .getByRole("region", { name: "Dernière lecture" })
     .getByText(/^1 ajoutées/)
     .waitFor();
-  assert.equal((await box.quoin("user", "show", "zoe.noir"))["department"], "6C");
+  assert.equal((await main.quoin("user", "show", "zoe.noir"))["department"], "6C");
 });
 
 test("the command line writes an import template, and creates 300 accounts from names and classes", async () => {

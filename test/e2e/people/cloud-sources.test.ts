@@ -9,7 +9,7 @@ import { type Clouds, startClouds } from "#test/fakes/clouds/clouds.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, newDirectory, removeDirectory, type TestBox } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
-import { openConsole } from "../support/browser/console.ts";
+import { followToMainBox, openConsole } from "../support/browser/console.ts";
 import { fetchUser, startHallInOwnProcess } from "../support/hall.ts";
 
 async function connectMicrosoft(t: TestContext, box: TestBox, { microsoft, google }: Clouds): Promise<void> {
@@ -49,6 +49,7 @@ async function connectMicrosoft(t: TestContext, box: TestBox, { microsoft, googl
   await form.getByRole("combobox", { name: "Look for changes" }).click();
   await page.getByRole("option", { name: "Never", exact: true }).click();
   await press("Add a directory");
+  const main = await followToMainBox(page, box);
   await press("Check first");
   await form.getByText("2 people to add").waitFor();
   await press("Read now");
@@ -57,15 +58,15 @@ async function connectMicrosoft(t: TestContext, box: TestBox, { microsoft, googl
   await form.getByText("Let people sign in with these accounts").click();
   await form.getByRole("link", { name: "Open sign-in services" }).waitFor();
   await picture("admin-source-microsoft-phone");
-  assert.deepEqual((await fetchUser(box, "nora")).groups, ["Pupils"]);
-  assert.match(await describeFindings(box), /The secret of School expires/);
+  assert.deepEqual((await fetchUser(main, "nora")).groups, ["Pupils"]);
+  assert.match(await describeFindings(main), /The secret of School expires/);
   directory.remove(pupils[1] ?? "");
   await press("Read now");
   await form.getByText("1 left").waitFor();
   application.secretExpired = true;
   await press("Read now");
   await form.getByText("The secret has expired.").waitFor();
-  assert.match(await describeFindings(box), /The secret has expired/);
+  assert.match(await describeFindings(main), /The secret has expired/);
   const { key, cert } = identity.addCertificate(application);
   const pem = join(box.data, "application.pem");
   await writeFile(pem, `${key}\n${cert}`);

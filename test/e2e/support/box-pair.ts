@@ -16,7 +16,7 @@ import { OperatorSocket } from "./operator-socket.ts";
 
 interface StartedBox {
   readonly data: string;
-  readonly ready: { readonly http: string };
+  readonly ready: { readonly box: string; readonly http: string; readonly ipp: string };
   readonly client: Client;
   stop(): Promise<unknown>;
 }

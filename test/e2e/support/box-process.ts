@@ -213,6 +213,12 @@ export function connectToBox(data: string, ready: TestBox["ready"]): TestBox {
   };
 }
 
+/** Returns the box at which a test does what only a main box may do: the box itself, unless it is an ordinary one. */
+export function mainBoxOf(box: TestBox): TestBox {
+  const main = findPair(box.data)?.main;
+  return main ? connectToBox(main.data, main.ready) : box;
+}
+
 /** Starts a daemon that is expected to fail, and returns its output and exit code. */
 export async function startExpectingFailure(
   data: string,

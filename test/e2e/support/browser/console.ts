@@ -1,7 +1,8 @@
 // Helpers that sign an administrator in to the console of a real box in a real browser.
 import type { TestContext } from "node:test";
 import type { Page } from "playwright-core";
-import type { TestBox } from "../box-process.ts";
+import { findPair } from "../box-pair.ts";
+import { mainBoxOf, type TestBox } from "../box-process.ts";
 import {
   openBrowser,
   openWindow,
@@ -36,6 +37,23 @@ export async function openConsole(
   await signInDirectly(window, box, params.login);
   await window.page.goto(new URL(path, box.ready.http).href);
   return window;
+}
+
+/**
+ * Comes before what only a main box may do. At an ordinary box, the page must link to the main box, and the browser
+ * goes there. Returns the box whose page is then open.
+ */
+export async function followToMainBox(page: Page, box: TestBox): Promise<TestBox> {
+  const pair = findPair(box.data);
+  if (!pair) return box;
+  const link = page
+    .getByRole("note")
+    .getByRole("link", { name: /\bmain$/ })
+    .last();
+  const { pathname, search } = new URL((await link.getAttribute("href")) ?? "");
+  // The link's own origin has a certificate that the browser does not know.
+  await page.goto(new URL(pathname + search, pair.main.ready.http).href);
+  return mainBoxOf(box);
 }
 
 export async function submitSignIn(page: Page, login: string, language: "fr" | "en" = "fr"): Promise<void> {
