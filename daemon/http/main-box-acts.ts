@@ -88,6 +88,8 @@ function namesLocalFolder({ accounting }: Core, { body }: Input): boolean {
 
 function testNeedsSecret(core: Core, { params }: Input): boolean {
   if (params?.name === "sign-in") return mainBoxActs["sign-in-test"](core);
+  if (params?.name === "mail-to-print") return mainBoxActs["mailbox-test"](core);
+  if (params?.name === "backup") return mainBoxActs["nightly-backup"](core);
   const read = listSources(core).filter(({ paused }) => !paused);
   return params?.name === "directory" && lacksSecret(core, read);
 }

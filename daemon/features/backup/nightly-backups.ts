@@ -1,5 +1,5 @@
 // Makes a backup every night: it is encrypted and verified locally, then copied to the backup folder. In a
-// cluster, the first box that can reach the folder does this. Old backups are deleted only after a new one is
+// cluster, the first voter that can reach the folder does this. Old backups are deleted only after a new one is
 // stored.
 import { rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -78,6 +78,7 @@ export class NightlyBackups {
 
   async runDue(): Promise<void> {
     const { accounting, box, clock } = this.#parts;
+    if (accounting.query({ name: "box", id: box })?.role === "observer") return;
     const plan = accounting.query({ name: "nightly-backup" });
     if (plan?.files[0]) await this.#recordPassphrase();
     const since = plan && backupDueSince(plan, box, clock.now());

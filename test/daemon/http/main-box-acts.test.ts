@@ -89,6 +89,8 @@ test("an ordinary box still takes the requests of these routes that need no main
     [plan("\\\\nas\\backups"), plan("//nas/backups"), plan(" /mnt/disk")],
     [false, false, true],
   );
+  const testOf = (name: string): boolean => needs("POST /api/v1/services/{name}/test", { params: { name } });
+  assert.deepEqual([testOf("scans"), testOf("backup")], [false, true]);
   const vote = (method: string): boolean =>
     needs(`${method} /api/v1/cluster/boxes/{box}/vote`, { params: { box: "office" } });
   assert.deepEqual([vote("POST"), vote("DELETE")], [false, true], "only a change of role");
