@@ -16,6 +16,7 @@ const allowed: readonly (readonly [names: RegExp, reason: string, only?: string]
   [/^mail\.(server|port|encryption|sender)$/, "a site names its mail server"],
   [/^terminals$/, "a site lists its terminals"],
   [/^devices\.simulated$/, "no card reader is plugged in"],
+  [/^cluster\.waitSeconds$/, "a busy machine is no outage", "test/e2e/support/box-pair.ts"],
   [
     /^(mail\.anomalies|receipts\.issuer|network\.securityContact)$/,
     "a name is left there, to be erased",

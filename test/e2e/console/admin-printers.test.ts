@@ -207,7 +207,9 @@ test("an administrator can enter the capabilities of a printer that reports none
   await page.getByRole("definition").getByText("takes=PCL").waitFor();
   await page.getByRole("button", { name: "Imprimer une page de test" }).click();
   await page.getByText("Page de test imprimée sur cave.").waitFor({ timeout: 120_000 });
-  assert.match(mute.documents.at(-1)?.subarray(0, 200).toString("latin1") ?? "", /\x1bE/, "PCL, not PDF");
+  // A mute printer confirms nothing, so it may not have read the page yet.
+  const sent = await until("the test page", () => mute.documents.findLast(({ length }) => length > 0));
+  assert.match(sent.subarray(0, 200).toString("latin1"), /\x1bE/, "PCL, not PDF");
 });
 
 test("a printer switched on during discovery is suggested with its model, but not added automatically", {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { findPair } from "../support/box-pair.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
@@ -137,11 +138,20 @@ test("/admin/system redirects to the box's console page, whose heading shows the
   await page.getByText(/^Démarré, en version/).waitFor();
   await picture("admin-box");
   await assertAccessible();
-  await page.getByRole("link", { name: "Renommer le boîtier" }).click();
-  await page.getByRole("link", { name: /^Modifier\s: Nom du boîtier/ }).click();
-  await page.getByLabel("Nom du boîtier", { exact: true }).fill("annexe");
-  await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
-  await page.locator('[data-setting="box.name"]').getByText("annexe").waitFor();
+  const save = page.getByRole("button", { name: "Enregistrer", exact: true });
+  // A box of a cluster has its name among the facts of its page.
+  if (findPair((await shared()).box.data)) {
+    await page.getByRole("button", { name: /^Modifier\W+Nom\W*$/ }).click();
+    await page.getByRole("textbox", { name: "Nom", exact: true }).fill("annexe");
+    await save.click();
+    await page.getByRole("heading", { level: 1, name: "annexe" }).waitFor();
+  } else {
+    await page.getByRole("link", { name: "Renommer le boîtier" }).click();
+    await page.getByRole("link", { name: /^Modifier\s: Nom du boîtier/ }).click();
+    await page.getByLabel("Nom du boîtier", { exact: true }).fill("annexe");
+    await save.click();
+    await page.locator('[data-setting="box.name"]').getByText("annexe").waitFor();
+  }
   await moveTo(page, "/admin/system");
   await page.getByRole("heading", { level: 1, name: "annexe" }).waitFor();
   await page.setViewportSize(sizes.phone);

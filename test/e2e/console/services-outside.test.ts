@@ -16,6 +16,7 @@ import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { startFileServer } from "#test/fakes/smbd.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { findPair } from "../support/box-pair.ts";
 import { hallConfig, newDirectory, removeDirectory, type TestBox } from "../support/box-process.ts";
 import { startBoxes, until } from "../support/boxes.ts";
 import { ApiBrowser } from "../support/browser/api-browser.ts";
@@ -126,9 +127,10 @@ test("the payment provider's connection test creates a checkout with the configu
 test("the network check verifies that the box's host name resolves to it", async () => {
   const { box } = await shared();
   await set(box, { names: "[localhost]" });
-  assert.match(await run(box, "network"), /^failed: localhost leads to .*not one of your boxes/);
-  if (!isSweep) return;
   // A loopback address counts as the box's own only where a cluster knows the box by it.
+  const verdict = findPair(box.data) ? /^passed/ : /^failed: localhost leads to .*not one of your boxes/;
+  assert.match(await run(box, "network"), verdict);
+  if (!isSweep) return;
   await using boxes = await startBoxes(1, ["names: [localhost]\n"]);
   await boxes.at(0).quoin("cluster", "init");
   assert.match(await run(boxes.at(0), "network"), /^passed/);

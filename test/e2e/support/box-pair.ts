@@ -42,9 +42,9 @@ export const findPair = (data: string): Pair | undefined => pairs.get(data);
 /** A test that sets a cluster up by itself gets the boxes that it asks for. */
 export const wantsPair = (settings: string): boolean => usesOrdinaryBox() && !/^cluster:/m.test(settings);
 
-export async function buildClusterSettings(): Promise<string> {
+export async function buildClusterSettings(more = ""): Promise<string> {
   const [listen, peers, client] = [await freePort(), await freePort(), await freePort()];
-  return `cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client} }\n`;
+  return `cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client}${more} }\n`;
 }
 
 function toMainSettings(settings: string): string {
@@ -71,7 +71,9 @@ export async function startPair<Box extends StartedBox>(
   startMain: Start<StartedBox>,
   startOrdinary: Start<Box>,
 ): Promise<Box> {
-  const [mainPorts, ordinaryPorts] = [await buildClusterSettings(), await buildClusterSettings()];
+  // On a busy machine the ordinary box would otherwise take itself for cut off.
+  const patient = ", waitSeconds: 5";
+  const [mainPorts, ordinaryPorts] = [await buildClusterSettings(patient), await buildClusterSettings(patient)];
   const toSettings = (given: string): string => stringify(parse(given)) + ordinaryPorts;
   const [{ main, token }, box] = await Promise.all([
     startMain(toMainSettings(settings) + mainPorts).then(foundCluster),
