@@ -1,6 +1,8 @@
 // Reads the logs of the tests' boxes. A refusal or a bug that nobody is told of fails the everyday test that
 // caused it. With QUOIN_LOGGED=print nothing fails, and each file's report lists every logged refusal and fault.
 import type { Readable } from "node:stream";
+import type { RefusalCode } from "#domain/refusal.ts";
+import { refusals } from "#words/problems/refusals.ts";
 import { isEverydayTestRunning, usesOrdinaryBox } from "./ordinary-box.ts";
 
 const printsOnly = process.env["QUOIN_LOGGED"] === "print";
@@ -10,7 +12,7 @@ interface LogLine {
   readonly msg: string;
   readonly errorKind?: string;
   readonly error?: string;
-  readonly refused?: string;
+  readonly refused?: RefusalCode;
   readonly outcome?: { readonly refused?: string };
   /** Of a security event. The way is "box" if no request waits for the command. */
   readonly way?: string;
@@ -20,13 +22,34 @@ interface LogLine {
   readonly work?: string;
 }
 
+const warnLevel = 40;
 const errorLevel = 50;
 const bugKinds: ReadonlySet<unknown> = new Set(["Bug", "TypeError", "RangeError", "ReferenceError"]);
 const bugEvents: ReadonlySet<string> = new Set(["a request met a bug", "the state contradicts itself"]);
 const refusalsOfOrdinaryBox: ReadonlySet<unknown> = new Set(["box-observes", "browser-needed"]);
+/** Warnings of a refusal that somebody is told of in another way, or that a removal at the same moment causes. */
+const harmlessWarnings: ReadonlySet<string> = new Set([
+  "a box was not let in",
+  "a mailed scan was not taken",
+  "a meter reading was refused",
+  "an approved act was refused",
+]);
 
 const refusalOf = (line: LogLine): string | undefined =>
   line.refused ?? line.outcome?.refused ?? (line.way === "box" ? line.reason : undefined);
+
+const isTemporary = (code: RefusalCode): boolean => code === "upgrade-under-way" || refusals[code]?.http === 503;
+
+/**
+ * Whether the line warns that a background task's work was refused. A temporary refusal does not count, because a
+ * busy machine or a box's stop causes it. Nor does a fault's line that only mentions a refusal.
+ */
+const isRefusedWork = ({ level, msg, refused, error }: LogLine): boolean =>
+  level >= warnLevel &&
+  error === undefined &&
+  !harmlessWarnings.has(msg) &&
+  refused !== undefined &&
+  !isTemporary(refused);
 
 /** Whether no test can cause this line in a sound product, however rude its devices are. */
 function isNeverRight(line: LogLine): boolean {
@@ -36,7 +59,7 @@ function isNeverRight(line: LogLine): boolean {
     return usesOrdinaryBox() && line.refused === "browser-needed";
   // A request waits for this command, but sends it before its handler runs, so it is logged as the box's own.
   if (line.what === "ask-approval") return false;
-  return refusalsOfOrdinaryBox.has(refusalOf(line));
+  return refusalsOfOrdinaryBox.has(refusalOf(line)) || isRefusedWork(line);
 }
 
 const isTrouble = (line: LogLine): boolean =>

@@ -62,19 +62,24 @@ const bug = { level: 50, msg: "scheduled work failed", work: "refill", errorKind
 test("background", logs({ ...refusal, way: "box" }));
 test("answered", logs({ ...refusal, way: "web" }));
 test("bug", logs(bug));
+const unbooked = { level: 40, msg: "a scan was not booked" };
+test("dropped", logs({ ...unbooked, refused: "bad-input" }));
+test("outage", logs({ ...unbooked, refused: "box-cut-off" }));
+test("held", logs({ level: 30, msg: "held", refused: "strength-too-low" }));
 test("rude printer", logs({ level: 40, msg: "nothing sent", errorKind: "Fault", error: "refused" }));
 `;
 
-test("a background task's refusal or bug fails the test, and a printer's fault does not", async (t) => {
+test("a background task's refusal or bug fails the test, and an outage or a printer's fault does not", async (t) => {
   const { passed, failures } = await runEverydayFile(t, loggingTests);
   assert.deepEqual(
     failures.map((failure) => failure.split("\n")[0]),
     [
       `${everydayFile}: background: a box only logged: refused: set-pin: browser-needed`,
       `${everydayFile}: bug: a box only logged: scheduled work failed: refill: TypeError`,
+      `${everydayFile}: dropped: a box only logged: a scan was not booked: bad-input`,
     ],
   );
-  assert.equal(passed, 2);
+  assert.equal(passed, 4);
 });
 
 test("a line that the test has declared fails nothing", (t) => {
@@ -89,8 +94,8 @@ test("a line that the test has declared fails nothing", (t) => {
 
 test("QUOIN_LOGGED=print fails nothing, and lists the faults that are allowed too", async (t) => {
   const { passed, report } = await runEverydayFile(t, loggingTests, { QUOIN_LOGGED: "print" });
-  assert.equal(passed, 4);
-  assert.match(report, /would fail: refused: set-pin.*\n.*would fail: scheduled.*\n.*logged: nothing sent/);
+  assert.equal(passed, 7);
+  assert.match(report, /would fail: refused: set-pin.*\n.*would fail: scheduled.*logged: nothing sent/s);
 });
 
 test("a drawn file's hall is an ordinary box, with the terminal, and its socket has an operator's rights", {
