@@ -15,6 +15,6 @@ export const mainBox = {
   "main-box.act.other-devices": "set up or try the devices of another box",
   "main-box.act.ipp-queue": "pause, close or change a queue for an IPP client, such as cupsdisable",
   "main-box.act.scim-push": "receive people by SCIM",
-  "main-box.act.smtp-intake": "receive documents and scans by SMTP",
+  "main-box.act.smtp-intake": "receive documents to print by SMTP",
   "main-box.act.approval": "take a request that needs a second administrator",
 } as const;

@@ -15,6 +15,6 @@ export const mainBox = {
   "main-box.act.other-devices": "installer ou essayer les appareils d'un autre boîtier",
   "main-box.act.ipp-queue": "suspendre, fermer ou modifier une file pour un client IPP, comme cupsdisable",
   "main-box.act.scim-push": "recevoir des personnes par SCIM",
-  "main-box.act.smtp-intake": "recevoir des documents et des numérisations par SMTP",
+  "main-box.act.smtp-intake": "recevoir par SMTP des documents à imprimer",
   "main-box.act.approval": "prendre une demande qui exige un second administrateur",
 } as const;
