@@ -34,11 +34,13 @@ export const notEveryday: Reasons = {
 
 export const notAtOrdinaryBox: Reasons = {
   "they move the clock, which etcd does not follow": [
+    "console/unwatched-change.test.ts",
     "copiers/copier.test.ts > a copier that runs on is locked in time",
     "copiers/meters.test.ts",
     "money/closed-month.test.ts",
     "people/passkeys.test.ts",
     "people/reauthentication.test.ts",
+    "printing/printer-habits.test.ts",
     "printing/real-pace.test.ts",
     "privacy/personal-data.test.ts",
   ],

@@ -5,7 +5,7 @@ import { type TestContext, test } from "node:test";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
 import { needs } from "#test/setup/tools.ts";
-import { hallConfig, type TestBox, until } from "../support/box-process.ts";
+import { hallConfig, mainBoxOf, type TestBox, until } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { addAdministrator, openConsole, submitSignIn } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -16,7 +16,7 @@ async function startOffice(t: TestContext): Promise<TestBox> {
   await addAdministrator(box);
   await box.client.call("PUT /api/v1/sources/{source}", { params: { source: "entra" }, body: { scim: {} } });
   const { token } = await box.quoin("sources", "scim", "entra", "--new-token");
-  await requestApi({ url: box.ready.http, token: String(token) }, "POST", "/scim/v2/Users", {
+  await requestApi({ url: mainBoxOf(box).ready.http, token: String(token) }, "POST", "/scim/v2/Users", {
     body: { userName: "odile@office.example", displayName: "Odile Vidal" },
   });
   await until("the shared login", async () => (await listSentences(box, "login-shared"))[0]);

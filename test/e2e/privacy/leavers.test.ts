@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
-import { printJob, until } from "../support/box-process.ts";
+import { mainBoxOf, printJob, until } from "../support/box-process.ts";
 import { fetchUser, startHall, tapCard, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
 
 /** John Smith gets a card and a delegation, sends a document and leaves. Jane Smith then gets his address. */
@@ -13,7 +13,7 @@ async function replaceJohn(t: TestContext) {
   const call = box.client.call.bind(box.client);
   await call("PUT /api/v1/sources/{source}", { params: { source: "entra" }, body: { scim: {} } });
   const client = {
-    url: box.ready.http,
+    url: mainBoxOf(box).ready.http,
     token: String((await box.quoin("sources", "scim", "entra", "--new-token"))["token"]),
   };
   // The box would apply a push by itself, but only after a pause. A run of its own may be under way.
