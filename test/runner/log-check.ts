@@ -38,7 +38,8 @@ const harmlessWarnings: ReadonlySet<string> = new Set([
 const refusalOf = (line: LogLine): string | undefined =>
   line.refused ?? line.outcome?.refused ?? (line.way === "box" ? line.reason : undefined);
 
-const isTemporary = (code: RefusalCode): boolean => code === "upgrade-under-way" || refusals[code]?.http === 503;
+const isTemporary = (code: RefusalCode): boolean =>
+  code === "upgrade-under-way" || refusals[code]?.http === 503;
 
 /**
  * Whether the line warns that a background task's work was refused. A temporary refusal does not count, because a

@@ -73,7 +73,10 @@ export async function startPair<Box extends StartedBox>(
 ): Promise<Box> {
   // On a busy machine the ordinary box would otherwise take itself for cut off.
   const patient = ", waitSeconds: 5";
-  const [mainPorts, ordinaryPorts] = [await buildClusterSettings(patient), await buildClusterSettings(patient)];
+  const [mainPorts, ordinaryPorts] = [
+    await buildClusterSettings(patient),
+    await buildClusterSettings(patient),
+  ];
   const toSettings = (given: string): string => stringify(parse(given)) + ordinaryPorts;
   const [{ main, token }, box] = await Promise.all([
     startMain(toMainSettings(settings) + mainPorts).then(foundCluster),
