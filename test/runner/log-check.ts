@@ -54,6 +54,8 @@ const isRefusedWork = ({ level, msg, refused, error }: LogLine): boolean =>
 
 /** Whether no test can cause this line in a sound product, however rude its devices are. */
 function isNeverRight(line: LogLine): boolean {
+  // Work that outlasts its box's stop finds the store closed.
+  if (line.error?.endsWith("from a closed database")) return false;
   if (bugEvents.has(line.msg) || (line.level >= errorLevel && bugKinds.has(line.errorKind))) return true;
   // A main box also logs this if the refusal is a request's answer. But the fixture's requests all have a proof.
   if (line.msg === "a box asked for what it may not do")

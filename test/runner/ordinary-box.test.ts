@@ -66,6 +66,7 @@ const unbooked = { level: 40, msg: "a scan was not booked" };
 test("dropped", logs({ ...unbooked, refused: "bad-input" }));
 test("outage", logs({ ...unbooked, refused: "box-cut-off" }));
 test("held", logs({ level: 30, msg: "held", refused: "strength-too-low" }));
+test("stop", logs({ level: 50, msg: "a request met a bug", error: "no reading from a closed database" }));
 test("rude printer", logs({ level: 40, msg: "nothing sent", errorKind: "Fault", error: "refused" }));
 `;
 
@@ -79,7 +80,7 @@ test("a background task's refusal or bug fails the test, and an outage or a prin
       `${everydayFile}: dropped: a box only logged: a scan was not booked: bad-input`,
     ],
   );
-  assert.equal(passed, 4);
+  assert.equal(passed, 5);
 });
 
 test("a line that the test has declared fails nothing", (t) => {
@@ -94,7 +95,7 @@ test("a line that the test has declared fails nothing", (t) => {
 
 test("QUOIN_LOGGED=print fails nothing, and lists the faults that are allowed too", async (t) => {
   const { passed, report } = await runEverydayFile(t, loggingTests, { QUOIN_LOGGED: "print" });
-  assert.equal(passed, 7);
+  assert.equal(passed, 8);
   assert.match(report, /would fail: refused: set-pin.*\n.*would fail: scheduled.*logged: nothing sent/s);
 });
 
