@@ -317,7 +317,7 @@ class LocalReplica implements Replica {
     const { items } = await feed.snapshot(at.revision);
     const differing = await this.#differences(items);
     if (differing.length > 0)
-      await this.#writeAndNotify({ revision: at.revision, changes: differing }, differing, at);
+      await this.#writeAndNotify({ revision: this.revision, changes: differing }, differing, at);
     return differing;
   }
 

@@ -1,6 +1,6 @@
 // Writes audit rows for what an operator does outside the replicated state: settings, certificates, exports.
 import type { Core } from "#core.ts";
-import { type Actor, isTrustedProgram } from "#domain/access/actor.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { waitAtMost } from "#runtime/clock.ts";
 import type { OutsideAct } from "#state/commands.ts";
@@ -12,7 +12,7 @@ const maxWaitMs = 2_000;
 
 /** Records acts in the ledger. If it cannot take them, as at a box that is cut off, they go to the log. */
 export async function recordOutsideActs(
-  { accounting, box, clock, log }: Core,
+  { accounting, clock, log }: Core,
   by: Actor,
   acts: readonly OutsideAct[],
 ): Promise<void> {
@@ -20,8 +20,7 @@ export async function recordOutsideActs(
   const logInstead = (why: object): void => {
     for (const act of acts) log.warn("a change is not in the ledger", { ...act, by: by.name, ...why });
   };
-  const isUnproven = isTrustedProgram(by) && accounting.query({ name: "box", id: box })?.role === "observer";
-  const recording = accounting.execute({ name: "record-acts", by, acts, ...(isUnproven && { box }) }).then(
+  const recording = accounting.execute({ name: "record-acts", by, acts }).then(
     (outcome) => (isRefusal(outcome) ? logInstead({ refused: outcome.refused }) : undefined),
     (error: unknown) => logInstead({ error }),
   );

@@ -254,6 +254,9 @@ function decideSettle({ pinned, ...command }: Command<"settle">, context: Decisi
     : readRecord<Reservation>(context.read, keys.reservation(command.reservation));
   if (!reservation) return { outcome, facts: [] };
   const counting = countingOf(readRecord<Printer>(context.read, keys.printer(reservation.printer)));
+  const settlement = computeSettlement(reservation, command.evidence, counting);
+  // Without a page to report, the document stays as the cluster has it.
+  if (isRefusal(outcome) && settlement.impressions === 0) return { outcome, facts: [] };
   const owner =
     readRecord<Job>(context.read, keys.job(reservation.job))?.sender.user ?? userOfReservation(reservation);
   const user = owner && readRecord<User>(context.read, keys.user(owner));
@@ -267,17 +270,7 @@ function decideSettle({ pinned, ...command }: Command<"settle">, context: Decisi
     ...defined({ attribution: reservation.attribution, order: reservation.order, whole }),
     ...(user ? { user: user.id, login: user.login } : {}),
   };
-  return {
-    outcome,
-    facts: [
-      {
-        kind: "settled",
-        command,
-        settlement: computeSettlement(reservation, command.evidence, counting),
-        of: subject,
-      },
-    ],
-  };
+  return { outcome, facts: [{ kind: "settled", command, settlement, of: subject }] };
 }
 
 function decideVoid(command: Command<"void">, context: DecisionContext): LocalDecision {

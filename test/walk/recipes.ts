@@ -604,14 +604,17 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     await walk.life.take({ passMs: 1_000 });
     return { as: "administrator", params: { file } };
   },
-  "POST /webhooks/{hook}/send": fromList("GET /webhooks", "POST /webhooks", ({ id }) => ({ params: { hook: id } })),
+  "POST /webhooks/{hook}/send": fromList("GET /webhooks", "POST /webhooks", ({ id }) => ({
+    params: { hook: id },
+  })),
   "POST /undo": async (walk, as) => {
     await walk.request(walk.chance.pick(undoable), { as });
     return { body: { act: undefined } };
   },
   "DELETE /locks/{kind}/{name}": async (walk) => {
     const body = { code: "AAAA-BBBB-CCCC-DDDD" };
-    for (let tries = 0; tries < 6; tries++) await walk.send("POST /session/recovery", { as: "stranger", body });
+    for (let tries = 0; tries < 6; tries++)
+      await walk.send("POST /session/recovery", { as: "stranger", body });
     const { kind, name } = (await walk.pickRow("GET /locks", {}, ({ person }) => !person)) ?? {};
     return name ? { params: { kind, name } } : {};
   },

@@ -31,7 +31,8 @@ const passed: Answer = { status: 200, json: {} };
  * of its own, whereas the walk's clock fires many timers in one.
  */
 const keepsRealTime = (ms: number): boolean =>
-  ms >= 5_000 && /books\/reading\.ts|local-replica-file\.ts/.test(new Error().stack?.split("\n", 5).join() ?? "");
+  ms >= 5_000 &&
+  /books\/reading\.ts|local-replica-file\.ts/.test(new Error().stack?.split("\n", 5).join() ?? "");
 
 export class Site {
   readonly place: Place;

@@ -4,6 +4,7 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
+import { isFault } from "#runtime/faults.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
 interface DueGrantsParts extends Pick<Core, "box" | "clock" | "log"> {
@@ -37,10 +38,14 @@ async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log"
 
 /**
  * A balance counts free credit from the moment it is due. Call this before reading a statement, so that its rows add
- * up to that balance. A cut-off box cannot book, and shows the rows that it has.
+ * up to that balance. A box that cannot book now shows the rows that it has.
  */
 export async function bookBeforeStatement({ accounting, box, catchUp }: Core, user: UserId): Promise<void> {
   if (!accounting.query({ name: "has-due-grants", user })) return;
-  await accounting.execute({ name: "book-grants", by: { kind: "box", name: box }, users: [user] });
+  await accounting
+    .execute({ name: "book-grants", by: { kind: "box", name: box }, users: [user] })
+    .catch((error: unknown) => {
+      if (!isFault(error)) throw error;
+    });
   await catchUp();
 }

@@ -8,11 +8,7 @@ import { summarizeJobMoney } from "#features/credit/index.ts";
 import type { Language } from "#words/index.ts";
 import { printersForJob } from "./job-printers.ts";
 import { findLiveJob, type JobRef, refuseJobRef, resolveJobId } from "./job-refs.ts";
-import {
-  buildEndedJobView,
-  buildJobView,
-  buildJustEndedView,
-} from "./job-view.ts";
+import { buildEndedJobView, buildJobView, buildJustEndedView } from "./job-view.ts";
 import type { JobsContext } from "./service.ts";
 
 /**

@@ -285,7 +285,7 @@ const toEndedJobView = (
   ...(row.verified === false ? { unproven: true } : {}),
 });
 
-const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
+export const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
   isStamped ? { watermark: watermarkNumberOf(sentPartOf(job)) } : {};
 
 const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>

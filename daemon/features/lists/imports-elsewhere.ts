@@ -16,7 +16,7 @@ const timeoutMs = 2_000;
 interface BoxImports {
   readonly box: string;
   readonly n?: number;
-  /** Where its pages are. */
+  /** Where its pages are. An ordinary box is not believed, because a stolen one could lead operators anywhere. */
   readonly origin?: string;
 }
 
@@ -40,12 +40,16 @@ export function connectImportCounts(
     const counts = accounting
       .query({ name: "boxes" })
       .filter(({ id, removed, awaited }) => id !== box && !removed && !awaited)
-      .map(async ({ id, name }): Promise<BoxImports> => {
+      .map(async ({ id, name, role }): Promise<BoxImports> => {
         if (clustered.neighbours.of(id)?.silent) return { box: name };
         return clustered.peers
           .call(id, path, { body: { reach: scope?.reach }, timeoutMs })
           .then(async (reply) => answer.parse(await reply.json()))
-          .then(({ n, origin }) => ({ box: name, n, ...defined({ origin: parsePublicAddress(origin) }) }))
+          .then(({ n, origin }) => ({
+            box: name,
+            n,
+            ...defined({ origin: role === "observer" ? undefined : parsePublicAddress(origin) }),
+          }))
           .catch(() => ({ box: name }));
       });
     return (await Promise.all(counts)).filter(({ n }) => n !== 0);

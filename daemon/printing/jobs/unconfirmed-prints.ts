@@ -69,7 +69,10 @@ export class UnconfirmedPrints {
     if (!reservation.resumable || !isUnconfirmed) return;
     const record = await this.#deps.spool.deliveryOf(firstPartOf(reservation.job)).catch(() => undefined);
     if (record?.reservation !== reservation.id) return;
-    this.#prints.set(reservation.id, { reservation: { ...reservation, by: this.#actor }, record, evidence });
+    // No erasure reaches this file, so it must not say who released the print.
+    const { pinned: _pinned, ...nameless } = record;
+    const print = { reservation: { ...reservation, by: this.#actor }, record: nameless, evidence };
+    this.#prints.set(reservation.id, print);
     const [oldest] = this.#prints.keys();
     if (oldest && this.#prints.size > maxPrints) this.#prints.delete(oldest);
     await this.#save();

@@ -123,7 +123,10 @@ describe("a replica of an embedded store", () => {
   });
 
   test("followers hear of a revision that changes only hidden keys, also right after another", async () => {
-    const replica = openReplica(folder(), storeFeed(store, (key) => !key.startsWith("/k/")));
+    const replica = openReplica(
+      folder(),
+      storeFeed(store, (key) => !key.startsWith("/k/")),
+    );
     await until(() => replica.state().linked, "the link");
     let heard = 0;
     replica.follow(({ revision }) => {

@@ -133,6 +133,18 @@ test("documents that a box printed while it was taken for dead are booked once w
   assert.deepEqual(cluster.breaches(), []);
 });
 
+test("a box that was taken for dead and crashed reports nothing if its printer has forgotten the job", async (t) => {
+  const { cluster, place, parts, records, giveUp } = await confirmThree(t);
+  await place.cut();
+  await giveUp();
+  await place.heal();
+  const rowsBefore = cluster.rows.length;
+  const recall = async () => ({ source: "none", final: "unknown", sent: true }) as const;
+  await new Recovery({ ...parts, releases: new Releases(parts), recall }).pass();
+  await place.heal();
+  assert.deepEqual([cluster.rows.slice(rowsBefore), records.size], [[], 0]);
+});
+
 test("a box that was taken for dead and crashed during a print reports its pages once", async (t) => {
   const { cluster, place, parts, records, giveUp } = await confirmThree(t);
   await place.cut();

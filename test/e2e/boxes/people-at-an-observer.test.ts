@@ -238,15 +238,6 @@ async function recordOthersPrinter(): Promise<void> {
   assert.equal(await forge("record-device", { kind: "printer", name: "office", by }), "browser-needed");
 }
 
-async function auditSupportBundle(): Promise<void> {
-  const { observer, office } = site;
-  const socket = { socketPath: join(observer.data, "quoin.sock") };
-  assert.equal((await requestApi(socket, "GET", "/api/v1/diagnostics")).status, 200);
-  const countRows = async (): Promise<number> =>
-    JSON.stringify(await office("GET", "audit/changes")).split('"diagnostics downloaded"').length - 1;
-  await untilEqualInCluster("the audit rows", countRows, 1);
-}
-
 async function importPins(): Promise<void> {
   const { boxes, observer, office, forge } = site;
   const logins = Array.from({ length: 6 }, (_, n) => `pupil${n}`);
@@ -304,7 +295,6 @@ describe("at an observer", { skip: needs("etcd"), timeout: 600_000 }, () => {
     "a printer that only the voter reaches is recorded, but not with the box's key alone",
     recordOthersPrinter,
   );
-  test("a support bundle that the box's own socket fetches leaves an audit row", auditSupportBundle);
   test("the PINs of a list are set after the operator has signed out and the box has restarted", importPins);
   test(
     "a registration, a test print and a new card say what cannot be done while the box is cut off",

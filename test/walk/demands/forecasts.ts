@@ -45,12 +45,7 @@ async function watchTime(site: Site, complain: Complain): Promise<Judge> {
       const hasEnded = user.endsAt !== undefined && user.endsAt <= site.now;
       // An account is closed only once its print has been charged.
       if (user.endsAt !== undefined && user.reserved === 0)
-        expect(
-          hasEnded === (!now || now.closed),
-          "an account does not end on its day",
-          user,
-          now,
-        );
+        expect(hasEnded === (!now || now.closed), "an account does not end on its day", user, now);
       if (!now || hasEnded || isPrinting) continue;
       expect(
         now.grants.every(({ until }: Json) => until >= today),

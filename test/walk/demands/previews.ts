@@ -80,7 +80,8 @@ export const previews: Demand = {
       for (const [field, ...values] of listDifferences(preview.json, answer.json, figures))
         complain(`${route} previews another ${field}`, values);
       const consequences = isDerived ? preview.json : preview.json.consequences;
-      if (!consequences) return;
+      // What a cut-off box decides is in its journal, and not in the records that are compared here.
+      if (!consequences || site.isCut) return;
       const all = [summarize(consequences), await describeChanges(site, before)];
       // A unit that exists only by its members gets its first record. Afterwards that looks like a new unit.
       const added = all[1]?.flatMap(

@@ -31,7 +31,8 @@ export const wholeLists: Demand = {
       (key) => Array.isArray(whole[key]) && whole[key].length > page[key]?.length,
     );
     if (field === undefined) return;
-    if (!saysMore(page, Math.min(pageSize, page[field].length))) complain(`${route} is cut without saying so`, Object.keys(page));
+    if (!saysMore(page, Math.min(pageSize, page[field].length)))
+      complain(`${route} is cut without saying so`, Object.keys(page));
     if (typeof whole.total === "number" && whole.total !== page.total)
       complain(`${route} has a total that depends on the page`, [whole.total, page.total]);
     const cursor = ["after", "before"].find((name) => name in parameters);

@@ -254,8 +254,8 @@ export const importRoutes = defineRoutes("people", {
   },
   "GET /api/v1/imports": {
     summary: {
-      en: "Recent imports that can still be undone at this box, newest first. `elsewhere`: also count those of each other box, with the `origin` of its pages. A box that gives no answer has no `n`",
-      fr: "Les imports récents encore annulables sur ce boîtier, le plus récent d'abord. `elsewhere` : compter aussi ceux de chaque autre boîtier, avec l'`origin` de ses pages. Un boîtier qui ne répond pas n'a pas de `n`",
+      en: "Recent imports that can still be undone at this box, newest first. `elsewhere`: also count those of each other box, with the `origin` of a main box's pages. A box that gives no answer has no `n`",
+      fr: "Les imports récents encore annulables sur ce boîtier, le plus récent d'abord. `elsewhere` : compter aussi ceux de chaque autre boîtier, avec l'`origin` des pages d'un boîtier principal. Un boîtier qui ne répond pas n'a pas de `n`",
     },
     permission: "people.change",
     query: z.object({ elsewhere: queryBoolean.exactOptional() }),

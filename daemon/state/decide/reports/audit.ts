@@ -1,7 +1,6 @@
 // The audit log: one row in the ledger for each change that an operator makes.
 
 import { defined } from "#domain/defined.ts";
-import type { BoxId } from "#domain/ids.ts";
 import type { AuditRow } from "#domain/money/ledger.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
@@ -25,19 +24,12 @@ export interface OutsideAct {
 }
 
 export interface AuditCommands {
-  /**
-   * Writes an audit row for each act. The route at which they were done has checked the permission. An observer
-   * cannot prove that its own token or socket asked. It then names itself in `box`, and the rows bear its name.
-   */
-  "record-acts": { input: { acts: readonly OutsideAct[]; box?: BoxId }; answer: Done };
+  /** Writes an audit row for each act. The route at which they were done has checked the permission. */
+  "record-acts": { input: { acts: readonly OutsideAct[] }; answer: Done };
 }
 
 export const auditCommands: CommandTable<AuditCommands> = {
-  "record-acts": {
-    decide: recordActs,
-    ...usualRules.operator("none"),
-    observer: ({ box }) => (box === undefined ? "administrator" : "itself"),
-  },
+  "record-acts": { decide: recordActs, ...usualRules.operator("none") },
 };
 
 /** More than there are settings, which one request can change together. */
@@ -45,8 +37,7 @@ const maxActsAtOnce = 200;
 
 function recordActs(command: CommandOf<AuditCommands>, view: View): Done | Refusal {
   if (command.acts.length > maxActsAtOnce) return badInput("acts", "too-many", { n: maxActsAtOnce });
-  const by = command.box === undefined ? command.by : ({ kind: "box", name: command.box } as const);
-  for (const { act, subject, detail } of command.acts) appendAuditRow(view, { by }, act, subject, detail);
+  for (const { act, subject, detail } of command.acts) appendAuditRow(view, command, act, subject, detail);
   return done;
 }
 

@@ -18,7 +18,13 @@ import { findPurseOutsideActivities } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import type { PeopleQuery } from "#state/people/people-index.ts";
 import type { UnitName } from "#state/people/unit-labels.ts";
-import { countRehearsedMembers, findStoredUnit, findUnit, listUnits, readWholeNesting } from "#state/people/units.ts";
+import {
+  countRehearsedMembers,
+  findStoredUnit,
+  findUnit,
+  listUnits,
+  readWholeNesting,
+} from "#state/people/units.ts";
 import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";

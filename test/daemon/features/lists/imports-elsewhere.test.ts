@@ -5,8 +5,8 @@ import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import { connectImportCounts } from "#features/lists/imports-elsewhere.ts";
 
-test("a box with imports is listed with its address, and one that gives no answer without a count", async () => {
-  const counts: Record<string, number> = { office: 2, library: 0 };
+test("a box with imports is listed, a main box with its address, and one that gives no answer without a count", async () => {
+  const counts: Record<string, number> = { office: 2, library: 0, corridor: 1 };
   const call = async (box: string) => {
     if (counts[box] === undefined) throw new Error("no such route");
     return { json: async () => ({ n: counts[box], origin: `https://${box}.school.example` }) };
@@ -17,6 +17,7 @@ test("a box with imports is listed with its address, and one that gives no answe
   } as unknown as ClusterAccess;
   const boxes = [
     ...["here", "office", "library", "off", "older"].map((name) => ({ id: name, name })),
+    { id: "corridor", name: "corridor", role: "observer" },
     { id: "gone", name: "gone", removed: { at: 1 } },
   ];
   const count = connectImportCounts(clustered, { past: async () => [] }, () => "");
@@ -24,5 +25,6 @@ test("a box with imports is listed with its address, and one that gives no answe
     { box: "office", n: 2, origin: "https://office.school.example" },
     { box: "off" },
     { box: "older" },
+    { box: "corridor", n: 1 },
   ]);
 });

@@ -85,19 +85,6 @@ test("a session at an observer proves the id that it claims, and never that a pr
   ]);
 });
 
-test("what an observer's own token did is audited under that box's name, and under no other", () => {
-  const world = createCluster();
-  world.from = otherBox;
-  const acts = [{ act: "diagnostics downloaded", subject: "" }] as const;
-  const record = (named: BoxId) =>
-    world.execute({ name: "record-acts", by: { kind: "operator", name: "api" }, acts, box: named });
-  assert.deepEqual([record(box), record(otherBox)].map(isRefusal), [true, false]);
-  assert.deepEqual(
-    world.rows.flatMap((row) => (row.kind === "audit" && row.act === acts[0].act ? row.by : [])),
-    [{ kind: "box", name: otherBox }],
-  );
-});
-
 test("a voting box may send the cluster any command, a non-voting box only its own reports or a signed-in user's actions", () => {
   for (const name of Object.keys(samples) as CommandName[]) {
     const [may] = samples[name];
