@@ -24,8 +24,8 @@ export class WalkedBox {
   /** Set while the box's services are there. */
   core!: Core;
   commandsUnderWay = 0;
-  /** Counts the commands that are not the box's own work. */
-  commandsOfCallers = 0;
+  /** The name of every command, and whether the box sent it by itself. */
+  readonly commands: { readonly name: string; readonly isOwn: boolean }[] = [];
   readonly #options: BoxOptions;
   #box!: Box;
   #starting: Promise<void> = Promise.resolve();
@@ -101,7 +101,9 @@ export class WalkedBox {
     const execute = core.accounting.execute.bind(core.accounting);
     core.accounting.execute = (command) => {
       this.commandsUnderWay++;
-      if (command.by.kind !== "box") this.commandsOfCallers++;
+      // A box charges a print in its owner's name.
+      const isOwn = command.by.kind === "box" || ["settle", "void"].includes(command.name);
+      this.commands.push({ name: command.name, isOwn });
       return execute(command).finally(() => this.commandsUnderWay--);
     };
   }

@@ -139,7 +139,7 @@ test("a box that was taken for dead and crashed reports nothing if its printer h
   await giveUp();
   await place.heal();
   const rowsBefore = cluster.rows.length;
-  const recall = async () => ({ source: "none", final: "unknown", sent: true }) as const;
+  const recall = async () => ({ source: "ipp", final: "unknown", sent: true }) as const;
   await new Recovery({ ...parts, releases: new Releases(parts), recall }).pass();
   await place.heal();
   assert.deepEqual([cluster.rows.slice(rowsBefore), records.size], [[], 0]);

@@ -44,7 +44,7 @@ async function watchTime(site: Site, complain: Complain): Promise<Judge> {
       const now = after.users.find(({ id }) => id === user.id);
       const hasEnded = user.endsAt !== undefined && user.endsAt <= site.now;
       // An account is closed only once its print has been charged.
-      if (user.endsAt !== undefined && user.reserved === 0)
+      if (user.endsAt !== undefined && !isPrinting)
         expect(hasEnded === (!now || now.closed), "an account does not end on its day", user, now);
       if (!now || hasEnded || isPrinting) continue;
       expect(

@@ -15,6 +15,9 @@ const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-c
 const incidental =
   /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|job|\w+-backup|count)/;
 
+/** A box's own work that changes what a preview speaks of. It may fall between the preview and the request's end. */
+const ownChanges = /^(settle|void|book-|refill|close-user)/;
+
 const listChangedKeys = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));
 
@@ -54,19 +57,16 @@ export const previews: Demand = {
     if (!request) return undefined;
     const { route } = action;
     const before = new Map(site.box.records);
-    const { commandsOfCallers } = site.box;
-    // A print may end meanwhile, and the box charges it in its owner's name.
-    const hasPrintEnded = (): boolean =>
-      !/jobs|printers/.test(route) &&
-      [...before.keys()].some((key) => key.startsWith("/q/reservation/") && !site.box.records.has(key));
+    const firsts = site.boxes.map(({ commands }) => commands.length);
+    const listCommands = () => site.boxes.flatMap(({ commands }, n) => commands.slice(firsts[n]));
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
-    if (written.length > 0 && site.box.commandsOfCallers > commandsOfCallers && !hasPrintEnded())
+    if (written.length > 0 && listCommands().some(({ isOwn }) => !isOwn))
       complain(`${request.route} changes the state`, written);
     return async (answer) => {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
-      if (codes.some((code) => safeguard.test(code)) || hasPrintEnded()) return;
+      if (codes.some((code) => safeguard.test(code))) return;
       const isDerived = findRoute(route)?.rehearsable;
       if (isDerived && codes[0] !== codes[1])
         complain(`${route} is previewed as ${codes.join(" and ends as ")}`, [
@@ -82,6 +82,7 @@ export const previews: Demand = {
       const consequences = isDerived ? preview.json : preview.json.consequences;
       // What a cut-off box decides is in its journal, and not in the records that are compared here.
       if (!consequences || site.isCut) return;
+      if (listCommands().some(({ name, isOwn }) => isOwn && ownChanges.test(name))) return;
       const all = [summarize(consequences), await describeChanges(site, before)];
       // A unit that exists only by its members gets its first record. Afterwards that looks like a new unit.
       const added = all[1]?.flatMap(

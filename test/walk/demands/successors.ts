@@ -11,8 +11,22 @@ import { listDifferences, readView } from "../views.ts";
 /** What happened under a name stays under it. */
 const history =
   /history|timeline|unexplained|lines|receipts|\/data$|codes$|windows-scripts|\/screen$|people$/;
-/** Drawn anew for each thing, counted on under its name as a till's cash book is, or plugged in under that name by a box's own settings. */
-const ownFields = ["id", "version", "uuid", "askedAt", "createdAt", "ever", "receipts", "held", "devices"];
+/**
+ * Drawn anew for each thing, counted on under its name as a till's cash book is, or plugged in under that name by a
+ * box's own settings. The first queue of a site is its default.
+ */
+const ownFields = [
+  "id",
+  "version",
+  "uuid",
+  "askedAt",
+  "createdAt",
+  "ever",
+  "receipts",
+  "held",
+  "devices",
+  "default",
+];
 
 const removedNames = new WeakMap<Site, Set<string>>();
 

@@ -38,10 +38,13 @@ async function checkStatements(site: Site, complain: Complain): Promise<void> {
 
 async function checkBalances(site: Site, rows: readonly Json[], complain: Complain): Promise<void> {
   const check = createCheck(complain);
-  for (const { id, login, balance, own, debt = 0, grants } of (await site.read("GET /users")).users) {
+  for (const { id, login, balance, own, debt = 0, grants, reserved } of (await site.read("GET /users"))
+    .users) {
     const sum = sumLegs(rows, (account) => account === `user.${id}`);
     check("a balance", balance, sum, login);
-    check("a balance by its parts", balance, own - debt + sumBy(grants, ({ amount }: Json) => amount), login);
+    // Free credit that has ended stays in the balance for as long as a print has reserved it.
+    const parts = own - debt + sumBy(grants, ({ amount }: Json) => amount);
+    if (balance < parts || balance > parts + reserved) check("a balance by its parts", balance, parts, login);
   }
   for (const { kind, name, balance } of (await site.read("GET /budgets")).budgets)
     check(
