@@ -56,6 +56,9 @@ export const notAtOrdinaryBox: Reasons = {
     "print-servers/print-server",
     "printing/maker-driver.test.ts",
   ],
+  "they close the console to every network but one, which would shut out the fixture's key": [
+    "network/place-networks.test.ts",
+  ],
   "they count the starts in the box's log, to which joining adds one": ["console/diagnostics.test.ts"],
   "they read who acted, and in a pair the fixture acts with a key": ["privacy/audit.test.ts"],
   "they keep a payment provider's secret through a change, and an ordinary box does not have it": [
