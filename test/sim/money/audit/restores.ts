@@ -4,10 +4,13 @@ import type { Row } from "#domain/money/ledger.ts";
 import { type Check, commandIdOf, type Observation, type Report, sum } from "./observations.ts";
 import type { Records } from "./records.ts";
 
+/** A print is a second one only while the ledger has its job's end, which a restore may take back. */
+const asFirstPrint = (reservation: string): string => reservation.replace(/^also-\w+-/, "");
+
 /** Names a payment or a charge, whichever way it is booked. */
 function nameOf(row: Row): readonly string[] {
   if (row.kind === "top-up") return [commandIdOf(row)];
-  return row.kind === "charge" && row.reservation ? [row.reservation] : [];
+  return row.kind === "charge" && row.reservation ? [asFirstPrint(row.reservation)] : [];
 }
 
 export class RestoreCheck implements Check {
