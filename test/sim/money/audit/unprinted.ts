@@ -1,5 +1,6 @@
 // Checks that whoever confirmed a document at a terminal gets all of it, or is told that they did not: by the screen
 // while they stand there, and otherwise by a message. Somebody who stops or deletes their print knows already.
+// A terminal cannot see who presses a key, so a key that acts in a session which is still in use counts as its owner's.
 import type { UserId } from "#domain/ids.ts";
 import type { Check, Observation, Report, ScreenChange, ShownScreen } from "./observations.ts";
 import type { Records } from "./records.ts";
@@ -13,11 +14,21 @@ interface ConfirmedDocument {
   readonly at: number;
 }
 
+/** A session counts as deserted after this long without a key. */
+const desertedMs = 30_000;
+
+interface Input {
+  /** Whom the terminal may take for the person who pressed. */
+  readonly by: UserId | undefined;
+  readonly at: number;
+}
+
 export class UnprintedCheck implements Check {
   /** By title, which is the id of the job's first part. */
   readonly #awaited = new Map<string, ConfirmedDocument>();
   readonly #screens = new Map<string, ShownScreen | undefined>();
-  readonly #inputs = new Map<string, { readonly by: UserId | undefined; readonly at: number }>();
+  readonly #inputs = new Map<string, Input>();
+  readonly #users = new Map<string, UserId | undefined>();
   readonly #records: Records;
   readonly #report: Report;
 
@@ -28,8 +39,7 @@ export class UnprintedCheck implements Check {
 
   observe(observation: Observation): void {
     const awaited = this.#awaited;
-    if (observation.kind === "input")
-      this.#inputs.set(observation.box, { by: observation.by, at: this.#records.now() });
+    if (observation.kind === "input") this.#noteInput(observation);
     // A job that the backup lacks comes back from the spool, whose recovery is not simulated.
     if (observation.kind === "restore") awaited.clear();
     if (observation.kind === "screen") this.#read(observation);
@@ -60,10 +70,18 @@ export class UnprintedCheck implements Check {
     for (const [title, document] of this.#awaited) if (isKnown(document)) this.#awaited.delete(title);
   }
 
+  #noteInput({ box, by, input }: Extract<Observation, { readonly kind: "input" }>): void {
+    const at = this.#records.now();
+    const isInUse = at < (this.#inputs.get(box)?.at ?? 0) + desertedMs;
+    this.#inputs.set(box, { by: isInUse && input !== "card" ? (this.#users.get(box) ?? by) : by, at });
+  }
+
   #read({ box, screen, user, watcher }: ScreenChange): void {
     const before = this.#screens.get(box);
     const now = this.#records.now();
+    const userBefore = this.#users.get(box);
     this.#screens.set(box, screen);
+    this.#users.set(box, user);
     if (screen?.state === "releasing" && user && before && "order" in before)
       this.#confirm(box, user, before, screen.title);
     const input = this.#inputs.get(box);
@@ -72,7 +90,13 @@ export class UnprintedCheck implements Check {
         ? screen?.state !== "stopped"
         : screen?.state === "releasing" && screen.stopping;
     if (hasStopped && input?.at === now) this.#forget((each) => each.box === box && each.user === input.by);
-    if (!screen || user !== watcher) return;
+    // A digit that begins a code is plainly the next person's.
+    const isAnswered = input?.at === now && input.by === userBefore && screen && screen.state !== "code";
+    if (before && isAnswered) this.#show(before);
+    if (screen && user === watcher) this.#show(screen);
+  }
+
+  #show(screen: ShownScreen): void {
     if (screen.state === "price-changed" || screen.state === "question") this.#awaited.delete(screen.title);
     if (screen.state !== "result") return;
     for (const { title, impressions = 0, expected } of screen.ended)
