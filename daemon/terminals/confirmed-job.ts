@@ -1,6 +1,6 @@
 // A job that a user has confirmed at a terminal, with what they saw and answered.
 
-import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { JobFieldValues } from "#domain/jobs/job-field.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -35,4 +35,10 @@ export interface StoppedJob {
   readonly expected: number;
   readonly impressions: number;
   readonly charged: Money;
+}
+
+/** A job, and who has confirmed it. */
+export interface Confirmation {
+  readonly job: JobId;
+  readonly user: UserId;
 }

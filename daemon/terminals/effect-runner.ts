@@ -15,7 +15,7 @@ import { ReservationClosed } from "#printing/jobs/settlements.ts";
 import { finishUrgently } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import type { ConfirmedJob } from "./confirmed-job.ts";
+import type { Confirmation, ConfirmedJob } from "./confirmed-job.ts";
 import type { OtherPrinter, Person, PriceAnswer, PricedOffer, PriceQuery } from "./job-selection.ts";
 import { ReservedJobs } from "./reserved-jobs.ts";
 import type { Effect, Input, Problem } from "./states-and-timeouts.ts";
@@ -70,6 +70,9 @@ export class EffectRunner {
    */
   readonly #releases = new Map<number, TerminalRelease | "leave" | "stop">();
   #told = Promise.resolve();
+  /** The jobs of the running prints, and those whose messages are not stored yet. */
+  #confirmed: readonly Confirmation[] = [];
+  readonly #untold = new Set<Confirmation>();
   #pricings = 0;
   /** Set from a sign-in until the first list is fetched. */
   #isOpening = false;
@@ -92,6 +95,12 @@ export class EffectRunner {
   /** Resolves once the messages that were asked for so far are stored. */
   told(): Promise<void> {
     return this.#told;
+  }
+
+  noteConfirmed(confirmed: readonly Confirmation[]): void {
+    const { service, terminal } = this.#parts;
+    this.#confirmed = confirmed;
+    service.noteConfirmed?.(terminal.name, [...confirmed, ...this.#untold]);
   }
 
   #sell(effect: Extract<ServiceEffect, { name: "begin-sale" | "sell-card" }>): void {
@@ -196,8 +205,7 @@ export class EffectRunner {
       case "release":
         return void this.#release(effect);
       case "tell":
-        this.#told = this.#told.then(() => this.#tell(effect));
-        return;
+        return this.#enqueueMessage(effect);
       case "refused":
         return void service.refused({ ...effect, by: toActor(effect.person) }, effect.refusal);
       case "stop":
@@ -324,6 +332,16 @@ export class EffectRunner {
       this.#parts.log.warn("a job is reserved only at its turn", { error, job: order.job }),
     );
     return reserved && !isRefusal(reserved) ? reserved : undefined;
+  }
+
+  #enqueueMessage(effect: Extract<Effect, { name: "tell" }>): void {
+    const untold = { job: effect.job, user: effect.person.id };
+    this.#untold.add(untold);
+    this.#told = this.#told.then(async () => {
+      await this.#tell(effect);
+      this.#untold.delete(untold);
+      this.noteConfirmed(this.#confirmed);
+    });
   }
 
   async #tell({ job, refusal, person }: Extract<Effect, { name: "tell" }>): Promise<void> {

@@ -39,7 +39,7 @@ export type Problem = Refusal | { readonly fault: FaultCode };
 export type RunJobOutcome = { readonly order: ConfirmedJob } & (
   | { readonly settled: SettlementAnswer }
   | { readonly problem: Problem }
-  | { readonly kept: true }
+  | { readonly kept: true; readonly isAfterJam?: true }
 );
 
 /** One user's jobs, released one after another. A run continues after its user signs out. */

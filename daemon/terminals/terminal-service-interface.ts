@@ -16,7 +16,7 @@ import type { KeptDocument } from "#printing/jobs/reprints.ts";
 import type { CreditView } from "#state/queries/money/credit.ts";
 import type { Answer } from "#state/queries.ts";
 import type { ActivityOwner } from "./activity-search.ts";
-import type { JobAnswer } from "./confirmed-job.ts";
+import type { Confirmation, JobAnswer } from "./confirmed-job.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -115,6 +115,8 @@ export interface TerminalService {
   ): Promise<{ readonly done: true } | Refusal>;
   /** Leaves the owner a message about a confirmed job that did not print after they had left. */
   tellOwner(request: Pick<ReleaseRequest, "job" | "by">, refusal: Refusal): Promise<void>;
+  /** Names the jobs whose owners have to be told, if the box loses power now and they do not print. */
+  noteConfirmed?(terminalName: TerminalName, confirmations: readonly Confirmation[]): void;
   /** Records a refusal that the terminal itself showed, without attempting a release. Never rejects. */
   refused(
     request: Pick<ReleaseRequest, "job" | "printer" | "ticket" | "by">,

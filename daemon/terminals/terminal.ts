@@ -7,6 +7,7 @@ import type { QueueName, UserId } from "#domain/ids.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
+import type { Confirmation, ConfirmedJob } from "./confirmed-job.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
 import { isCopierOpen, takesCoins } from "./open-copier.ts";
@@ -18,6 +19,7 @@ import {
   type Input,
   isSignedIn,
   type PrintRun,
+  type State,
   type TerminalKey,
   type TerminalSession,
   withoutCountdown,
@@ -26,7 +28,7 @@ import { TerminalPayments } from "./terminal-payments.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 import type { Touch } from "./touch.ts";
 import { listRunsOf } from "./transitions/coin-change-transitions.ts";
-import { listBusyJobs, toKept, toTellEffect } from "./transitions/transition.ts";
+import { isLeftUnasked, listBusyJobs, toKept, toTellEffect } from "./transitions/transition.ts";
 import type { WalkUpService } from "./walk-up/walk-up-interface.ts";
 import { interpretKey, withWaysToPay } from "./walk-up/walk-up-screen.ts";
 import { isSigningIn } from "./walk-up/walk-up-transitions.ts";
@@ -121,6 +123,29 @@ function listShownRun({ state }: TerminalSession): readonly PrintRun[] {
 /** Tells the owners of the jobs that these runs will not come to. */
 const abandonRuns = (runs: readonly PrintRun[]): Effect[] =>
   runs.flatMap((run) => run.left.map((order) => toTellEffect(run, toKept(order))));
+
+/** Tells the person on the screen of each job that they have confirmed, and that goes on waiting. */
+function abandonScreen({ state }: TerminalSession): Effect[] {
+  const shown = withoutCountdown(state);
+  if (!("run" in shown)) return [];
+  const { run } = shown;
+  const outcomes = [...run.ended.filter(isLeftUnasked), ...listAskedAbout(shown).map(toKept)];
+  return [...outcomes.map((outcome) => toTellEffect(run, outcome)), ...abandonRuns([run])];
+}
+
+/** A job is in no list of its run while the screen asks about it. */
+const listAskedAbout = (state: State): readonly ConfirmedJob[] =>
+  state.name === "price-changed" || state.name === "question" ? [state.order] : [];
+
+function listConfirmations({ state, background }: TerminalSession): Confirmation[] {
+  const shown = withoutCountdown(state);
+  const listOf = ({ person, ended, current, left }: PrintRun, askedAbout: readonly ConfirmedJob[] = []) =>
+    [...ended.map(({ order }) => order), ...(current ? [current.order] : []), ...askedAbout, ...left].map(
+      ({ job }) => ({ job, user: person.id }),
+    );
+  const ofScreen = "run" in shown ? listOf(shown.run, listAskedAbout(shown)) : [];
+  return [...background.flatMap((run) => listOf(run)), ...ofScreen];
+}
 
 class TerminalShell implements TerminalHandle {
   readonly #parts: TerminalParts;
@@ -305,7 +330,8 @@ class TerminalShell implements TerminalHandle {
   close(): Promise<void> {
     this.#closed = true;
     this.#effects.reserved.keepOnly(new Set());
-    for (const effect of abandonRuns(this.#runs)) this.#perform(effect);
+    for (const effect of [...abandonRuns(this.#session.background), ...abandonScreen(this.#session)])
+      this.#perform(effect);
     this.#unfollowOffers();
     this.#cancelWake();
     this.#cancelPage();
@@ -339,6 +365,7 @@ class TerminalShell implements TerminalHandle {
     const effects = this.#step(input);
     this.#effects.reserved.keepOnly(listBusyJobs(this.#runs));
     for (const effect of effects) this.#perform(effect);
+    this.#effects.noteConfirmed(listConfirmations(this.#session));
     this.#updateDevices();
   }
 
@@ -365,7 +392,7 @@ class TerminalShell implements TerminalHandle {
     } catch (error) {
       log.error("the session broke", { error, terminal: terminal.name, state: this.#session.state.name });
       const { background, next } = this.#session;
-      const told = abandonRuns(listShownRun(this.#session));
+      const told = abandonScreen(this.#session);
       this.#session = { ...newSession(terminal.name, terminal.printers), background, next };
       this.#endSignIn();
       return [{ name: "wake" }, ...told];

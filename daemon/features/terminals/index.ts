@@ -12,6 +12,7 @@ import type { Printing } from "#printing/start.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { applyConfiguredTerminals } from "./configured-terminals.ts";
+import { ConfirmedJobFile } from "./confirmed-job-file.ts";
 import { BoxDevices } from "./devices.ts";
 import { canAskAt, listLoneReaders, tellOfUnconfirmed } from "./lone-readers.ts";
 import { RunningTerminals } from "./running-terminals.ts";
@@ -89,11 +90,17 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
   });
   shutdown.add("photocopies without an account", () => walkUps.stop());
   const terminalSessions = new TerminalSessionLog(clock);
+  const confirmed = new ConfirmedJobFile(core);
+  shutdown.add("confirmed documents", () => confirmed.close());
   const running = new RunningTerminals({
     ...core,
     visits: terminalSessions,
     origin: () => boxOrigin({ ...core, ...needs }, "site"),
-    service: { ...service, attachWalkUp: (name, terminal) => walkUps.attach(name, terminal) },
+    service: {
+      ...service,
+      attachWalkUp: (name, terminal) => walkUps.attach(name, terminal),
+      noteConfirmed: (name, jobs) => confirmed.note(name, jobs),
+    },
     monitor: printing.monitor,
   });
   shutdown.add("terminals", () => running.close());

@@ -49,7 +49,7 @@ import { openCopier } from "./copier-transitions.ts";
 import { toWelcomeState } from "./message-transitions.ts";
 import { applyListing } from "./refresh-transitions.ts";
 import { yieldToCode } from "./sign-in-transitions.ts";
-import { hasFailed, type Transition, type TransitionTable, toKept } from "./transition.ts";
+import { isLeftUnasked, type Transition, type TransitionTable, toKept } from "./transition.ts";
 
 /** Starts releasing the user's jobs, one after another. The copier closes until they ask for it again. */
 export const beginRun = (
@@ -234,9 +234,8 @@ function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undef
       if (!input.settled) return withoutCurrent(run);
       const ended = withOutcome(run, current.order, { settled: input.settled });
       // The documents that follow a rest wait with it, and are not sent into the jam.
-      return input.settled.rest
-        ? { ...ended, left: [], ended: [...ended.ended, ...run.left.map(toKept)] }
-        : ended;
+      const following = run.left.map((order): RunJobOutcome => ({ order, kept: true, isAfterJam: true }));
+      return input.settled.rest ? { ...ended, left: [], ended: [...ended.ended, ...following] } : ended;
     }
     case "failed":
       return withOutcome(run, current.order, { problem: input.problem });
@@ -320,7 +319,7 @@ export function stopPrinting(turn: Transition, state: StateNamed<"stopped">): St
   const { visit } = state;
   const run = turn.stop(state.run);
   if (!isDeserted(state, turn.now)) return { name: "releasing", visit, run };
-  turn.tell(run, [...state.run.ended.filter(hasFailed), ...state.run.left.map(toKept)]);
+  turn.tell(run, [...state.run.ended.filter(isLeftUnasked), ...state.run.left.map(toKept)]);
   return { name: "releasing", visit: encryptSession(turn, visit), run: { ...run, ended: [] } };
 }
 

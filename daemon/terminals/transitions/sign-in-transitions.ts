@@ -30,7 +30,7 @@ export const isDigit = (key: TerminalKey): boolean => key !== "enter" && key !==
  */
 export function yieldToCode(turn: Transition, state: SignedInState, key: TerminalKey): State | undefined {
   if (!isDigit(key) || state.visit.person.guest) return undefined;
-  turn.leave(state);
+  turn.leaveForNextPerson(state);
   return { name: "code", digits: key, touchedAt: turn.now };
 }
 

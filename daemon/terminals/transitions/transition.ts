@@ -42,11 +42,11 @@ export const listBusyJobs = (runs: readonly PrintRun[]): ReadonlySet<JobId> =>
 
 export const toKept = (order: ConfirmedJob): RunJobOutcome => ({ order, kept: true });
 
-/** Whether a job was tried and printed nothing, although nobody stopped it. */
-export const hasFailed = (outcome: RunJobOutcome): boolean =>
+/** Whether a job was tried and printed nothing, or was held back after a jam, although nobody stopped it. */
+export const isLeftUnasked = (outcome: RunJobOutcome): boolean =>
   "settled" in outcome
     ? outcome.settled.heldAgain && !outcome.settled.reasons?.includes(canceledByUserReason)
-    : "problem" in outcome && outcome.order.impressions > 0;
+    : "isAfterJam" in outcome || ("problem" in outcome && outcome.order.impressions > 0);
 
 export function toTellEffect({ person }: PrintRun, outcome: RunJobOutcome): Effect {
   const problem = "problem" in outcome ? outcome.problem : undefined;
@@ -68,7 +68,7 @@ export class Transition {
   ahead: readonly TerminalKey[];
   #next: number;
   /** Set if the user's key or touch caused this step, so that they have seen the screen. */
-  readonly #isWatched: boolean;
+  #isWatched: boolean;
 
   constructor(session: TerminalSession, now: number, isWatched: boolean) {
     this.#isWatched = isWatched;
@@ -159,6 +159,12 @@ export class Transition {
     return idleState;
   }
 
+  /** Signs the user out because the next person has begun to sign in. That key says nothing of what the user saw. */
+  leaveForNextPerson(state: SignedInState): void {
+    this.#isWatched = false;
+    this.leave(state);
+  }
+
   /** Ends or hands over what the user was printing or paying for, without signing them out yet. */
   leavePrinting(state: SignedInState): void {
     if (state.name === "paying" || (state.name === "copying" && state.card))
@@ -174,7 +180,7 @@ export class Transition {
   /** Lists the confirmed jobs that go on waiting as a session ends, if their owner may not know it. */
   #listUnseen(state: Extract<SignedInState, { run: PrintRun }>): readonly RunJobOutcome[] {
     const { ended, left } = state.run;
-    const failed = ended.filter(hasFailed);
+    const failed = ended.filter(isLeftUnasked);
     if (this.#isWatched) return state.name === "result" ? [] : failed;
     switch (state.name) {
       case "releasing":
@@ -182,7 +188,7 @@ export class Transition {
       case "stopped":
         return [...failed, ...left.map(toKept)];
       case "result":
-        return state.visit.sealed ? [...failed, ...ended.filter((each) => "kept" in each)] : failed;
+        return state.visit.sealed ? ended.filter((each) => isLeftUnasked(each) || "kept" in each) : failed;
       case "price-changed":
         return [...failed, { order: state.order, problem: refuse("price-changed", { total: state.total }) }];
       case "question":

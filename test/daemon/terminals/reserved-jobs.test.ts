@@ -6,6 +6,7 @@ import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { Fault } from "#runtime/faults.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { ReservedJobs } from "#terminals/reserved-jobs.ts";
 import { stopGiveUpMs } from "#terminals/states-and-timeouts.ts";
 import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
@@ -17,7 +18,7 @@ import { terminalName } from "./service-entries.ts";
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Hugo confirms the documents a, b and c, at 0.05 each. The box refuses to reserve `refused` until its turn. */
-async function confirmThree(refused?: string) {
+async function confirmThree(refused?: string, endOfFirst?: Pick<SettlementAnswer, "rest">) {
   const clock = new ManualClock();
   const service = new MemoryService();
   service.price("hall", 500, 2_000);
@@ -31,8 +32,10 @@ async function confirmThree(refused?: string) {
     const title = titles.get(request.job);
     const released =
       request.ahead && title === refused ? refuse("rule-asks", { total: money(0) }) : await release(request);
-    if (!isRefusal(released)) releases.set(title, released);
-    return released;
+    if (isRefusal(released)) return released;
+    releases.set(title, released);
+    if (title !== "a" || !endOfFirst) return released;
+    return { ...released, done: released.done.then((settled) => ({ ...settled, ...endOfFirst })) };
   };
   const terminal = createTerminal({
     terminal: { name: terminalName("hall"), printers: ["hall" as PrinterName] },
@@ -174,6 +177,33 @@ test("a result that nobody reads is sent as a message", async () => {
   assert.deepEqual(look().told, []);
   await wait(40_000);
   assert.deepEqual(look().told, late("c"));
+});
+
+for (const [key, who, told] of [
+  ["*", "its owner signs out", []],
+  ["7", "the next person begins a code", late("c")],
+] as const)
+  test(`a result is ${told.length > 0 ? "" : "not "}sent as a message if ${who}`, async () => {
+    const { keys, end, look } = await confirmThree();
+    for (const sides of [1, 1, 0]) await end(sides);
+    await keys(key);
+    assert.deepEqual(look().told, told);
+  });
+
+test("a terminal that is closed tells of a document that has failed", async () => {
+  const { terminal, end, look } = await confirmThree();
+  await end(0);
+  await terminal.close();
+  assert.deepEqual(look().told, late("a", "c"));
+});
+
+test("documents that wait behind a rest are told of if nobody reads the result", async () => {
+  const { wait, end, look } = await confirmThree(undefined, {
+    rest: { printer: "hall" as PrinterName, page: 2 },
+  });
+  await end(1);
+  await wait(40_000);
+  assert.deepEqual(look().told, late("b", "c"));
 });
 
 test("a document counts as reserved while it begins, so that change does not keep its price twice", async () => {

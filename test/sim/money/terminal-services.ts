@@ -8,6 +8,7 @@ import { Copiers, type CopiersParts } from "#features/copiers/copiers.ts";
 import type { CardBinding } from "#features/people/index.ts";
 import { Visits } from "#features/people/visits.ts";
 import { createSignIn } from "#features/sign-in/credential-check.ts";
+import { ConfirmedJobFile } from "#features/terminals/confirmed-job-file.ts";
 import { createTerminalService } from "#features/terminals/terminal-backend.ts";
 import { WalkUpPoints } from "#features/terminals/walk-up/walk-up-points.ts";
 import { PaymentDevices } from "#features/tills/devices/payment-devices.ts";
@@ -25,6 +26,7 @@ import type { SimCoinMachine } from "./coin-machine.ts";
 import type { SimCopier } from "./copier.ts";
 import type { PrintingRun } from "./printers.ts";
 import { terminalOf, zone } from "./school.ts";
+import type { SimStateFiles } from "./state-files.ts";
 import type { SimTerminal } from "./terminal.ts";
 import type { RunTools, World } from "./world.ts";
 
@@ -33,6 +35,7 @@ interface Devices {
   readonly terminal: SimTerminal;
   readonly copier: SimCopier;
   readonly coins: SimCoinMachine;
+  readonly deviceFiles: SimStateFiles;
 }
 
 interface BoxParts extends RunTools, PrintingRun {
@@ -153,8 +156,11 @@ export function startTerminal(site: World, devices: Devices, parts: BoxParts): v
     asksSecondFactor: () => false,
     canAsk: () => true,
   });
+  // No box can tell of a key that was pressed just before a power cut, so this file is written in no time.
+  const confirmed = new ConfirmedJobFile({ ...core, stateFiles: devices.deviceFiles.open(async () => {}) });
   const service: TerminalService = {
     ...backend,
+    noteConfirmed: (terminal, jobs) => confirmed.note(terminal, jobs),
     attachWalkUp: (terminal, hooks) => walkUps.attach(terminal, hooks),
     ...site.plant.service?.(backend),
   };
