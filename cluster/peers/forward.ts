@@ -5,6 +5,7 @@
 import { errorMessage } from "../error-message.ts";
 import type { DecidedOutcome } from "../executor.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "../store.ts";
+import { ForwardQueue } from "./forward-queue.ts";
 import { type PeerAnswer, type PeerCall, type Peers, readJson } from "./peer-server.ts";
 
 /**
@@ -54,42 +55,52 @@ const path = "propose";
  * Returns a function that forwards a command. It throws {@link StoreUnavailable} if nothing was written,
  * {@link AmbiguousOutcome} if the outcome is unknown, and a plain Error if `decide` threw.
  */
-export const createForwarder =
-  <Command, Outcome>(options: ForwardOptions<Command, Outcome>) =>
-  async (command: Command, shown?: string): Promise<DecidedOutcome<Outcome>> => {
-    const { clock, isRepeatable, patience = 1 } = options;
-    const beganAt = clock.monotonic();
-    const isNonRepeatable = !isRepeatable(command);
-    let ambiguity: unknown;
-    for (let hasVoterAnswered = false, lastError: unknown; ; ) {
-      for (const node of votersInOrder(options)) {
-        try {
-          const request = {
-            command,
-            ...(shown === undefined ? {} : { shown }),
-            ...(ambiguity === undefined ? {} : { again: true }),
-          };
-          return await sendToVoter(
-            options,
-            node,
-            request,
-            (isNonRepeatable ? nonRepeatableTimeoutMs : cutOffMs) * patience,
-          );
-        } catch (error) {
-          if (!(error instanceof StoreUnavailable) && !(error instanceof AmbiguousOutcome)) throw error;
-          if (error instanceof AmbiguousOutcome) {
-            if (isNonRepeatable) throw error;
-            ambiguity = error;
-          }
-          lastError = error;
-          hasVoterAnswered ||= error instanceof VoterUndecided;
+export function createForwarder<Command, Outcome>(options: ForwardOptions<Command, Outcome>) {
+  const queue = new ForwardQueue();
+  return (command: Command, shown?: string): Promise<DecidedOutcome<Outcome>> =>
+    votersInOrder(options)[0] === options.node
+      ? forward(options, command, shown)
+      : queue.send(() => forward(options, command, shown));
+}
+
+async function forward<Command, Outcome>(
+  options: ForwardOptions<Command, Outcome>,
+  command: Command,
+  shown: string | undefined,
+): Promise<DecidedOutcome<Outcome>> {
+  const { clock, isRepeatable, patience = 1 } = options;
+  const beganAt = clock.monotonic();
+  const isNonRepeatable = !isRepeatable(command);
+  let ambiguity: unknown;
+  for (let hasVoterAnswered = false, lastError: unknown; ; ) {
+    for (const node of votersInOrder(options)) {
+      try {
+        const request = {
+          command,
+          ...(shown === undefined ? {} : { shown }),
+          ...(ambiguity === undefined ? {} : { again: true }),
+        };
+        return await sendToVoter(
+          options,
+          node,
+          request,
+          (isNonRepeatable ? nonRepeatableTimeoutMs : cutOffMs) * patience,
+        );
+      } catch (error) {
+        if (!(error instanceof StoreUnavailable) && !(error instanceof AmbiguousOutcome)) throw error;
+        if (error instanceof AmbiguousOutcome) {
+          if (isNonRepeatable) throw error;
+          ambiguity = error;
         }
+        lastError = error;
+        hasVoterAnswered ||= error instanceof VoterUndecided;
       }
-      if (clock.monotonic() - beganAt >= (hasVoterAnswered ? electionWaitMs : cutOffMs) * patience)
-        throw ambiguity ?? lastError ?? new StoreUnavailable("no box that votes is known");
-      await clock.sleep(pauseMs);
     }
-  };
+    if (clock.monotonic() - beganAt >= (hasVoterAnswered ? electionWaitMs : cutOffMs) * patience)
+      throw ambiguity ?? lastError ?? new StoreUnavailable("no box that votes is known");
+    await clock.sleep(pauseMs);
+  }
+}
 
 /**
  * The order in which voting boxes are tried: the one whose etcd is the leader, then this box, then the

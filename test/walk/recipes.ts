@@ -1,7 +1,7 @@
 // Prepares the requests that would seldom succeed from their schema alone. A recipe takes the steps that a person
 // would take first, and returns a part of the request. The walker draws the rest.
 import { dayMs } from "#domain/time-units.ts";
-import { dateOf } from "#runtime/clock.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
 import type { Chance } from "#test/sim/random.ts";
 import { password } from "./callers.ts";
 import type { Life } from "./life.ts";
@@ -359,7 +359,12 @@ export const recipes: Readonly<Record<string, Recipe>> = {
      GET /me/jobs/{job}/picture, DELETE /jobs/{job}, POST /jobs/{job}/keep, POST /jobs/{job}/queue`,
     waitingJob,
   ),
-  ...forRoutes("PUT /jobs/{job}/refund, PUT /jobs/{job}/payer, POST /me/refund-requests", printedJob),
+  ...forRoutes("PUT /jobs/{job}/refund, POST /me/refund-requests", printedJob),
+  // Most jobs of a life have been refunded or moved before.
+  "PUT /jobs/{job}/payer": async (walk, as) => {
+    if (walk.chance.is(0.5)) await walk.request("POST /jobs/{job}/release");
+    return printedJob(walk, as);
+  },
   ...forRoutes(
     "POST /jobs/{job}/stop, POST /me/jobs/{job}/stop, POST /jobs/{job}/rest, POST /me/jobs/{job}/rest",
     stuckJob,
@@ -526,10 +531,11 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     const { closable } = (await walk.send("GET /budget-statements")).json;
     return closable ? { params: { month: closable } } : {};
   },
-  ...forRoutes(
-    "GET /closed-months/{month}/journal, GET /closed-months/{month}/entries, GET /closed-months/{month}/entries/file",
-    closedMonth,
-  ),
+  ...forRoutes("GET /closed-months/{month}/journal, GET /closed-months/{month}/entries", closedMonth),
+  "GET /closed-months/{month}/entries/file": async (walk, as) => {
+    await walk.send("PATCH /bookkeeping", { body: { preset: "general" } });
+    return closedMonth(walk, as);
+  },
   ...forRoutes("GET /budget-statements/{number}/file, GET /me/budget-statements/{number}/file", statement),
   "PUT /leases/{printer}": (walk) => ({
     body: { ...leaseTerms(walk), rent: 4_500_000, blackPerThousand: 38_500 },
@@ -566,7 +572,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
       const code = "40719253";
       await walk.send("PUT /users/{login}/code", { params: { login: walk.name("user", 1) }, body: { code } });
       const document = `User,Copier Black & White\n${code},${walk.chance.below(9)}\n`;
-      return { ...(await addCopier(walk, { interface: "codes" })), document };
+      return { ...(await addCopier(walk, { interface: "codes" })), as: "administrator", document };
     },
   ),
   "PUT /copiers/{copier}/panel": (walk) => addCopier(walk, { interface: "counters" }),
@@ -601,9 +607,14 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   "GET /report-files/{file}": async (walk) => {
     const body = { report: "users", as: "csv" };
     const { id: file = "none" } = (await walk.send("POST /report-files", { body })).json;
-    await walk.life.take({ passMs: 1_000 });
+    const isReady = ({ id, isReady }: Json): boolean => id === file && isReady;
+    for (let looks = 0; looks < 10 && !(await walk.pickRow("GET /report-files", {}, isReady)); looks++)
+      await systemClock.sleep(200);
     return { as: "administrator", params: { file } };
   },
+  "DELETE /report-mails/{mail}": fromList("GET /report-mails", "POST /report-mails", ({ id }) => ({
+    params: { mail: id },
+  })),
   "POST /webhooks/{hook}/send": fromList("GET /webhooks", "POST /webhooks", ({ id }) => ({
     params: { hook: id },
   })),

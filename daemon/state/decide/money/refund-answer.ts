@@ -1,7 +1,7 @@
 // Ends a person's request for a refund, and tells them the answer.
 import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { refundCommandId, rowId } from "#domain/ids.ts";
+import { type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
@@ -26,7 +26,7 @@ export const isGranted = ({ amount, granted }: RefundAnswer): boolean => amount 
 /** Call it after the refund itself, whose row says which purse got the money. */
 export function answerRefundRequest(view: View, request: RefundRequest, answer: RefundAnswer): RefundRequest {
   const { by, amount, pages, granted, reason, title } = answer;
-  const { reservation } = request;
+  const reservation = request.reservation as ReservationId;
   const decision = { amount, ...defined({ pages, granted }), reason, ...signatureOf(by), at: view.at };
   const decided: RefundRequest = { ...request, decision };
   view.put(keys.refundRequest(reservation), decided);

@@ -265,9 +265,8 @@ test("a rejected refund request pays nothing, and a refund made at the desk mean
     amount: money(5_000),
     reason: "all",
   });
-  assert.partialDeepStrictEqual(world.get(keys.refundRequest(reservation))?.decision, {
-    amount: 5_000,
-    reason: "all",
+  assert.partialDeepStrictEqual(world.get(keys.refundRequest(reservation)), {
+    decision: { amount: 5_000, reason: "all" },
   });
   assert.deepEqual(world.execute({ ...no, reservation, amount: money(1_000) }), refuse("refunded-before"));
   assert.equal(accountOf(world).balance, 50_000);
