@@ -17,6 +17,11 @@ async function payDuringCut(scene: Scene): Promise<void> {
   scene.box.mendLink();
 }
 
+async function copyWhileCut(scene: Scene): Promise<void> {
+  await cutAfterLending(scene);
+  await copyAtTerminal(scene);
+}
+
 function leaveBeforeJam(scene: Scene): Promise<void> {
   const { printers, terminal } = scene.box;
   printers.planJam();
@@ -40,6 +45,11 @@ export const firstLives: Partial<Record<MoneyBug, Life>> = {
     seed: 1,
     days: 1,
     favoured: [topUp, leaveBeforeJam],
+  },
+  "copies of a cut count in the quota of the day on which they are booked": {
+    seed: 8,
+    days: 2,
+    favoured: [topUp, copyWhileCut],
   },
   "a refund gives no pages back": { seed: 1, days: 2, favoured: [print, refund] },
   "a payment kept only in the ledger is not reversed": { seed: 2, days: 7, favoured: [payOnWeb, actAtBank] },
