@@ -8,7 +8,7 @@ import type { CommandId, TillName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
 import { maxCoinsPerHopper } from "#domain/printers/copy-offer.ts";
-import { isRefusal, isRefusedUnasked } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, isRefusedUnasked } from "#domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 
 export interface CoinPayOutParts {
@@ -47,7 +47,7 @@ export async function planHopperOrders(
  */
 export async function payOutCoins(
   { accounting, till, title, by, file, hoppers }: CoinPayOutParts,
-  { n, user, amount, orders }: Extract<CashMovement, { kind: "back" }>,
+  { n, at, user, amount, orders }: Extract<CashMovement, { kind: "back" }>,
   shouldDispense: boolean,
 ): Promise<Money | undefined> {
   const id = `coin.${file}.${n}` as CommandId;
@@ -71,8 +71,18 @@ export async function payOutCoins(
       reason: title,
       till: { name: till, form: "cash" },
     });
-    if (isRefusal(refund))
-      throw new Error(`coins that did not come out cannot be credited: ${refund.refused}`);
+    // An account that was closed meanwhile takes no money, so the coins are listed like any that have no owner.
+    const outcome = isRefusedAs(refund, "account-closed")
+      ? await accounting.execute({
+          name: "report-unclaimed",
+          by,
+          id: `${id}.rest.unclaimed` as CommandId,
+          till,
+          unclaimed: { at, amount: rest },
+        })
+      : refund;
+    if (isRefusal(outcome))
+      throw new Error(`coins that did not come out cannot be credited: ${outcome.refused}`);
   }
   return money(amount - rest);
 }

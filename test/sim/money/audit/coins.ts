@@ -91,6 +91,8 @@ export class CoinCheck implements Check {
     const cash = line.forms?.cash ?? 0;
     if (line.act === "paid-out" || (line.act === "paid" && id.endsWith(".rest")))
       this.#oweChange(row.box, -cash);
+    else if (line.act === "unclaimed" && id.endsWith(".rest.unclaimed"))
+      this.#oweChange(row.box, -(line.unclaimed?.amount ?? 0));
     else if (line.act === "unclaimed") this.#claim(row, line.unclaimed?.amount ?? 0, () => true);
     else if (line.act === "paid" && row.kind === "top-up")
       this.#claim(row, cash, ({ user }) => (user ? user === row.user : this.#records.guests.has(row.user)));
