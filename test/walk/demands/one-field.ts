@@ -15,10 +15,10 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   // A group's regular free credit, and a budget's first refill, come at once. A former login stays an alternative.
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
-  "PUT /establishment": { kind: /tabs/ },
+  "PUT /establishment": { kind: /tabs/, region: /paper/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
-  "PATCH /budgets/{kind}/{name}": { refill: /balance/ },
+  "PATCH /budgets/{kind}/{name}": { refill: /balance/, lastDay: /refill/ },
   "PATCH /bookkeeping": { language: /journalCode|accounts/, preset: /journalCode|accounts|language/ },
 };
 
