@@ -35,6 +35,7 @@ import { newSalt, systemRandom } from "#runtime/random.ts";
 import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
 import { recordSettings } from "#settings/recorded-settings.ts";
+import { type CommandName, isVotersOnly } from "#state/commands.ts";
 import { UnwatchedRecords } from "#state/consequences/unwatched-records.ts";
 import type * as decisions from "#state/decide/on-keys.ts";
 import { isOlderData } from "#state/feature-levels.ts";
@@ -331,7 +332,7 @@ async function openAccounting(
       ? guardOlderData(propose, () => engine.replica.revision)
       : guardMoney(access, parts.isDamaged),
     decide: (command, read, token) =>
-      decide(command, read, { at: clock.now(), order: 0, box, ...(token && { session: tokenHash(token) }) }),
+      decide(command, read, stampRehearsal({ accounting, box, clock }, command.name, token)),
     isBoxSilent: (other) => engine.clustered?.neighbours.of(other)?.silent === true,
     onRefusal: (command, code) => {
       const job =
@@ -356,3 +357,16 @@ async function openAccounting(
 
 const incarnationOf = (replica: Engine["replica"]): string =>
   (JSON.parse(replica.get("/q/meta")?.value ?? "{}") as { incarnation?: string }).incarnation ?? "";
+
+/** An ordinary box's preview of a main box's work, such as a directory's run, shows what that box would decide. */
+function stampRehearsal(
+  { accounting, box, clock }: Pick<AccountingParts, "box" | "clock"> & { readonly accounting: Accounting },
+  command: CommandName,
+  token: string | undefined,
+): Parameters<Decide>[2] {
+  const isElsewhere =
+    isVotersOnly(command) && accounting.query({ name: "box", id: box })?.role === "observer";
+  const boxes = isElsewhere ? accounting.query({ name: "boxes" }) : [];
+  const main = boxes.find(({ role, removed }) => role === "voter" && !removed)?.id;
+  return { at: clock.now(), order: 0, box: main ?? box, ...(token && { session: tokenHash(token) }) };
+}

@@ -15,6 +15,8 @@ export type Outcome<N extends CommandName = CommandName> = AllCommands[N]["answe
 
 export const offlineRuleOf = (name: CommandName): OfflineRule => findCommandEntry(name)?.offline ?? "never";
 
+export const isVotersOnly = (name: CommandName): boolean => findCommandEntry(name)?.observer === "voter";
+
 /** Says whether a command only signs a browser in or out, or counts failed attempts. */
 export const isSignInCommand = (name: CommandName): boolean => offlineRuleOf(name) === "journal-sign-in";
 

@@ -30,6 +30,9 @@ const readForecasts = async (
 /** Nobody does anything while time passes, so nothing can excuse a forecast. */
 async function watchTime(site: Site, complain: Complain): Promise<Judge> {
   const before = await readForecasts(site);
+  // Reading a statement books the free credit that is due already, which is not the one that is announced.
+  for (const { login, nextGrant } of before.users)
+    if (nextGrant) await site.read("GET /ledger/statements/{login}", { params: { login } });
   const rowsBefore = (await readLedger(site)).length;
   // A print that is under way may end meanwhile, and cost money.
   const isPrinting = site.box.scan("/q/reservation/").length > 0;
