@@ -20,6 +20,15 @@ const maxJudgingMs = 75_000;
 /** One reading of moving counters covers the sides of this long. */
 const maxReadingMs = 6_000;
 
+/**
+ * A box may book a person's job before it lists their earlier sides that were in doubt. If they made more than
+ * the job's `count`, the oldest sides in doubt are left for that list.
+ */
+function skipEarlyDoubts(sides: readonly CopiedSide[], count: number): readonly CopiedSide[] {
+  const skipped = sides.filter(({ isInDoubt }) => isInDoubt).slice(0, Math.max(0, sides.length - count));
+  return sides.filter((side) => !skipped.includes(side));
+}
+
 export class CopyCheck implements Check {
   /** The sides that no job has yet, oldest first. */
   #unclaimed: CopiedSide[] = [];
@@ -72,11 +81,11 @@ export class CopyCheck implements Check {
         (side) => side.box === box && side.at <= madeAt && (side.user === user || (!user && side.isInDoubt)),
       )
       .toSorted((a, b) => Number(b.user === user) - Number(a.user === user));
-    const claimed = [false, true].flatMap((color) =>
-      candidates
-        .filter(({ isColor }) => isColor === color)
-        .slice(0, sum(sides.map((each) => (each.color === color ? each.count : 0)))),
-    );
+    const claimed = [false, true].flatMap((color) => {
+      const ofColor = candidates.filter(({ isColor }) => isColor === color);
+      const count = sum(sides.map((each) => (each.color === color ? each.count : 0)));
+      return (user ? skipEarlyDoubts(ofColor, count) : ofColor).slice(0, count);
+    });
     const [first] = claimed;
     if (!first) return this.#report("paper", `${job} books copies that ${user ?? "nobody"} did not make`);
     this.#unclaimed = this.#unclaimed.filter((side) => !claimed.includes(side));
