@@ -59,6 +59,12 @@ export const notAtOrdinaryBox: Reasons = {
   "they close the console to every network but one, which would shut out the fixture's key": [
     "network/place-networks.test.ts",
   ],
+  "they listen on the machine's own address, where the fixture does not look for an ordinary box": [
+    "network/trust.test.ts > over plain HTTP a user can sign in to the portal",
+  ],
+  "they use at the portal a directory's password that only the terminal's box has cached": [
+    "people/directory-sign-in.test.ts > a directory password works during a directory outage",
+  ],
   "they count the starts in the box's log, to which joining adds one": ["console/diagnostics.test.ts"],
   "they read who acted, and in a pair the fixture acts with a key": ["privacy/audit.test.ts"],
   "they keep a payment provider's secret through a change, and an ordinary box does not have it": [

@@ -380,7 +380,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   // These wait for the paper, so they go to a printer that cannot stop.
   ...forRoutes("POST /printers/{printer}/test-page, POST /printers/{printer}/calibration", async (walk) => {
     const printer = "tested";
-    const body = { uri: `folder:${walk.life.site.folder}/${printer}` };
+    const body = { uri: `folder:${walk.life.site.folder}/pages` };
     await walk.send("PUT /printers/{printer}", { params: { printer }, body });
     return { params: { printer } };
   }),

@@ -33,7 +33,11 @@ export const wholeLists: Demand = {
     if (field === undefined) return;
     if (!saysMore(page, Math.min(pageSize, page[field].length)))
       complain(`${route} is cut without saying so`, Object.keys(page));
-    if (typeof whole.total === "number" && whole.total !== page.total)
+    if (
+      typeof whole.total === "number" &&
+      whole.total !== page.total &&
+      (await readWhole()).total !== page.total
+    )
       complain(`${route} has a total that depends on the page`, [whole.total, page.total]);
     const cursor = ["after", "before"].find((name) => name in parameters);
     if (cursor === undefined || page.next === undefined || whole.next !== undefined) return;
