@@ -7,6 +7,7 @@ import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -213,3 +214,26 @@ test("a print that ends after its box learnt that it was declared dead is listed
     ["suspense -2000", "revenue 2000"],
   );
 });
+
+for (const [final, impressions, told] of [
+  ["canceled", 3, ["refunded 3"]],
+  ["completed", 4, []],
+] as const)
+  test(`the owner is ${told.length > 0 ? "" : "not "}told when a dead box reports ${impressions} of 4 pages`, async (t) => {
+    const place = await openBox(t);
+    await place.accept("j1", 4);
+    await place.cut();
+    const { id } = await place.reserve("j1");
+    const pinned: Reservation = JSON.parse(place.offline.replica.get(keys.reservation(id))?.value ?? "");
+    await declareDead(place, id);
+    await place.heal();
+    const ended = { ...evidence, final, impressions };
+    await place.ask({ name: "settle", by, reservation: id, evidence: ended, pinned });
+    await place.heal();
+    const stored = place.offline.replica.get(keys.messages(amelie))?.value;
+    const messages: readonly Message[] = JSON.parse(stored ?? "[]");
+    assert.deepEqual(
+      messages.map((message) => `${message.event} ${message.impressions}`),
+      told,
+    );
+  });

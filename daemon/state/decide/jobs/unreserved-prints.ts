@@ -18,7 +18,8 @@ import { countUnreservedQuotaUse } from "../limits/quota-counts.ts";
 import { type PaidPages, settlementActionId } from "../money/charge.ts";
 import { findRow } from "../money/rows.ts";
 import { bookToSuspense } from "../money/suspense.ts";
-import { loginOf } from "../users.ts";
+import { notifyUserAlways, stopMessageId } from "../reports/notifications.ts";
+import { loginOf, ownerOfJob } from "../users.ts";
 import { endJob, hasJobEnded, unitsOfJob } from "./job-ending.ts";
 import { chargePrintedOrder, findPrintedOrder } from "./print-room-holds.ts";
 import { openSecondPrint, toSecondPrintIds } from "./second-prints.ts";
@@ -64,6 +65,15 @@ export function bookUnreservedPrint(view: View, made: UnreservedPrint, settlemen
       reservation: print.id,
     },
   });
+  if (settlement.stopped && !isSecond && !order) notifyOfStop(view, job, impressions);
+}
+
+/** The job ends although a part is missing, and no screen can say so, because its reservation is gone. */
+function notifyOfStop(view: View, job: Job, impressions: number): void {
+  const owner = ownerOfJob(view, job);
+  if (!owner) return;
+  const message = { id: stopMessageId(job.id), title: job.title, impressions, amount: zero, refunded: zero };
+  notifyUserAlways(view, owner, "refunded", message);
 }
 
 function chargeSuspense(view: View, print: UnreservedPrint, settlement: Settlement): PaidPages {
