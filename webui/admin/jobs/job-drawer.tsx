@@ -60,6 +60,16 @@ export function JobAside({
   );
 }
 
+/** Leads to the page where an administrator can free what a silent box has reserved. */
+function SilentBoxLink({ box }: { readonly box: string }) {
+  const { say } = useWords();
+  return (
+    <Allowed to="cluster.change">
+      <PageLink href={boxUrl(box)}>{say("boxes.without.of", { name: box })}</PageLink>
+    </Allowed>
+  );
+}
+
 function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
   const words = useWords();
   const { say, money, priceText, when, count, language, printerName, fileSize } = words;
@@ -73,11 +83,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
         <StatusBadge tone={tone}>{word}</StatusBadge>
       </Group>
       {reason !== undefined && <Text>{reason}</Text>}
-      {job.away && !job.held && (
-        <Allowed to="cluster.change">
-          <PageLink href={boxUrl(job.away.box)}>{say("boxes.without.of", { name: job.away.box })}</PageLink>
-        </Allowed>
-      )}
+      {job.away && !job.held && <SilentBoxLink box={job.away.box} />}
       {job.colorEstimated && <Text size="sm">{say("job.color-estimated")}</Text>}
       <Allowed to="jobs.change">
         <ApproveChargeButton key={`${job.id} approve`} job={job} />

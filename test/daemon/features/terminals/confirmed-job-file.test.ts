@@ -1,7 +1,6 @@
 // Tests that a power cut does not make a box forget whom it has to tell of a confirmed document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Accounting } from "#accounting.ts";
 import type { JobId, TerminalName, UserId } from "#domain/ids.ts";
 import { ConfirmedJobFile } from "#features/terminals/confirmed-job-file.ts";
@@ -31,9 +30,9 @@ test("after a power cut, the owner is told once of each confirmed document that 
   const start = () =>
     new ConfirmedJobFile({ accounting, clock, log: partial<Log>({}), data: "data", stateFiles });
   const toldSoon = async (): Promise<readonly string[]> => {
-    await nextTurn();
+    await new Promise(setImmediate);
     clock.advance(5_000);
-    await nextTurn();
+    await new Promise(setImmediate);
     return told.splice(0);
   };
 
