@@ -74,9 +74,10 @@ export class ImportedPins {
   /** Resumes the queue saved before the last shutdown. Returns a function that stops it. */
   start(): () => Promise<void> {
     this.#write(async (file) => {
-      this.#refused = [
-        ...((await readDispensableFile(this.#refusedFile, refusedPins, this.#parts.log)) ?? []),
-      ];
+      const stored = (await readDispensableFile(this.#refusedFile, refusedPins, this.#parts.log)) ?? [];
+      // A PIN may have been refused while the file was read.
+      const isOlder = ({ user }: { user: UserId }) => !this.#refused.some((each) => each.user === user);
+      this.#refused = [...stored.filter(isOlder), ...this.#refused];
       const lines = await readFile(file, "utf8").catch(() => "");
       for (const each of lines.split("\n").flatMap(parseLine<WaitingPin>))
         if (!this.#waiting.has(each.user)) this.#waiting.set(each.user, each);
