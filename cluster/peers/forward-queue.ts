@@ -1,7 +1,7 @@
 // Lets only a few commands travel to another box at once.
 //
 // An import sends dozens together. Each would open a connection of its own, and a small box would still be busy with
-// the handshakes when their timeouts end. It would then take itself for cut off.
+// the handshakes when their timeouts end. It would then wrongly conclude that it is cut off.
 import { AmbiguousOutcome, StoreUnavailable } from "../store.ts";
 
 const maxUnderWay = 16;

@@ -45,6 +45,7 @@ export async function bookBeforeStatement({ accounting, box, catchUp }: Core, us
   await accounting
     .execute({ name: "book-grants", by: { kind: "box", name: box }, users: [user] })
     .catch((error: unknown) => {
+      // The periodic task books the credit later, and logs its own failures.
       if (!isFault(error)) throw error;
     });
   await catchUp();

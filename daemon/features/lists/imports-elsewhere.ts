@@ -20,7 +20,10 @@ interface BoxImports {
   readonly origin?: string;
 }
 
-/** Leaves out the boxes that have none within the caller's scope. One that gives no answer is listed without `n`. */
+/**
+ * Lists the other boxes that have imports which the caller could undo, each with their number `n`. A box that does
+ * not answer is listed without `n`.
+ */
 export type CountImportsElsewhere = (
   caller: Pick<Core, "accounting" | "box" | "scope">,
 ) => Promise<BoxImports[]>;

@@ -298,7 +298,7 @@ export class Spool {
     return readDelivery(this.path(id, "delivery"), id);
   }
 
-  /** The ids of all delivery records. */
+  /** Lists the jobs that have a record of being sent to a printer, even if their document is gone. */
   async deliveryIds(): Promise<JobId[]> {
     return listIds(await readdir(this.directory), "delivery");
   }

@@ -71,7 +71,7 @@ export async function startPair<Box extends StartedBox>(
   startMain: Start<StartedBox>,
   startOrdinary: Start<Box>,
 ): Promise<Box> {
-  // On a busy machine the ordinary box would otherwise take itself for cut off.
+  // On a busy machine the ordinary box would otherwise time out, and conclude that it is cut off.
   const patient = ", waitSeconds: 5";
   const [mainPorts, ordinaryPorts] = [
     await buildClusterSettings(patient),

@@ -13,7 +13,7 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 
 /** For a route: the field that is sent, and the others that follow from it. */
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
-  // A group's regular free credit, and a budget's first refill, come at once. A former login stays an alternative.
+  // Joining a group brings its free credit at once. After a rename, the old login is kept in `logins`.
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
   "PUT /establishment": { kind: /tabs/, region: /paper/ },
   // A source is of one kind.

@@ -9,7 +9,10 @@ import type { Site } from "../site.ts";
 import { isDone, isRequest, type Json, type Request } from "../steps.ts";
 import { listDifferences } from "../views.ts";
 
-/** A preview does not ask for a password, a second administrator, a main box or the link to one. */
+/**
+ * Refusals that a request may get although its preview passes: it needs a password, a second administrator or a main
+ * box, or the box is cut off.
+ */
 const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-cut-off)/;
 /** Records that any request may touch, or that the box writes by itself. */
 const incidental =

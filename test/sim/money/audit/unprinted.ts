@@ -18,7 +18,7 @@ interface ConfirmedDocument {
 const desertedMs = 30_000;
 
 interface Input {
-  /** Whom the terminal may take for the person who pressed. */
+  /** The user to whom the terminal attributes this input, since it cannot see who pressed. */
   readonly by: UserId | undefined;
   readonly at: number;
 }
