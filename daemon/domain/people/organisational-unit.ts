@@ -15,6 +15,10 @@ export interface Unit extends LocalRecord {
   readonly title?: string;
   /** Set if `name` holds the name of an erased person. Closed months then show the title in its place too. */
   readonly namesErased?: true;
+  /** An activity's code, by which lists follow it and people type it. `describeActivity` shows an activity. */
+  readonly code?: string;
+  /** To whom an activity's prints are billed. */
+  readonly client?: string;
   readonly comment?: string;
   /** The head of a department, or the user responsible for an activity, group or site. */
   readonly manager?: UserId;

@@ -62,8 +62,12 @@ const createUnitHandlers = (kind: UnitKind) => ({
     const page = await finishInTurns(
       paginateRows(units, query, {
         id: ({ unit }) => unit.name,
-        text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
-        columns: { name: ({ unit }) => unit.title ?? unit.name, members: ({ members }) => members },
+        text: ({ unit }) => [unit.title, unit.name, unit.code, unit.client, unit.comment].join(" "),
+        columns: {
+          // Closed activities pile up over the years, so they come last.
+          name: ({ unit }) => `${kind === "activity" && unit.closed ? 1 : 0}${unit.title ?? unit.name}`,
+          members: ({ members }) => members,
+        },
       }),
     );
     if (isRefusal(page)) return page;

@@ -10,6 +10,8 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Outcome } from "#state/commands.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
+import { unitFields } from "#state/fields/people.ts";
 import { resolveLinks } from "./nested-groups.ts";
 import type { UnitChange } from "./routes/units.ts";
 
@@ -67,6 +69,8 @@ export async function setUnit(
   // Another spelling of a group's name changes that group, and makes no twin.
   const name = before?.version === undefined ? typedName : before.name;
   const { version, manager: typed, boxes, zone, parents, department, ...rest } = change;
+  if (namesNewField(unitFields, rest) && !core.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;
   const wrong = validateZone(zone);

@@ -98,6 +98,8 @@ export const unitFields = {
   kind: indirect,
   name: indirect,
   title: { decidesRelease: false, ...title },
+  code: { decidesRelease: false, isNew: true, audit: "text", label: "activity.code" },
+  client: { decidesRelease: false, isNew: true, audit: "text", label: "activity.client" },
   comment: { decidesRelease: false, audit: "text", label: "unit.comment" },
   manager: { decidesRelease: "indirectly", audit: "person", label: "unit.manager" },
   source: { decidesRelease: false, audit: "name", label: "unit.source" },

@@ -14,6 +14,8 @@ export const unitView = z
       .string()
       .describe("The name by which users and prices refer to this site, group, department or activity."),
     title: z.string().exactOptional().describe("Display title, if it differs from the name."),
+    code: z.string().exactOptional().describe("An activity's code, which people type in a print dialog."),
+    client: z.string().exactOptional().describe("To whom an activity's prints are billed."),
     comment: z.string().exactOptional(),
     manager: z.object({ login: z.string(), name: z.string() }).exactOptional(),
     source: z
@@ -95,7 +97,13 @@ const groupChange = change.extend({
       "Whether its members are pupils, staff or neither. The settings of a group of pupils do not apply to staff.",
     ),
 });
-export type UnitChange = z.output<typeof siteChange> & z.output<typeof groupChange>;
+const activityChange = change.extend({
+  code: z.string().trim().max(64).exactOptional().describe("The empty string clears it."),
+  client: clearableText.exactOptional(),
+});
+export type UnitChange = z.output<typeof siteChange> &
+  z.output<typeof groupChange> &
+  z.output<typeof activityChange>;
 
 /**
  * The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`,
@@ -197,6 +205,7 @@ export const unitRoutes = defineRoutes("people", {
     ...usualSafeguards,
     ...set,
     params: groupParams,
+    body: activityChange,
   },
   "DELETE /api/v1/activities/{name}": {
     summary: {

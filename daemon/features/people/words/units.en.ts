@@ -30,6 +30,8 @@ export const units = {
   "unit.name": "Short name",
   "unit.name.hint": "Used in lists and exports. It can't be changed or erased, so avoid people's names.",
   "unit.title": "Displayed name",
+  "activity.code": "Code",
+  "activity.client": "Client",
   "unit.comment": "Comment",
   "unit.manager": "Manager",
   "unit.source": "Source",

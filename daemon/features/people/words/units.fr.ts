@@ -34,6 +34,8 @@ export const units: Translation<typeof english> = {
   "unit.name.hint":
     "Utilisé dans les listes et les exports. Il est définitif, évitez donc les noms de personnes.",
   "unit.title": "Nom affiché",
+  "activity.code": "Code",
+  "activity.client": "Client",
   "unit.comment": "Commentaire",
   "unit.manager": "Responsable",
   "unit.source": "Provenance",

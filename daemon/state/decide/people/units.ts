@@ -3,7 +3,10 @@
 import { budgetAccount } from "#domain/limits/purse.ts";
 import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
+import { unitFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -51,6 +54,7 @@ export function setUnit(command: Command<"set-unit">, view: View): Unit | Refusa
   const { kind, name } = command.unit;
   const before = view.get(keys.unit(kind, name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind, name });
+  if (namesNewField(unitFields, command.unit) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const { manager } = command.unit;
   if (manager !== undefined && manager !== "" && view.get(keys.user(manager))?.closed !== false)
     return notFound("user", manager);

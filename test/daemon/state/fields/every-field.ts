@@ -288,6 +288,7 @@ const peopleSteps: readonly Step[] = [
     { unit: { kind: "activity", name: "drama", comment: "Mondays", manager: "u-approver", within } },
   ],
   ["set-unit", { unit: { kind: "activity", name: "chess", source: "office", closed: true } }],
+  ["set-unit", { unit: { kind: "activity", name: "chess", code: "2421", client: "Town hall" } }],
   [
     "set-unit",
     { unit: { kind: "group", name: "5B", parents: ["choir"], department: "maths", audience: "pupils" } },

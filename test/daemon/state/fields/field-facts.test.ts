@@ -9,6 +9,7 @@ import { type AnyTable, namesNewField, withoutEdited } from "#state/fields/field
 import type { ReleaseTable } from "#state/fields/field-table.ts";
 import { budgetFields } from "#state/fields/limits.ts";
 import { priceProfileFields } from "#state/fields/money.ts";
+import { unitFields } from "#state/fields/people.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { makeUpUser } from "#state/people/person-kinds.ts";
 import { UnitLabels } from "#state/people/unit-labels.ts";
@@ -58,7 +59,7 @@ test("without its edited fields, a printer keeps the internal ones and those of 
 });
 
 test("only the tables whose command and route ask namesNewField mark a field as new", () => {
-  const asked: readonly object[] = [printerFields, budgetFields, priceProfileFields];
+  const asked: readonly object[] = [printerFields, budgetFields, priceProfileFields, unitFields];
   const unasked = auditedRecords.filter(
     ({ table }) => !asked.includes(table) && namesNewField(table as AnyTable, table),
   );
