@@ -54,6 +54,18 @@ export interface PrinterMonitorDeps extends DeviceDeps {
   readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
 }
 
+/** What the box has learnt about the printer at `uri` since the box started. Times are monotonic ms. */
+interface Readings {
+  readonly uri: string | undefined;
+  condition: PrinterCondition;
+  /** When the printer first failed to answer, if it still does not. */
+  silentSince?: number | undefined;
+  /** When its capabilities were last fetched. */
+  probedAt?: number | undefined;
+  /** Whether its last status had counters. */
+  isMetered?: boolean;
+}
+
 /** Timeout for a printer that may be asleep: a Canon needs 18 s for its first response. */
 const wakeTimeoutMs = 25_000;
 /**
@@ -80,14 +92,8 @@ export class PrinterMonitor {
   readonly habits: HabitBook;
   /** `settings` is a text of all that the driver was opened with. */
   readonly #devices = new Map<PrinterName, { readonly settings: string; readonly device: PrinterDevice }>();
-  readonly #conditions = new Map<PrinterName, PrinterCondition>();
-  /** When each printer that does not answer first failed to (monotonic ms). */
-  readonly #silentSince = new Map<PrinterName, number>();
+  readonly #readings = new Map<PrinterName, Readings>();
   readonly #listeners = new Set<() => void>();
-  /** When each printer's capabilities were last fetched since the box started (monotonic ms). */
-  readonly #probedAt = new Map<PrinterName, number>();
-  /** The printers whose last status had counters. */
-  readonly #metered = new Set<PrinterName>();
   readonly #closing = new AbortController();
   readonly #watch: DeviceWatch;
   readonly #verifying = new Map<PrinterName, Promise<void>>();
@@ -199,7 +205,7 @@ export class PrinterMonitor {
         { printer: name, capabilities },
         !isSameCapabilities(before, capabilities),
       );
-      this.#probedAt.set(name, this.#deps.clock.monotonic());
+      this.#readingsOf(name).probedAt = this.#deps.clock.monotonic();
       return refusal ?? capabilities;
     } catch (error) {
       if (!this.#closing.signal.aborted) this.#setCondition(unreachableCondition(name, error));
@@ -249,7 +255,7 @@ export class PrinterMonitor {
     return (seen) => {
       this.#watch.check(name, this.addressOf(name), seen);
       if (!isOtherModel(priced, seen)) return;
-      this.#probedAt.delete(name);
+      this.#readingsOf(name).probedAt = undefined;
       throw createReplacedFault();
     };
   }
@@ -271,11 +277,21 @@ export class PrinterMonitor {
   /** Says since when a printer has not answered (monotonic ms). One that never has counts as silent for ever. */
   silentSince(name: PrinterName): number | undefined {
     const hasAnswered = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
-    return hasAnswered ? this.#silentSince.get(name) : Number.NEGATIVE_INFINITY;
+    return hasAnswered ? this.#readingsOf(name).silentSince : Number.NEGATIVE_INFINITY;
   }
 
   #seen(name: PrinterName): PrinterCondition {
-    return this.#conditions.get(name) ?? { name, state: "unknown", reasons: [] };
+    return this.#readingsOf(name).condition;
+  }
+
+  /** Starts afresh when the name leads to another address, so that a successor shows nothing of the old printer. */
+  #readingsOf(name: PrinterName): Readings {
+    const uri = this.#deps.accounting.query({ name: "printer", printer: name })?.uri;
+    const known = this.#readings.get(name);
+    if (known && known.uri === uri) return known;
+    const fresh: Readings = { uri, condition: { name, state: "unknown", reasons: [] } };
+    if (uri !== undefined) this.#readings.set(name, fresh);
+    return fresh;
   }
 
   /** Calls `listener` whenever a printer's condition changes. Returns a function that unsubscribes. */
@@ -289,12 +305,12 @@ export class PrinterMonitor {
    * levels are kept. Updates that come from a job's progress or from a timed-out poll have none.
    */
   #setCondition(update: PrinterCondition): void {
-    const before = this.#seen(update.name);
+    const readings = this.#readingsOf(update.name);
+    const before = readings.condition;
     const merged = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...update };
-    this.#conditions.set(update.name, merged);
-    if (merged.state !== "unreachable" || merged.reasons.length > 0) this.#silentSince.delete(update.name);
-    else
-      this.#silentSince.set(update.name, this.#silentSince.get(update.name) ?? this.#deps.clock.monotonic());
+    const isSilent = merged.state === "unreachable" && merged.reasons.length === 0;
+    readings.condition = merged;
+    readings.silentSince = isSilent ? (readings.silentSince ?? this.#deps.clock.monotonic()) : undefined;
     const sameSupplies =
       JSON.stringify([merged.supplies, merged.paperLevels, merged.snmp]) ===
       JSON.stringify([before.supplies, before.paperLevels, before.snmp]);
@@ -318,7 +334,7 @@ export class PrinterMonitor {
 
   /** Fetches the counters of a printer that is known to tell them over IPP. Undefined if it does not answer. */
   async readMeter(name: PrinterName, signal: AbortSignal): Promise<MeterValues | undefined> {
-    if (!this.#metered.has(name) || this.#seen(name).state === "unreachable") return undefined;
+    if (!this.#readingsOf(name).isMetered || this.#seen(name).state === "unreachable") return undefined;
     try {
       const { meter, supplies = [] } = await this.deviceFor(name).status(signal);
       return meter && { ...meter, supplies };
@@ -355,13 +371,13 @@ export class PrinterMonitor {
 
   async #pollPrinter({ name, capabilities }: Printer): Promise<void> {
     try {
-      const probedAt = this.#probedAt.get(name) ?? Number.NEGATIVE_INFINITY;
+      const probedAt = this.#readingsOf(name).probedAt ?? Number.NEGATIVE_INFINITY;
       const isFresh = capabilities && this.#deps.clock.monotonic() - probedAt < capabilitiesTtlMs;
       const seen = isFresh ? await this.#fetchStatus(name, this.#timeout(this.#timeoutFor(name))) : undefined;
       if (!isFresh || isOtherModel(capabilities, seen)) await this.probe(name);
     } catch (error) {
       if (this.#closing.signal.aborted) return;
-      if (this.#conditions.get(name)?.state !== "unreachable")
+      if (this.#seen(name).state !== "unreachable")
         this.#deps.log.warn("printer could not be polled", { printer: name, error });
       this.#setCondition(unreachableCondition(name, error));
     }
@@ -373,14 +389,13 @@ export class PrinterMonitor {
       await this.deviceFor(name).status(signal);
     this.#watch.check(name, uri, device);
     this.#setCondition({ name, ...status });
-    if (meter) this.#metered.add(name);
-    else this.#metered.delete(name);
+    this.#readingsOf(name).isMetered = meter !== undefined;
     const known = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
     // If the loaded paper has changed, refresh the capabilities at the next poll.
     if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join())
-      this.#probedAt.delete(name);
+      this.#readingsOf(name).probedAt = undefined;
     if (loaded && known?.loaded && JSON.stringify(loaded) !== JSON.stringify(known.loaded))
-      this.#probedAt.delete(name);
+      this.#readingsOf(name).probedAt = undefined;
     if (lifeCount) this.#deps.pages?.note(deviceOf({ uri }), lifeCount);
     await this.#watch.record(name);
     await this.habits.save(name);

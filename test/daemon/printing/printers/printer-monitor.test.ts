@@ -116,6 +116,14 @@ async function printerAt(t: TestContext, options: FakePrinterOptions): Promise<s
 
 const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
 
+test("a printer that is given another address shows nothing of the device at the old one", async (t) => {
+  const { world, monitor } = await setUp(t, await printerAt(t, {}));
+  await monitor.pollNow(hall);
+  assert.equal(monitor.condition(hall).state, "idle");
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: await findUnusedAddress() });
+  assert.deepEqual(monitor.condition(hall), { name: hall, state: "unknown", reasons: [] });
+});
+
 test("calibrating a printer that is off says that it does not answer", async (t) => {
   const { calibrate } = await setUp(t, await findUnusedAddress());
   const refused = await calibrate();
