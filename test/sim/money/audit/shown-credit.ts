@@ -51,6 +51,8 @@ interface GrantChange {
   readonly next: string;
   readonly amount: number;
   readonly at: number;
+  /** Whether a plan gave or took it, and not a charge or an operator. */
+  readonly isRegular: boolean;
 }
 
 /** A box that gets no answer to one of these decides it alone, although the cluster may have booked it. */
@@ -141,10 +143,12 @@ export class ShownCreditCheck implements Check {
   #noteLateRows({ command, rows }: Booking): void {
     const until = this.#records.now();
     for (const row of moneyRows(rows)) {
+      const isRegular = row.by.kind === "box" && legOn(row, "grants") !== 0;
+      const sign = Math.sign(creditIn(row));
       for (const { next, amount } of row.grants ?? [])
-        this.#grants.push({ user: row.user, next, amount: Math.sign(creditIn(row)) * amount, at: until });
+        this.#grants.push({ user: row.user, next, amount: sign * amount, at: until, isRegular });
       const change = { user: row.user, amount: creditIn(row), until };
-      if (row.by.kind === "box" && legOn(row, "grants") !== 0) this.#early.push({ ...change, from: 0 });
+      if (isRegular) this.#early.push({ ...change, from: 0 });
       else if (journalledCommands.includes(command.name))
         this.#early.push({
           ...change,
@@ -153,6 +157,21 @@ export class ShownCreditCheck implements Check {
           from: this.#sentAt.get(nameOf(command)) ?? row.at,
         });
     }
+  }
+
+  /**
+   * A new plan of free credit is shown at once, but never booked if the person spends the old credit first or the
+   * plan changes back. Returns the most that such a change can take and give; both are 0 if none is waiting.
+   */
+  #boundPlanChange(user: UserId, bookedUntil: number, at: number): readonly [number, number] {
+    const { profiles, plans } = this.#records;
+    const booked = this.#grants.filter((each) => each.user === user && each.at <= bookedUntil);
+    const since = booked.findLast((each) => each.isRegular)?.at ?? at;
+    const groups = profiles.of(user).during(since, at);
+    const terms = groups.flatMap(({ group = "" }) => plans.of(group).during(since, at));
+    const amounts = [...new Set(terms)].flatMap((plan) => plan?.amount ?? []);
+    if (amounts.length < 2) return [0, 0];
+    return [Math.min(Math.max(...amounts), sum(booked.map(({ amount }) => amount))), Math.max(...amounts)];
   }
 
   #check({ box, user, credit, from, at }: Reading): void {
@@ -169,7 +188,10 @@ export class ShownCreditCheck implements Check {
       let credits = new Set([version.value, version.value - sum(expired.map(({ amount }) => amount))]);
       for (const { amount, until } of early)
         if (version.from <= until) credits = new Set([...credits].flatMap((each) => [each, each + amount]));
-      return credits.values().some((each) => Math.max(0, each) === credit);
+      const [mostTaken, mostGiven] = this.#boundPlanChange(user, version.from, at);
+      return credits
+        .values()
+        .some((each) => Math.max(0, each - mostTaken) <= credit && credit <= Math.max(0, each + mostGiven));
     };
     if (had.some(explains)) return;
     const credits = [...new Set(had.map(({ value }) => value))].join(" or ");
