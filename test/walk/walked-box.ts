@@ -13,6 +13,8 @@ import type { Json } from "./steps.ts";
 
 const host = "127.0.0.1";
 const devices = ["reader", "keypad"].map((kind) => ({ driver: `simulated-${kind}` }));
+/** A box sends these by itself, but in the name of whoever released the job. */
+const commandsOfRunningPrint = ["begin-print", "settle", "settle-late-pages", "void"];
 
 export class WalkedBox {
   readonly data: string;
@@ -101,8 +103,7 @@ export class WalkedBox {
     const execute = core.accounting.execute.bind(core.accounting);
     core.accounting.execute = (command) => {
       this.commandsUnderWay++;
-      // A box charges a print in its owner's name.
-      const isOwn = command.by.kind === "box" || ["settle", "void"].includes(command.name);
+      const isOwn = command.by.kind === "box" || commandsOfRunningPrint.includes(command.name);
       this.commands.push({ name: command.name, isOwn });
       return execute(command).finally(() => this.commandsUnderWay--);
     };
