@@ -28,6 +28,12 @@ import {
   toCanonicalJson,
   toHashedText,
 } from "./hash-chain.ts";
+import {
+  buildJobsUnderSql,
+  buildNamedJobsSql,
+  currentActivitySql,
+  withCurrentActivity,
+} from "./job-moves.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { getFieldProof, listStoredActionIds } from "./personal-data/personal-fields.ts";
 import { buildPagesSql, isOnAccountSql, sumCharges } from "./reports/charge-sums.ts";
@@ -279,12 +285,42 @@ export interface EndedJobs {
   readonly total: number;
 }
 
-/**
- * Builds the SQL condition and its values for the `facts` and `saved` filters. Returns undefined if neither
- * is set.
- */
-function buildReportCondition({
+/** Builds the SQL condition, with its values, for the period and for what a move can change: activity and department. */
+function buildPeriodCondition({
+  since = 0,
+  to = Number.MAX_SAFE_INTEGER,
   facts = {},
+}: EndedJobsQuery): [string, ...(string | number)[]] {
+  const keys = (["activity", "department"] as const).filter((key) => facts[key] !== undefined);
+  // The unary "+" makes SQLite use the job indexes; the time index would scan rows of every kind.
+  if (keys.length === 0)
+    return since > 0 || to < Number.MAX_SAFE_INTEGER ? ["+at >= ? AND +at < ?", since, to] : ["true"];
+  const values = keys.flatMap((key, nth) => {
+    // A late move has a date of its own, so only the first key is asked about the period.
+    const own = [facts[key] ?? "", ...(nth === 0 ? [since, to] : [0, Number.MAX_SAFE_INTEGER])];
+    return [...own, ...own];
+  });
+  return [keys.map((key) => `seq IN (${buildJobsUnderSql(key)})`).join(" AND "), ...values];
+}
+
+/** Builds the SQL condition, with its values, for the jobs of these users, and for nobody's that were charged to them. */
+function buildOwnerCondition(books: BooksFile, owners: readonly UserId[]): readonly [string, ...string[]] {
+  const list = toPlaceholders(owners);
+  const isOwn = `json_extract(json, '$.user') IN (${list})`;
+  const named = buildNamedJobsSql(list);
+  // Few people have such jobs. The others' newest jobs are read straight from the index.
+  return books.guard(() => books.prepareOnce(named).get(...owners))
+    ? [
+        `seq IN (SELECT seq FROM row WHERE kind = 'job' AND ${isOwn} UNION ALL ${named})`,
+        ...owners,
+        ...owners,
+      ]
+    : [isOwn, ...owners];
+}
+
+/** Builds the SQL condition and its values for the other `facts` and for `saved`. Undefined if none is set. */
+function buildReportCondition({
+  facts: { activity: _activity, department: _department, ...facts } = {},
   saved,
 }: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
   const values: string[] = [];
@@ -319,10 +355,9 @@ function buildSearchCondition(
 
 /** Finds a page of ended jobs by user, time, printer, outcome or search words. */
 export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJobs {
-  const { user, users, review = false, since = 0, to, end, printer, printed, search, before, limit } = query;
-  // The unary "+" makes SQLite use the job indexes; the time index would scan rows of every kind.
-  const where = ["kind = 'job'", isShownJobSql, ...(since > 0 ? ["+at >= ?"] : [])];
-  const values: (string | number)[] = since > 0 ? [since] : [];
+  const { user, users, review = false, end, printer, printed, search, before, limit } = query;
+  const [inPeriod, ...values] = buildPeriodCondition(query);
+  const where = ["kind = 'job'", isShownJobSql, inPeriod];
   if (review)
     where.push(
       "json_extract(json, '$.review') IS NOT NULL",
@@ -334,23 +369,17 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
     values.push(...parameters);
   };
   const owners = user === undefined ? [] : [user, ...(query.joined ?? [])];
-  if (owners.length > 0)
-    addCondition(`json_extract(json, '$.user') IN (${toPlaceholders(owners)})`, ...owners);
+  if (owners.length > 0) addCondition(...buildOwnerCondition(books, owners));
   if (users) addCondition(userInListSql, JSON.stringify(users));
   const reportCondition = buildReportCondition(query);
   if (reportCondition) addCondition(...reportCondition);
   const searchedFields = [
     "printer",
-    "activity",
     "namedActivity",
     "fields",
     ...(user === undefined ? ["login", "named", "number"] : []),
   ];
-  const line = `concat_ws(' ', ${searchedFields.map((field) => `json_extract(json, '$.${field}')`).join(", ")})`;
-  if (to !== undefined) {
-    where.push("+at < ?");
-    values.push(to);
-  }
+  const line = `concat_ws(' ', ${currentActivitySql}, ${searchedFields.map((field) => `json_extract(json, '$.${field}')`).join(", ")})`;
   if (end !== undefined) where.push(jobEndConditions[end]);
   if (printer !== undefined) addCondition("json_extract(json, '$.printer') = ?", printer);
   const words = splitSearchWords(search ?? "");
@@ -364,7 +393,7 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
     const jobs = books.database
       .prepare(`${select("json", `seq < ${seqOfRowId}`)} ORDER BY seq DESC LIMIT ?`)
       .all(...values, before ?? "", limit)
-      .map(({ json }) => books.row(json) as JobRow);
+      .map(({ json }) => withCurrentActivity(books, books.row(json) as JobRow));
     // A first page that is not full holds all matches, so the rows need not be scanned again.
     if (before === undefined && jobs.length < limit) return { jobs, total: jobs.length };
     return { jobs, total: Number(books.database.prepare(select("count(*) AS total")).get(...values)?.total) };
@@ -471,13 +500,16 @@ export function findHighestJobNumber(books: BooksFile, box: BoxId, recentJobs: n
   return Number(found?.number ?? 0);
 }
 
-/** Finds the row of a job's end. If it was deleted or expired while a cut-off box printed it, that print's row. */
+/**
+ * Finds the row of a job's end, under its activity of today. If the job was deleted or expired while a cut-off box
+ * printed it, that print's row.
+ */
 export function findJob(books: BooksFile, id: JobId): JobRow | undefined {
   const row = findActionRows(books, `job.${id}`).find((each): each is JobRow => each.kind === "job");
-  if (row?.ended !== "canceled") return row;
+  if (row?.ended !== "canceled") return row && withCurrentActivity(books, row);
   const select = `SELECT json FROM ${secondPrintsSql} WHERE sent = ?`;
   const printed = books.guard(() => books.prepareOnce(select).get(row.id));
-  return printed ? (books.row(printed["json"]) as JobRow) : row;
+  return withCurrentActivity(books, printed ? (books.row(printed["json"]) as JobRow) : row);
 }
 
 /**

@@ -64,6 +64,13 @@ export const isOrderChargeSql = "kind = 'charge' AND substr(id, 1, 6) = 'order.'
 export const isSeparateChargeSql =
   "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone') OR json_extract(json, '$.suspense') IS NOT NULL)";
 
+/** SQL condition for the money rows of a job that reports read one by one. */
+export const isJobMoneySql = `(kind = 'refund' OR (${isSeparateChargeSql}))`;
+
+/** SQL condition for the rows that move a job: to another activity alone, or with a new charge. */
+export const isMoveSql = "(substr(id, 1, 5) = 'move.' OR (kind = 'charge' AND instr(id, '.moved') > 0))";
+export const movedJobSql = "coalesce(json_extract(json, '$.move.job'), json_extract(json, '$.job'))";
+
 /** SQL condition for the rows that can be somebody's change: audit rows, and rows that name an operator. */
 export const mayBeChangeSql = `kind = 'audit' OR instr(json, '"kind":"operator"') > 0`;
 
@@ -109,6 +116,8 @@ export function prepareReports(database: DatabaseSync): void {
    CREATE INDEX IF NOT EXISTS row_order_charge ON row (json_extract(json, '$.job')) WHERE ${isOrderChargeSql};
    DROP INDEX IF EXISTS row_standalone_charge;
    CREATE INDEX IF NOT EXISTS row_separate_charge ON row (at) WHERE ${isSeparateChargeSql};
+   CREATE INDEX IF NOT EXISTS row_job_money ON row (json_extract(json, '$.job')) WHERE ${isJobMoneySql};
+   CREATE INDEX IF NOT EXISTS row_move ON row (${movedJobSql}) WHERE ${isMoveSql};
    CREATE INDEX IF NOT EXISTS row_payment_reference ON row (json_extract(json, '$.provider.reference')) WHERE kind = 'top-up';`);
   database.exec(`CREATE TABLE IF NOT EXISTS alert (
      began INTEGER PRIMARY KEY,        -- row of its beginning

@@ -14,6 +14,7 @@ import {
   type TransactionsQuery,
 } from "#domain/reports/report.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { movedRowsSql } from "../job-moves.ts";
 import { addFoldedFunction } from "../schema.ts";
 import type { LedgerTables } from "./charge-sums.ts";
 import { findFirstJob, listBudgetLines } from "./cost-queries.ts";
@@ -55,7 +56,7 @@ import {
 } from "./report-spans.ts";
 
 /** Increase this when the way of summing changes, so that existing caches are rebuilt. */
-const countingVersion = 4;
+const countingVersion = 5;
 
 /** Ledger rows summed per transaction: a few seconds on a small box. */
 const rowsPerTransaction = 250_000;
@@ -188,7 +189,13 @@ export class ReportSumsFile {
     const range = toRowRange(query);
     const selection = useCache ? selectCachedSums(query, query.by) : undefined;
     const fields = selection ? this.#listUsedFields() : sumFields;
-    this.#fill(this.#found, selection, range, (edge) => buildJobLinesSql(query, edge, fields), fields);
+    this.#fill(
+      this.#found,
+      selection,
+      range,
+      (edge) => buildJobLinesSql(this.#books, query, edge, fields),
+      fields,
+    );
     if (query.by === "group") this.#found.mergeSpellings();
     const sumOfLines = this.#found.rank(query.order);
     // In a report by group, a user in two groups counts in both, so adding up the groups would count that
@@ -257,7 +264,10 @@ export class ReportSumsFile {
 
   #count(after: number, upTo: number): void {
     const found = this.#books.database
-      .prepare("SELECT min(at) AS first, max(at) AS last FROM row WHERE seq > ? AND seq <= ?")
+      .prepare(
+        `SELECT min(at) AS first, max(at) AS last
+         FROM (SELECT seq, at FROM row UNION ALL SELECT seq, at FROM ${movedRowsSql}) WHERE seq > ? AND seq <= ?`,
+      )
       .get(after, upTo);
     const insert = this.#books.database.prepare(
       `INSERT INTO span_sum VALUES (?, ?, ?, '', ${sumFields.map(() => "?").join(", ")}) ${buildAddToSumsSql()}`,

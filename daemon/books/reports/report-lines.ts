@@ -8,7 +8,7 @@ import { type LinesSql, sumColumnsSql, sumFields, toReportLine, toReportSums } f
 export const buildAddToSumsSql = (fields = sumFields): string =>
   `ON CONFLICT DO UPDATE SET ${fields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`;
 const totalSavedSql = "(savedNotReleased + savedBlack + savedTwoSided + savedCheaper)";
-const isShownSql = `(mono + color > 0 OR scans > 0 OR charged <> 0 OR budgets <> 0 OR unpaid <> 0 OR establishment <> 0
+const isShownSql = `(mono + color <> 0 OR scans <> 0 OR charged <> 0 OR budgets <> 0 OR unpaid <> 0 OR establishment <> 0
   OR unprinted > 0 OR ${totalSavedSql} > 0)`;
 
 /** A table with one line of sums for each key. */

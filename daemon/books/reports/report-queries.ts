@@ -18,6 +18,7 @@ import {
 } from "#domain/reports/report.ts";
 import { type SavingCause, savingCauses } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
+import { buildMovedActivitySql, movedRowsSql } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { isSeparateChargeSql } from "../schema.ts";
 import { buildLineSumSql, type LedgerTables, paidSql, printsWithoutJobSql } from "./charge-sums.ts";
@@ -81,6 +82,9 @@ const buildOfferedSql = (table: string, path: string): string =>
 const unchargedRefundSql = `iif(json_extract(refund.json, '$.purse') = 'establishment',
   coalesce(establishment * json_extract(refund.json, '$.pages') / (mono + color), establishment), ${buildOfferedSql("refund", "offered")})`;
 
+/** SQL for the part that the refund `row` gives back of a `charge` that was moved to the establishment. */
+const refundedPriceSql = `coalesce((charge.json ->> 'price') * (row.json ->> 'pages') / (charge.json ->> 'pages'), charge.json ->> 'price', 0)`;
+
 const jobSumsSql = buildSumsSql({
   jobs: "mono + color > 0",
   mono: buildPaperOnlySql("mono"),
@@ -112,7 +116,7 @@ const separateChargeSumsSql = buildSumsSql({
   charged: buildSeparateSumSql("charged"),
   budgets: buildSeparateSumSql("budgets"),
   unpaid: paidSql.unpaid,
-  establishment: buildOfferedSql("row", "counted.offered"),
+  establishment: `${buildOfferedSql("row", "counted.offered")} + coalesce(row.json ->> 'price', 0)`,
 });
 
 const printWithoutJobSumsSql = buildSumsSql({
@@ -127,29 +131,48 @@ const printWithoutJobSumsSql = buildSumsSql({
 });
 
 /**
- * Builds the SQL table `facts`, which holds the period's jobs, its refunds, its separate charges, and the prints
- * that ended no job. A refund counts on the date of the refund, under the department and activity of the
- * original charge. It is a subquery, because in a WITH clause SQLite would also compute the unused columns.
+ * Builds the SQL for the jobs, refunds, separate charges and prints that ended no job, among the ledger rows that
+ * `where` selects. A refund counts on the date of the refund, under the department and activity of the original charge.
  */
-const buildFactsSql = (by: IndexColumn): string => `(
-  SELECT at, user, printer, department, activity, format, source, groups, ${jobSumsSql}
-  FROM job_report WHERE ${buildRangeSql("job_report", by)}
+const buildRowFactsSql = (where: (table: string) => string): string => `
+  SELECT seq, at, user, printer, department, activity, format, source, groups, ${jobSumsSql}
+  FROM job_report WHERE ${where("job_report")}
   UNION ALL
-  SELECT row.at, ${chargeKeysSql}, ${buildSumsSql({ ...paidSql, establishment: `-${buildOfferedSql("row", "offered")}` })}
-  FROM row ${joinChargeSql} WHERE row.kind = 'refund' AND ${buildRangeSql("row", by)} AND ${isAttributedSql}
+  SELECT row.seq, row.at, ${chargeKeysSql}, ${buildSumsSql({ ...paidSql, establishment: `-${buildOfferedSql("row", "offered")} - ${refundedPriceSql}` })}
+  FROM row ${joinChargeSql} WHERE row.kind = 'refund' AND ${where("row")} AND ${isAttributedSql}
   UNION ALL
-  SELECT refund.at, user, printer, department, activity, format, source, groups, ${buildSumsSql({ establishment: `-${unchargedRefundSql}` })}
+  SELECT refund.seq, refund.at, user, printer, department, activity, format, source, groups, ${buildSumsSql({ establishment: `-${unchargedRefundSql}` })}
   FROM row AS refund
   CROSS JOIN row AS job ON job.id = json_extract(refund.json, '$.corrects') CROSS JOIN job_report ON job_report.seq = job.seq
-  WHERE refund.kind = 'refund' AND ${buildRangeSql("refund", by)} AND job_report.establishment > 0
+  WHERE refund.kind = 'refund' AND ${where("refund")} AND job_report.establishment > 0
   UNION ALL
-  SELECT row.at, ${chargeKeysSql}, ${separateChargeSumsSql}
-  FROM (SELECT * FROM row WHERE ${isSeparateChargeSql} AND ${buildRangeSql("row", by)}) AS row ${joinChargeSql}
+  SELECT row.seq, row.at, ${chargeKeysSql}, ${separateChargeSumsSql}
+  FROM (SELECT * FROM row WHERE ${isSeparateChargeSql} AND ${where("row")}) AS row ${joinChargeSql}
   WHERE ${isAttributedSql}
   UNION ALL
-  SELECT row.at, ${chargeKeysSql}, ${printWithoutJobSumsSql}
-  FROM ${printsWithoutJobSql} AS row ${joinChargeSql} WHERE ${buildRangeSql("row", by)}
-) AS facts`;
+  SELECT row.seq, row.at, ${chargeKeysSql}, ${printWithoutJobSumsSql}
+  FROM ${printsWithoutJobSql} AS row ${joinChargeSql} WHERE ${where("row")}`;
+
+/** Builds the SQL for what moves take from one activity and add to another. */
+const buildMovedFactsSql = (by: IndexColumn): string => `
+  WITH moved AS MATERIALIZED (SELECT * FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}),
+    own AS MATERIALIZED (${buildRowFactsSql((table) => `${table}.seq IN (SELECT rowSeq FROM moved)`)})
+  SELECT own.seq, moved.at, coalesce(own.user, moved.user), printer, coalesce(own.department, moved.department),
+    ${buildMovedActivitySql("own.activity")}, format, source, groups, ${sumFields.map((field) => `sign * ${field}`).join(", ")}
+  FROM moved JOIN own ON own.seq = moved.rowSeq`;
+
+/**
+ * Builds the SQL table `facts`, of which every figure of a period is a sum. `seq` is the ledger row that a line tells
+ * of. It is a subquery, because in a WITH clause SQLite would also compute the unused columns.
+ */
+function buildFactsSql(books: LedgerTables, range: RowRange, by: IndexColumn = "at"): string {
+  // Most periods have no move, and SQLite takes twice as long to prepare a statement that looks for them.
+  const hasMoves = books.database
+    .prepare(`SELECT 1 FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}`)
+    .get({ ...range });
+  const moved = hasMoves ? `UNION ALL SELECT * FROM (${buildMovedFactsSql(by)})` : "";
+  return `(${buildRowFactsSql((table) => buildRangeSql(table, by))} ${moved}) AS facts`;
+}
 
 /** A job's row follows its charge within this many rows. */
 const maxRowsToJob = 50;
@@ -185,7 +208,7 @@ export const toRowRange = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: Transac
  */
 export function withFacts(books: LedgerTables, range: RowRange, operation: () => void): void {
   books.database
-    .prepare(`CREATE TEMP TABLE facts AS SELECT * FROM ${buildFactsSql("seq")}`)
+    .prepare(`CREATE TEMP TABLE facts AS SELECT * FROM ${buildFactsSql(books, range, "seq")}`)
     .run({ ...range });
   operation();
   books.database.exec("DROP TABLE temp.facts");
@@ -208,6 +231,7 @@ export interface LinesSql {
 
 /** Builds the statement that sums a report's lines from the ledger's rows. */
 export function buildJobLinesSql(
+  books: LedgerTables,
   query: ReportFilter & Pick<SumsQuery, "by">,
   range: RowRange,
   fields = sumFields,
@@ -215,7 +239,7 @@ export function buildJobLinesSql(
   const { where, given: parameters } = buildFilter(query);
   const [column, join] = buildGroupingSql(query.by);
   return {
-    sql: `SELECT ${column} AS key, ${buildSumColumnsSql(fields)} FROM ${buildFactsSql("at")} ${join} ${where} GROUP BY 1 ORDER BY 1`,
+    sql: `SELECT ${column} AS key, ${buildSumColumnsSql(fields)} FROM ${buildFactsSql(books, range)} ${join} ${where} GROUP BY 1 ORDER BY 1`,
     fields,
     named: { ...range, ...parameters },
   };
@@ -241,7 +265,7 @@ export function sumJobs(
   const { where, given: parameters } = buildFilter(query);
   return toReportSums(
     books.database
-      .prepare(`SELECT ${sumColumnsSql} FROM ${buildFactsSql(by)} ${where}`)
+      .prepare(`SELECT ${sumColumnsSql} FROM ${buildFactsSql(books, range, by)} ${where}`)
       .get({ ...range, ...parameters }),
   );
 }
@@ -293,7 +317,7 @@ export const isReportFiltered = ({ only = {}, users }: ReportFilter): boolean =>
 export const computeReport = (books: BooksFile, query: SumsQuery): ReportResult =>
   books.guard(() => {
     const range = toRowRange(query);
-    const { sql, named = {} } = buildJobLinesSql(query, range);
+    const { sql, named = {} } = buildJobLinesSql(books, query, range);
     const lines = Array.from(books.database.prepare(sql).iterate(named), toReportLine);
     return {
       ...paginateLines(lines.filter(hasNonZeroSum), query),

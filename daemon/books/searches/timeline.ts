@@ -2,6 +2,7 @@
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
 import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "#domain/money/ledger.ts";
+import { withCurrentActivity } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 
 export interface TimelineQuery {
@@ -92,8 +93,10 @@ function readRowsOfUser(books: BooksFile, query: TimelineQuery): TimelineRow[] {
     const rows = books.guard(() =>
       books.database.prepare(`${sql} ORDER BY seq DESC LIMIT ?`).all(...values, limit),
     );
-    for (const { seq, json } of rows)
-      found.push({ seq: Number(seq), row: books.row(json) as TimelineRow["row"] });
+    for (const { seq, json } of rows) {
+      const row = books.row(json) as TimelineRow["row"];
+      found.push({ seq: Number(seq), row: row.kind === "job" ? withCurrentActivity(books, row) : row });
+    }
   };
   const collectUserRows = (kind: string, condition = "true"): void =>
     collectRows(

@@ -93,6 +93,8 @@ export interface MoneyRow extends RowBase {
   /** On the refund and on the charge with which a charge changed its payer: the other payer. */
   readonly movedTo?: Purse;
   readonly movedFrom?: Purse;
+  /** On a charge that was moved to the establishment, and so takes no money: what its pages cost. */
+  readonly price?: Money;
   readonly reservation?: ReservationId;
   readonly job?: JobId;
   readonly lines?: readonly PriceLine[];
@@ -264,6 +266,12 @@ export interface JobReport {
   readonly saved?: Savings;
 }
 
+/** Returns a row under another activity, or under none if that is "". */
+export function withActivity<T extends JobRow | MoneyRow>(row: T, activity: string): T {
+  const { activity: _former, ...others } = row;
+  return (activity === "" ? others : { ...others, activity }) as T;
+}
+
 export const tallyReportedSides = (sides: JobReport["sides"]): Tally =>
   Object.entries(sides).flatMap(([size, counts]) =>
     counts.flatMap((count, nth) => (count > 0 ? { size: size as SizeClass, color: nth > 0, count } : [])),
@@ -320,6 +328,13 @@ export interface AuditRow extends RowBase {
   readonly vat?: Vat;
   readonly moreVat?: readonly Vat[];
   readonly receipt?: string;
+  /** Set on the row that moves an ended job to another activity, or to none (""), and leaves its payer. */
+  readonly move?: {
+    readonly job: JobId;
+    readonly from?: string;
+    readonly activity: string;
+    readonly counted?: CountedUse;
+  };
   /** Set on the row that records new settings of the bookkeeper's journal. */
   readonly bookkeeping?: SavedBookkeeping;
   /** Set on the row that closes a month. */

@@ -1,20 +1,63 @@
 // What a charge that is moved to another payer keeps of the one that it replaces.
 
-import type { ReservationId, RowId } from "../ids.ts";
+import { type CommandId, type ReservationId, type RowId, refundCommandId } from "../ids.ts";
 import type { PriceLine } from "../jobs/charges/price.ts";
 import { countKind, type Impression, isSameKind } from "../jobs/document.ts";
 import { listSides, type SideSequence } from "../limits/offered-pages.ts";
 import type { Purse } from "../limits/purse.ts";
+import { type CountedUse, mapUse, toOfferedField } from "../limits/quota-usage.ts";
 import { sumBy, totalAmount } from "../sum.ts";
 import { ownPartOf, userLegOf } from "./charge-funding.ts";
 import type { JobRow, MoneyRow, Service } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
-import type { ChargeRows, Refundable } from "./refund-amount.ts";
+import { type ChargeRows, type Refundable, refundedUse } from "./refund-amount.ts";
 
 /** Returns the id that a charge gets when it is moved to another payer: `.moved1` is added, then `.moved2`. */
 export function movedChargeId(charge: ReservationId): ReservationId {
   const [, first = charge, moves = "0"] = /^(.+)\.moved(\d+)$/.exec(charge) ?? [];
   return `${first.replace(/^(copy|job)\./, "")}.moved${Number(moves) + 1}` as ReservationId;
+}
+
+/** The reason of a move for which nobody typed one. */
+export const defaultMoveReason = "moved";
+
+/** Command id of the move of what a refund has left of a charge. Any other move has the id of the refund. */
+export const restMoveCommandId = (charge: ReservationId): CommandId =>
+  `${refundCommandId(charge)}.rest` as CommandId;
+
+/** The id under which the ledger stores a charge's `nth` move to another activity, counted from 1. */
+export const activityMoveId = (charge: ReservationId, nth: number): CommandId =>
+  `move.${charge}.${nth}` as CommandId;
+
+interface CountedCharge {
+  readonly whole: Refundable;
+  readonly counted: CountedUse;
+}
+
+/** Returns what a refund has left of a charge's money and pages, and of their use of quotas. */
+export function withoutRefund(
+  rows: ChargeRows,
+  charge: CountedCharge,
+  refund: MoneyRow | undefined,
+): CountedCharge {
+  if (!refund) return charge;
+  const { whole, counted } = charge;
+  const { pages = 0, colorPages = 0, offered, legs } = refund;
+  const amount = legs[0]?.amount ?? 0;
+  const use = refundedUse(counted, rows, whole, { pages, colorPages, amount });
+  return {
+    whole: {
+      user: whole.user,
+      paid: money(whole.paid - amount),
+      pages: whole.pages - pages,
+      colorPages: whole.colorPages - colorPages,
+    },
+    counted: {
+      use: mapUse((measure) => counted.use[measure] - use[measure]),
+      ...toOfferedField(mapUse((measure) => (counted.offered?.[measure] ?? 0) - (offered?.[measure] ?? 0))),
+      quotas: counted.quotas,
+    },
+  };
 }
 
 /** Says whether a copier counted these pages without knowing whose they are. An operator can name their payer. */
@@ -48,7 +91,8 @@ export const payerOfCharge = ({ charge, ending }: ChargeRows): Purse => (charge 
  * that was free or only recorded.
  */
 export function listPriceOfCharge({ charge, ending }: ChargeRows, { paid }: Refundable): Money {
-  if (!charge && ending?.purse === "establishment") return ending.price ?? paid;
+  const row = charge ?? ending;
+  if (row?.purse === "establishment") return row.price ?? paid;
   return money(paid + ((charge?.counted ?? ending?.counted)?.offered?.amount ?? 0));
 }
 

@@ -97,6 +97,7 @@ export const auditActs = {
   "regular grant removed": { thing: "money" },
   "transfers allowed": { thing: "money" },
   "transfers forbidden": { thing: "money" },
+  "job moved to an activity": { thing: "money", person: "detail" },
   "charge approved": { thing: "money", person: "detail" },
   "refund refused": { thing: "money", person: "subject" },
   "held payment dismissed": { thing: "money", person: "subject" },

@@ -12,6 +12,7 @@ const ownReasons = [
   "import undone",
   "joined",
   "left",
+  "moved",
   "never answered",
   "older copy",
   "opened with its password",

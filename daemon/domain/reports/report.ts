@@ -94,10 +94,10 @@ export const pagesOf = ({ mono, color }: Pick<ReportSums, "mono" | "color">): nu
 export const hasSharedPayer = ({ budgets, unpaid, establishment }: ReportSums): boolean =>
   budgets !== 0 || unpaid !== 0 || establishment !== 0;
 
-/** Whether a report line has any figure to show besides its number of jobs. */
+/** Whether a report line has any figure to show besides its number of jobs. A late move makes pages negative. */
 export const isReportLineShown = (sums: ReportSums): boolean =>
-  pagesOf(sums) > 0 ||
-  sums.scans > 0 ||
+  pagesOf(sums) !== 0 ||
+  sums.scans !== 0 ||
   sums.charged !== 0 ||
   hasSharedPayer(sums) ||
   sums.unprinted > 0 ||

@@ -1,20 +1,30 @@
-// Moves the charge of an ended job to another payer.
+// Moves an ended job to another payer or another activity.
 
 import type { Contract } from "#contract.ts";
 import type { Core } from "#core.ts";
+import { dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, refundCommandId } from "#domain/ids.ts";
-import { type Purse, payingAccount } from "#domain/limits/purse.ts";
-import type { Actor } from "#domain/money/ledger.ts";
-import { type Money, zero } from "#domain/money/money.ts";
-import { isOwnerless, listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
+import { budgetOwnerOf, type Purse, payingAccount } from "#domain/limits/purse.ts";
+import type { Actor, JobRow } from "#domain/money/ledger.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import {
+  defaultMoveReason,
+  isOwnerless,
+  listPriceOfCharge,
+  movedChargeId,
+  payerOfCharge,
+  restMoveCommandId,
+} from "#domain/money/moved-charge.ts";
 import { chargeIdOf, orderOfCharge } from "#domain/money/refund-amount.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { rehearse } from "#http/previews.ts";
+import { isActivityBudget } from "#state/money/moved-payer.ts";
 import { chargesOfJob, type JobCharge, listChargeHistory } from "./job-refund-lookup.ts";
-import type { MovedChargeView } from "./routes/refunds.ts";
+import type { MovedChargeView, PlannedMove } from "./routes/refunds.ts";
 
 type MoveBody = Call<Contract["PUT /api/v1/jobs/{job}/payer"]>["body"];
 
@@ -28,9 +38,14 @@ function findCharge(core: Core, job: JobId, id: string | undefined): JobCharge |
 }
 
 /** Returns the amount that a move would take from the new payer at most. */
-export function measureMove(core: Core, job: JobId, { charge }: MoveBody): Money {
+export function measureMove(core: Core, job: JobId, { charge, activity }: MoveBody): Money {
+  const ending = core.books.endedJob(job);
+  if (ending && activity !== undefined) {
+    const moving = chargesOfJob(core, ending).filter((each) => findNewPayer(core, each, activity));
+    return money(sumBy(moving, measureCost));
+  }
   const found = findCharge(core, job, charge);
-  return found ? listPriceOfCharge(found, found.whole) : (core.books.endedJob(job)?.price ?? zero);
+  return found ? listPriceOfCharge(found, found.whole) : (ending?.price ?? zero);
 }
 
 /** Describes a charge if it is the result of a move to this purse. */
@@ -42,11 +57,20 @@ function describeMove(core: Core, found: JobCharge | undefined, purse: Purse): M
   if (payingAccount(whole.user, to) !== payingAccount(whole.user, purse)) return undefined;
   const ending = found.charge?.job && core.books.endedJob(found.charge.job);
   const replaced = ending && listChargeHistory(core, ending).find((each) => movedChargeId(each.id) === id);
-  return { charge: id, from, purse: to, givenBack: replaced?.whole.paid ?? zero, charged: whole.paid };
+  const refunded = replaced?.refund?.movedTo === undefined ? (replaced?.refund?.legs[0]?.amount ?? 0) : 0;
+  return {
+    charge: id,
+    from,
+    purse: to,
+    givenBack: (replaced?.whole.paid ?? 0) - refunded,
+    charged: whole.paid,
+  };
 }
 
 /** The charge to move, with the person whose pages it is for. */
-type Moving = Pick<JobCharge, "id" | "charge"> & { readonly whole: Pick<JobCharge["whole"], "user"> };
+type Moving = Pick<JobCharge, "id" | "charge" | "refund"> & {
+  readonly whole: Pick<JobCharge["whole"], "user">;
+};
 
 /** Finds what a request moves. Pages that were nobody's have no charge, and the request names their owner. */
 function findMoving(core: Core, job: JobId, { charge, login }: MoveBody): Moving | Refusal {
@@ -59,25 +83,131 @@ function findMoving(core: Core, job: JobId, { charge, login }: MoveBody): Moving
   return withUser(core, login, (user) => ({ id: chargeIdOf(ending), whole: { user: user.id } }));
 }
 
-const bookMove = ({ accounting }: Core, found: Moving, { purse, reason }: MoveBody, by: Actor) =>
+type Destination = Pick<MoveBody, "activity" | "reason"> & { readonly purse: Purse };
+
+const bookMove = ({ accounting }: Core, found: Moving, { purse, activity, reason }: Destination, by: Actor) =>
   accounting.execute({
     name: "move-charge",
     by,
-    id: refundCommandId(found.id),
+    id: activity !== undefined && found.refund ? restMoveCommandId(found.id) : refundCommandId(found.id),
     user: found.whole.user,
     reservation: found.id,
     purse,
-    reason,
-    ...defined({ order: orderOfCharge(found.charge) }),
+    reason: reason ?? defaultMoveReason,
+    ...defined({ order: orderOfCharge(found.charge), activity }),
   });
+
+/** Returns what a charge costs at list price after its refund, as reports count it. */
+function measureCost(found: JobCharge): number {
+  const { whole, refund } = found;
+  const listed = listPriceOfCharge(found, whole);
+  if (!refund) return listed;
+  if (payerOfCharge(found) !== "establishment")
+    return listed - (refund.legs[0]?.amount ?? 0) - (refund.offered?.amount ?? 0);
+  return listed - Math.trunc((listed * (refund.pages ?? 0)) / Math.max(1, whole.pages));
+}
+
+/** Returns who takes a charge over under an activity, unless its payer stays. Once refunded, it leaves only a budget. */
+function findNewPayer({ accounting }: Core, found: JobCharge, activity: string): Purse | undefined {
+  const { user } = found.whole;
+  const payer = payerOfCharge(found);
+  if (measureCost(found) === 0 || (found.refund && !budgetOwnerOf(payer))) return undefined;
+  const purse = accounting.query({ name: "payer-under", user, purse: payer, activity });
+  return purse && payingAccount(user, purse) !== payingAccount(user, payer) ? purse : undefined;
+}
+
+/** Moves all of a job's charges to an activity. A repeat finds them there, and moves nothing. */
+async function bookActivityMove(
+  core: Core,
+  ending: JobRow,
+  { activity, reason }: { readonly activity: string; readonly reason?: string },
+  by: Actor,
+): Promise<Refusal | undefined> {
+  const { accounting } = core;
+  const moveAlone = ({ id, charge }: Pick<JobCharge, "id" | "charge">) =>
+    accounting.execute({
+      name: "move-to-activity",
+      by,
+      job: ending.job,
+      reservation: id,
+      activity,
+      ...defined({ order: orderOfCharge(charge) }),
+    });
+  const moveWithMoney = async (found: JobCharge, purse: Purse) => {
+    if (accounting.query({ name: "every-box-updated" }))
+      return bookMove(core, found, { purse, activity, ...defined({ reason }) }, by);
+    // The previous release moves a job to an activity only by naming its budget.
+    return isActivityBudget(purse) && !found.refund
+      ? bookMove(core, found, { purse, ...defined({ reason }) }, by)
+      : refuse("upgrade-under-way");
+  };
+  const charges = chargesOfJob(core, ending);
+  for (const found of charges.length > 0 ? charges : [undefined]) {
+    const purse = found && findNewPayer(core, found, activity);
+    const outcome = await (found && purse
+      ? moveWithMoney(found, purse)
+      : moveAlone(found ?? { id: chargeIdOf(ending) }));
+    if (isRefusal(outcome))
+      return outcome.refused === "command-conflict" ? refuse("charge-not-movable", { gone: 1 }) : outcome;
+  }
+  return undefined;
+}
+
+/** Rehearses a move to an activity, and says who would pay how much, and in which month it would count. */
+export async function tryActivityMove(
+  core: Core,
+  job: JobId,
+  activity: string,
+  by: Actor,
+): Promise<PlannedMove | Refusal> {
+  const ending = core.books.endedJob(job);
+  if (!ending) return refuse("job-not-possible");
+  const refusal = await bookActivityMove(rehearse(core), ending, { activity }, by);
+  if (refusal) return refusal;
+  const charges = chargesOfJob(core, ending);
+  const monthAt = (at: number): string => dateAt(at, core.zone).slice(0, 7);
+  const [lastClosed = ""] = core.accounting.query({ name: "closed-months" });
+  const isLate = monthAt(ending.at) <= lastClosed;
+  return {
+    amount: sumBy(charges, measureCost),
+    month: monthAt(isLate ? core.clock.now() : ending.at),
+    ...(isLate ? { late: true } : {}),
+    ...defined({ purse: charges[0] && findNewPayer(core, charges[0], activity) }),
+  };
+}
+
+async function moveToActivity(
+  core: Core,
+  job: JobId,
+  body: { readonly activity: string; readonly reason?: string },
+  by: Actor,
+): Promise<MovedChargeView | Refusal> {
+  await core.catchUp();
+  const ending = core.books.endedJob(job);
+  if (!ending) return refuse("job-not-possible");
+  const [before] = chargesOfJob(core, ending);
+  const refusal = await bookActivityMove(core, ending, body, by);
+  if (refusal) return refusal;
+  await core.catchUp();
+  const [after] = chargesOfJob(core, ending);
+  const purse = payerOfCharge(after ?? { ending });
+  const moved = after?.id === before?.id ? undefined : describeMove(core, after, purse);
+  return (
+    moved ?? { charge: after?.id ?? chargeIdOf(ending), from: purse, purse, givenBack: zero, charged: zero }
+  );
+}
 
 /** Rehearses the move of a job's first charge that is not refunded. */
 export async function tryMove(core: Core, job: JobId, purse: Purse, by: Actor): Promise<object | Refusal> {
   const ending = core.books.endedJob(job);
   const found = ending && chargesOfJob(core, ending).find(({ refund }) => !refund);
-  return found
-    ? bookMove(rehearse(core), found, { purse, reason: "preview" }, by)
-    : refuse("charge-not-movable");
+  return found ? bookMove(rehearse(core), found, { purse }, by) : refuse("charge-not-movable");
+}
+
+/** `activity:NAME` names the activity itself if that has no budget. */
+function findActivityWithoutBudget({ accounting }: Core, { purse, login }: MoveBody): string | undefined {
+  const owner = login === undefined ? budgetOwnerOf(purse) : undefined;
+  return owner?.kind === "activity" && !accounting.query({ name: "budget", owner }) ? owner.name : undefined;
 }
 
 /** A request for a move that was already made gets the same answer, and moves nothing. */
@@ -86,18 +216,24 @@ export async function moveCharge(
   job: JobId,
   { body, by }: { readonly body: MoveBody; readonly by: Actor },
 ): Promise<MovedChargeView | Refusal> {
+  const { purse, reason } = body;
+  if (body.activity !== undefined && (purse ?? body.login) !== undefined)
+    return badInput("activity", "alone", { name: purse ? "purse" : "login" });
+  const activity = body.activity ?? findActivityWithoutBudget(core, body);
+  if (activity !== undefined) return moveToActivity(core, job, { activity, ...defined({ reason }) }, by);
+  if (purse === undefined) return badInput("purse", "missing");
   const found = findMoving(core, job, body);
   if (isRefusal(found)) return found;
   const { user } = found.whole;
   const own = [user, core.accounting.query({ name: "user", id: user })?.joinedTo];
   const describe = (id: string): MovedChargeView | undefined => {
     const moved = findCharge(core, job, id);
-    return moved && own.includes(moved.whole.user) ? describeMove(core, moved, body.purse) : undefined;
+    return moved && own.includes(moved.whole.user) ? describeMove(core, moved, purse) : undefined;
   };
   const findResult = (): MovedChargeView | undefined => describe(movedChargeId(found.id));
   const made = findResult() ?? (body.charge === undefined ? describe(found.id) : undefined);
   if (made) return made;
-  const outcome = await bookMove(core, found, body, by);
+  const outcome = await bookMove(core, found, { purse, ...defined({ reason }) }, by);
   if (isRefusal(outcome) && outcome.refused !== "command-conflict") return outcome;
   await core.catchUp();
   return findResult() ?? refuse("charge-not-movable", { gone: 1 });

@@ -7,7 +7,13 @@ import { type JobId, type ReservationId, refundCommandId, rowId } from "#domain/
 import { isGrantExpired, splitRefundToGrants, sumOfGrants } from "#domain/money/grant.ts";
 import type { Actor, JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import { isOwnerless, listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
+import {
+  defaultMoveReason,
+  isOwnerless,
+  listPriceOfCharge,
+  movedChargeId,
+  payerOfCharge,
+} from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   chargeIdOf,
@@ -77,25 +83,22 @@ export function chargesOfJob(context: Pick<Core, "books">, ending: JobRow): read
 
 /** Returns a job's row with the payer and the amounts that it has now. What is in suspense is not charged. */
 export function withCurrentPayer(context: Pick<Core, "books">, ending: JobRow): JobRow {
-  if (!isOwnerless(ending) && refundRowOf(context, chargeIdOf(ending))?.movedTo === undefined) {
-    if (
-      !context.books
-        .chargesOfJob(ending.job)
-        .some(({ suspense, corrects }) => suspense ?? corrects === ending.id)
-    )
-      return ending;
+  const charges = context.books.chargesOfJob(ending.job);
+  const moved = movedChargeId(chargeIdOf(ending));
+  if (!charges.some(({ reservation }) => reservation === moved)) {
+    if (!charges.some(({ suspense, corrects }) => suspense ?? corrects === ending.id)) return ending;
     return { ...ending, charged: money(sumBy(chargesOfJob(context, ending), ({ whole }) => whole.paid)) };
   }
   const [{ charge, whole } = {}] = chargesOfJob(context, ending);
   if (!charge || !whole) return ending;
   const { purse: _purse, price: _price, offered: _offered, ...kept } = ending;
-  const { user, login, purse, activity, counted } = charge;
+  const { user, login, purse, price, counted } = charge;
   const owner = isOwnerless(ending) ? { user, login } : {};
   return {
     ...kept,
     ...owner,
     charged: whole.paid,
-    ...defined({ purse, activity, offered: counted?.offered }),
+    ...defined({ purse, price, offered: counted?.offered }),
   };
 }
 
@@ -146,7 +149,7 @@ export function summarizeJobMoney(
       : {}),
     ...(open ? { refundablePages: refundablePagesOf(open) } : {}),
     ...(open && amount > 0 ? { movable: { charge: open.id, purse: payerOfCharge(open), amount } } : {}),
-    ...(movedFrom ? { moved: { from: movedFrom, reason } } : {}),
+    ...(movedFrom ? { moved: { from: movedFrom, reason: reason === defaultMoveReason ? "" : reason } } : {}),
   };
 }
 

@@ -15,7 +15,7 @@ import { vatRuleRoutes } from "./routes/vat-rule.ts";
 
 export { creditParts, lastDay } from "./routes/grants.ts";
 export { statementRow, verification } from "./routes/ledger.ts";
-export { jobMoney, movedCharge } from "./routes/refunds.ts";
+export { jobMoney, movedCharge, plannedMove } from "./routes/refunds.ts";
 
 export const routes = {
   ...bookMistakeRoutes,

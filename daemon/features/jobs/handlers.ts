@@ -16,6 +16,7 @@ import {
   planRefund,
   refundJob,
   toStatementRows,
+  tryActivityMove,
   tryMove,
 } from "#features/credit/index.ts";
 import { withUser } from "#http/find-user.ts";
@@ -142,10 +143,14 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/jobs/{job}": async (context, { params, query, language, by }) => {
     const job = await describeJob(context, params.job, language, query.printer);
-    if (isRefusal(job) || query.payer === undefined) return job;
+    const { payer, activity } = query;
+    if (isRefusal(job) || (payer ?? activity) === undefined) return job;
     const id = resolveEndedJobId(context, params.job);
-    const tried = isRefusal(id) ? id : await tryMove(context, id, query.payer, by);
-    return { ...job, ...toRefusalField(context, tried, language) };
+    const refuseWith = (tried: unknown) => ({ ...job, ...toRefusalField(context, tried, language) });
+    if (isRefusal(id)) return refuseWith(id);
+    if (payer !== undefined) return refuseWith(await tryMove(context, id, payer, by));
+    const move = await tryActivityMove(context, id, activity ?? "", by);
+    return isRefusal(move) ? refuseWith(move) : { ...job, move };
   },
 
   "PUT /api/v1/jobs/{job}/refund": {

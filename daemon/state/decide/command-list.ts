@@ -52,6 +52,7 @@ import { type PrintApprovalCommands, printApprovalCommands } from "./limits/prin
 import { type QuotaCommands, quotaCommands } from "./limits/quotas.ts";
 import { type RightCommands, rightCommands } from "./limits/rights.ts";
 import { type RuleCommands, ruleCommands } from "./limits/rights-and-print-rules.ts";
+import { type ActivityMoveCommands, activityMoveCommands } from "./money/activity-move.ts";
 import { type BookCorrectionCommands, bookCorrectionCommands } from "./money/book-corrections.ts";
 import { type BookkeepingCommands, bookkeepingCommands } from "./money/bookkeeping.ts";
 import { type ChargeMoveCommands, chargeMoveCommands } from "./money/charge-move.ts";
@@ -131,6 +132,7 @@ export interface AllCommands
     QuotaCommands,
     BudgetCommands,
     ChargeMoveCommands,
+    ActivityMoveCommands,
     MonthClosingCommands,
     BudgetMemberCommands,
     BudgetOpeningCommands,
@@ -226,6 +228,7 @@ const commands: CommandTable<AllCommands> = {
   ...quotaCommands,
   ...budgetCommands,
   ...chargeMoveCommands,
+  ...activityMoveCommands,
   ...monthClosingCommands,
   ...budgetMemberCommands,
   ...budgetOpeningCommands,

@@ -17,12 +17,14 @@ import {
 } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { contraAccountOf } from "#domain/money/movement.ts";
+import { chargeIdOf } from "#domain/money/refund-amount.ts";
 import { noAmounts, type TillState } from "#domain/money/till.ts";
 import type { LatePageCommands } from "#state/decide/jobs/late-pages.ts";
 import type { BudgetMemberCommands } from "#state/decide/limits/budget-members.ts";
 import type { BudgetOpeningCommands } from "#state/decide/limits/budget-opening.ts";
 import type { BudgetCommands } from "#state/decide/limits/budgets.ts";
 import type { PayerCommands } from "#state/decide/limits/payers.ts";
+import type { ActivityMoveCommands } from "#state/decide/money/activity-move.ts";
 import type { BookCorrectionCommands } from "#state/decide/money/book-corrections.ts";
 import type { BookkeepingCommands } from "#state/decide/money/bookkeeping.ts";
 import type { ChargeMoveCommands } from "#state/decide/money/charge-move.ts";
@@ -58,6 +60,7 @@ type MoneyCommands = CreditCommands &
   HeldPaymentCommands &
   SuspenseCommands &
   ChargeMoveCommands &
+  ActivityMoveCommands &
   MonthClosingCommands &
   BudgetMemberCommands &
   BudgetOpeningCommands &
@@ -260,6 +263,10 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     plan: { amount: money(100 + n), span: "month", zone: "UTC" },
   }),
   adjust: (_, n) => ({ by, id: `a${n}` as CommandId, user: amelie, amount: money(-100), reason: "mistake" }),
+  "move-to-activity": (world) => {
+    const ended = world.rows.findLast((row) => row.kind === "job") ?? { job: j1 };
+    return { by, job: ended.job, reservation: chargeIdOf(ended), activity: "" };
+  },
   "move-charge": (world) => {
     const charge = world.rows.findLast((row) => row.kind === "charge");
     const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as ReservationId);

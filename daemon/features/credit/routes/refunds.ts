@@ -38,6 +38,16 @@ export const jobMoney = z.object({
 });
 export type JobMoney = z.output<typeof jobMoney>;
 
+export const plannedMove = z.object({
+  amount: moneyOut.describe(
+    "What leaves one activity and joins the other: the job's cost, less its refunds.",
+  ),
+  month: z.string().describe("The month in which the move counts, as YYYY-MM."),
+  late: z.literal(true).exactOptional().describe("The job's own month is closed, so the move counts today."),
+  purse: purse.exactOptional().describe("The new payer, if the payer changes."),
+});
+export type PlannedMove = z.output<typeof plannedMove>;
+
 export const movedCharge = z.object({
   charge: z.string().describe("The id of the new charge."),
   from: purse,

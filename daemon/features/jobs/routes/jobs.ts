@@ -9,7 +9,7 @@ import { maxEffectLength } from "#domain/limits/rule-effect.ts";
 import { jobEnds } from "#domain/money/ledger.ts";
 import { copierServices } from "#domain/printers/copier.ts";
 import { savingCauses, savingFilters } from "#domain/reports/saving.ts";
-import { jobMoney, movedCharge } from "#features/credit/routes.ts";
+import { jobMoney, movedCharge, plannedMove } from "#features/credit/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
@@ -247,6 +247,7 @@ export const shownEffect = z
     "The token for what the print rules do to the job (`effect`), as it was when the user was shown the printer, or `none`. The request to release the job is refused if the rules now have a different effect.",
   );
 
+const movedActivity = z.string().max(256).exactOptional();
 const attributeFilter = z.string().trim().max(maxTextLength).exactOptional();
 const params = z.object({ job: jobRef });
 
@@ -299,11 +300,16 @@ export const jobRoutes = defineRoutes("jobs", {
     },
     permission: "jobs.see",
     params,
-    query: z.strictObject({ printer: printerName.exactOptional(), payer: purse.exactOptional() }),
+    query: z.strictObject({
+      printer: printerName.exactOptional(),
+      payer: purse.exactOptional(),
+      activity: movedActivity.describe("Tries the move of an ended job to this activity, without making it."),
+    }),
     answer: jobView.extend({
       places: z.array(jobPlace).exactOptional().describe("The printers on which the job could be printed."),
       order: z.string().exactOptional().describe("The print room order that this job belongs to."),
       refusal: z.string().exactOptional(),
+      move: plannedMove.exactOptional(),
       ...jobMoney.shape,
     }),
   },
@@ -351,8 +357,8 @@ export const jobRoutes = defineRoutes("jobs", {
   },
   "PUT /api/v1/jobs/{job}/payer": {
     summary: {
-      en: "Move a finished job's charge to another payer, as a refund and a new charge. Repeating the request has no effect",
-      fr: "Réimputer le débit d'une impression finie à un autre payeur : un remboursement et un débit. La même demande répétée ne réimpute rien de plus",
+      en: "Move a finished job to another activity or payer. A new payer gets a new charge, and the former one a refund. Repeating the request has no effect",
+      fr: "Déplacer une impression finie vers une autre activité ou un autre payeur. Un nouveau payeur est débité, et l'ancien remboursé. La même demande répétée ne déplace rien de plus",
     },
     permission: "money.refund",
     reauthentication: "large-amounts",
@@ -360,7 +366,12 @@ export const jobRoutes = defineRoutes("jobs", {
     repeat: "runs-again",
     params,
     body: z.strictObject({
-      purse: purse.describe("The credit of the job's owner, or a budget of which they are a member."),
+      purse: purse
+        .exactOptional()
+        .describe("The credit of the job's owner, or a budget of which they are a member."),
+      activity: movedActivity.describe(
+        "In place of `purse`: any activity, or an empty text for none. The payer follows from it.",
+      ),
       login: login
         .exactOptional()
         .describe("For copies that were charged to nobody: the person who made them."),
@@ -371,7 +382,7 @@ export const jobRoutes = defineRoutes("jobs", {
         .describe(
           "Which charge to move. Defaults to the first. With it, a late repeat cannot undo a later move.",
         ),
-      reason: text,
+      reason: text.exactOptional(),
     }),
     answer: movedCharge,
   },

@@ -67,6 +67,11 @@ function formatRight(part: string, language: Language): string {
 
 function describeDetail(row: AuditRow, reader: ValueReader): string[] {
   const { language } = reader;
+  if (row.move) {
+    const none = say(language, "audit.empty");
+    const values = { before: row.move.from ?? none, after: row.move.activity || none };
+    return [say(language, "audit.change", { field: say(language, "rule.activity"), ...values })];
+  }
   if (!row.detail) return [];
   const parts = row.detail.split(", ");
   switch (findActEntry(row)?.detail) {

@@ -63,6 +63,7 @@ export const auditActs = {
   "audit.act.regular grant removed": "{by} ended the regular credit of the group {subject}.",
   "audit.act.transfers allowed": "{by} allowed people to give each other credit.",
   "audit.act.transfers forbidden": "{by} stopped people from giving each other credit.",
+  "audit.act.job moved to an activity": "{by} changed the activity of job {subject}.",
   "audit.act.charge approved": "{by} approved the charge for job {subject}.",
   "audit.act.refund refused": "{by} refused a refund to {subject}.",
   "audit.act.entry lost": "{by} booked an entry for {subject} that the ledger does not have.",

@@ -64,6 +64,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.regular grant removed": "{by} a arrêté le crédit régulier du groupe {subject}.",
   "audit.act.transfers allowed": "{by} a autorisé les dons de crédit entre personnes.",
   "audit.act.transfers forbidden": "{by} a interdit les dons de crédit entre personnes.",
+  "audit.act.job moved to an activity": "{by} a changé l'activité de l'impression {subject}.",
   "audit.act.charge approved": "{by} a validé le débit de l'impression {subject}.",
   "audit.act.refund refused": "{by} a refusé un remboursement à {subject}.",
   "audit.act.entry lost": "{by} a passé pour {subject} une écriture qui manque aux comptes.",

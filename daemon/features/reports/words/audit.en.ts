@@ -41,6 +41,7 @@ export const audit = {
   "because.import undone": "import undone",
   "because.joined": "accounts joined",
   "because.left": "left",
+  "because.moved": "job moved",
   "because.never answered": "never answered",
   "because.older copy": "older copy",
   "because.opened with its password": "opened with its password",

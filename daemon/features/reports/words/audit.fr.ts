@@ -43,6 +43,7 @@ export const audit: Translation<typeof english> = {
   "because.import undone": "import annulé",
   "because.joined": "comptes fusionnés",
   "because.left": "départ",
+  "because.moved": "impression déplacée",
   "because.never answered": "resté sans réponse",
   "because.older copy": "copie plus ancienne",
   "because.opened with its password": "ouvert avec son mot de passe",

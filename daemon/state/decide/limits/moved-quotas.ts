@@ -21,13 +21,13 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { type AfterRecall, secureOffer } from "./offered-pages.ts";
 import { buildAttribution, countUnreservedQuotaUse, isSameOwner } from "./quota-counts.ts";
 
-/** Replaces the quota of the job's activity by that of another one. `at` is the time of the job. */
+/** Replaces the quota of the job's activity by that of another one, or of none (""). `at` is the time of the job. */
 export function withQuotaOfActivity(
   view: View,
   quotas: readonly CountedQuota[],
   { user, activity, at }: { readonly user: User; readonly activity: string; readonly at: number },
 ): readonly CountedQuota[] {
-  const ofActivity = (buildAttribution(view, user, activity).quotas ?? [])
+  const ofActivity = (buildAttribution(view, user, activity || undefined).quotas ?? [])
     .filter(({ owner }) => owner.kind === "activity")
     .map((quota) => ({ ...quota, day: dateAt(at, zoneOfOwner(view, quota.owner)) }));
   return [...quotas.filter(({ owner }) => owner.kind !== "activity"), ...ofActivity];

@@ -32,6 +32,8 @@ import {
   movedChargeId,
   ownMoneyDue,
   payerOfCharge,
+  restMoveCommandId,
+  withoutRefund,
 } from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
@@ -41,13 +43,15 @@ import {
 } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
 import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
+import { findPayerUnder } from "#state/money/moved-payer.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
 import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { copierNamed, priceCopies } from "#state/prices/copy-pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { findOperator, hasPermissionSomewhere } from "../access/limited-operators.ts";
+import { findOperator, hasPermissionSomewhere, mayGivePurse } from "../access/limited-operators.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
@@ -56,13 +60,18 @@ import type { AfterRecall } from "../limits/offered-pages.ts";
 import { buildAttribution } from "../limits/quota-counts.ts";
 import { isSameMovement } from "../repeated-commands.ts";
 import { findHeir } from "../users.ts";
+import { checkActivityExists } from "./activity-move.ts";
 import { bookCharge } from "./charge.ts";
 import { checkShare, openPurse } from "./holds.ts";
-import { approveCharge, bookRefund, countedUseOf, findChargeRows } from "./refund.ts";
+import { approveCharge, bookRefund, countedUseOf, findChargeRows, findRefundRow } from "./refund.ts";
 import { findMoneyRow } from "./rows.ts";
 
 export interface ChargeMoveCommands {
-  /** Has the command id of the charge's refund, so that a charge is either refunded or moved, and only once. */
+  /**
+   * Has the command id of the charge's refund, so that a charge is either refunded or moved, and only once. What a
+   * refund has left to a budget moves under `restMoveCommandId`. With `activity` ("" for none), the job goes to that
+   * activity, and `purse` must be the one that `findPayerUnder` names.
+   */
   "move-charge": {
     input: {
       user: UserId;
@@ -70,6 +79,7 @@ export interface ChargeMoveCommands {
       purse: Purse;
       reason: string;
       order?: OrderId;
+      activity?: string;
     } & AfterRecall;
     answer: object;
   };
@@ -119,6 +129,7 @@ const isSamePayer = (user: UserId, a: Purse, b: Purse): boolean =>
 const isFirstCharge = ({ job, rows }: Source): boolean => isOwnerless(job) && !rows.charge;
 
 function moveCharge(command: Command, view: View): object | Refusal {
+  if (command.activity !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const source = findSource(command, view);
   if (isRefusal(source)) return source;
   const target = planTarget(command, view, source);
@@ -157,17 +168,32 @@ function findSource(command: Command, view: View): Source | Refusal {
   const { rows, lines } = own;
   const whole = refundableOf(rows);
   const job = findJobEndRow(view, jobOfCharge(reservation));
-  if (!job || whole?.user !== command.user || id !== refundCommandId(reservation))
-    return refuse("job-not-possible");
+  const refund = findRefundBeforeMove(command, view);
+  const expectedId = refund ? restMoveCommandId(reservation) : refundCommandId(reservation);
+  if (!job || whole?.user !== command.user || id !== expectedId) return refuse("job-not-possible");
   const charged = view.get(keys.user(whole.user));
   const user = findHeir(view, charged) ?? charged;
   if (!user || user.erasedAt !== undefined) return refuse("account-closed");
   const listed = listPriceOfCharge(rows, whole);
-  if (listed === 0) return refuse("charge-not-movable");
+  if (listed === 0 || (refund && refund.legs[0]?.amount === listed)) return refuse("charge-not-movable");
   const { use = noUse, offered, quotas = [] } = countedUseOf(view, rows) ?? {};
   const counted = { use: { ...use, amount: use.amount || listed }, ...toOfferedField(offered), quotas };
   const history = listMovedCharges(rows.charge, (row) => findMoneyRow(view, row));
-  return { user, rows, history, whole, job, listed, lines, counted };
+  if (!refund) return { user, rows, history, whole, job, listed, lines, counted };
+  const rest = withoutRefund(rows, { whole, counted }, refund);
+  return { user, rows, history, job, ...rest, listed: rest.whole.paid, lines: [] };
+}
+
+/** Only a budget's money is given back in two steps. A person's has VAT and grants, which one refund has to divide. */
+function findRefundBeforeMove({ reservation, activity }: Command, view: View): MoneyRow | undefined {
+  const refund = activity === undefined ? undefined : findRefundRow(view, reservation);
+  return refund?.movedTo === undefined && budgetOwnerOf(refund?.purse) ? refund : undefined;
+}
+
+/** A move to an activity charges its budget for anybody, if the operator could let that person charge it. */
+function mayChargeForAnybody(view: View, { by, purse, activity }: Command): boolean {
+  const operator = activity === undefined ? undefined : findOperator(view, by);
+  return operator === "unlimited" || (operator !== undefined && mayGivePurse(view, operator, purse));
 }
 
 /** Prices and counts nobody's pages as if the person had made them on that day, at the establishment's expense. */
@@ -199,21 +225,31 @@ function judgeAsOwn(command: Command, view: View, job: JobRow): Pick<Source, "ro
   });
 }
 
-/** A budget must have the person as a member. An operator may charge credit where the person may not choose it. */
-function checkPayer(view: View, { user, rows }: Source, purse: Purse): Purse | Refusal {
-  if (purse === "establishment") return refuse("charge-not-movable", { establishment: 1 });
+/**
+ * A budget must have the person as a member, unless the job is moved to its activity. An operator may charge credit
+ * where the person may not choose it.
+ */
+function checkPayer(view: View, { user, rows }: Source, command: Command): Purse | Refusal {
+  const { purse, activity } = command;
+  if (activity !== undefined) {
+    const unknown = checkActivityExists(view, activity, user);
+    if (unknown) return unknown;
+    if (purse !== findPayerUnder(view, user, payerOfCharge(rows), activity))
+      return refuse("charge-not-movable", { gone: 1 });
+  } else if (purse === "establishment") return refuse("charge-not-movable", { establishment: 1 });
   if (isSamePayer(user.id, purse, payerOfCharge(rows))) return refuse("charge-not-movable", { same: 1 });
   const owner = budgetOwnerOf(purse);
-  if (!owner) return user.closed ? refuse("account-closed") : purse;
+  if (!owner) return user.closed && purse === "credit" ? refuse("account-closed") : purse;
   const budget = budgetOf(view, owner);
-  return budget && isBudgetMember(view, user, owner)
+  const mayCharge = isBudgetMember(view, user, owner) || mayChargeForAnybody(view, command);
+  return budget && mayCharge
     ? toBudgetName(budget.owner)
     : refuse("purse-not-allowed", { name: titleOfBudget(view, owner) });
 }
 
 function planTarget(command: Command, view: View, source: Source): Target | Refusal {
   const { user, rows, whole, job, listed, lines, counted } = source;
-  const purse = checkPayer(view, source, command.purse);
+  const purse = checkPayer(view, source, command);
   if (isRefusal(purse)) return purse;
   const former = unitsOfCharge(rows).activity;
   const owner = budgetOwnerOf(purse);
@@ -225,24 +261,25 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
   const beyond =
     owner && account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
   if (beyond) return addFacts(beyond, { payer: titleOfBudget(view, owner) });
-  const activity = owner?.kind === "activity" ? owner.name : former;
+  const activity = (command.activity ?? (owner?.kind === "activity" ? owner.name : former)) || undefined;
   const ofUnits =
-    activity === undefined || activity === former
+    activity === former
       ? counted.quotas
-      : withQuotaOfActivity(view, counted.quotas, { user, activity, at: job.at });
+      : withQuotaOfActivity(view, counted.quotas, { user, activity: activity ?? "", at: job.at });
   const quotas = withShareOf(view, ofUnits, user, purse);
   const sides = { ...whole, sheets, service, total: listed, lines };
   const paidBefore = source.history.findLast((charge) => ownPartOf(charge) > 0);
   const atMost = paidBefore && ((paidBefore.counted ?? job.counted)?.offered ?? noUse);
-  const offered = owner
-    ? { use: noUse, tally: [] }
-    : offerMovedPages(view, {
-        user,
-        activity,
-        quotas,
-        sides,
-        ...defined({ recalled: command.recalled, atMost }),
-      });
+  const offered =
+    purse !== "credit"
+      ? { use: noUse, tally: [] }
+      : offerMovedPages(view, {
+          user,
+          activity,
+          quotas,
+          sides,
+          ...defined({ recalled: command.recalled, atMost }),
+        });
   if (isRefusal(offered)) return offered;
   return { purse, activity, offered, counted: { use: counted.use, ...toOfferedField(offered.use), quotas } };
 }
@@ -250,13 +287,17 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
 function chargeTarget(command: Command, view: View, source: Source, target: Target): Refusal | undefined {
   const { user, rows, history, whole, job, listed, lines: listedLines } = source;
   const { purse, activity, offered, counted } = target;
-  const { total, lines } = deductOffered({ total: listed, lines: listedLines }, offered);
-  const before = openPurse(view, user, purse);
-  const funds = readPurse(view, user.id, purse);
+  // The establishment has no account. Its charge takes nothing from the person's, and records the price.
+  const isFree = purse === "establishment";
+  const { total, lines } = isFree
+    ? { total: zero, lines: [] }
+    : deductOffered({ total: listed, lines: listedLines }, offered);
+  const before = openPurse(view, user, isFree ? "credit" : purse);
+  const funds = readPurse(view, user.id, isFree ? "credit" : purse);
   if (!before || !funds) return refuse("account-closed");
   // As at the copier, copies beyond a person's credit become a debt.
   const mayOwe = isFirstCharge(source) && purse === "credit";
-  if (checkSpendable(funds.payable, total)) {
+  if (!isFree && checkSpendable(funds.payable, total)) {
     const shortfall = refuseShortfall(view, { user, purse, account: funds.payable, total });
     if (!mayOwe || shortfall.with?.lent) return shortfall;
   }
@@ -285,6 +326,7 @@ function chargeTarget(command: Command, view: View, source: Source, target: Targ
       ...defined({ corrects: (rows.charge ?? rows.ending)?.id }),
       reason: command.reason,
       movedFrom: payerOfCharge(rows),
+      ...(isFree ? { price: listed } : {}),
       standalone: true,
       pages: whole.pages,
       colorPages: whole.colorPages,

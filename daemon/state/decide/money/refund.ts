@@ -34,8 +34,9 @@ import {
   sumOfGrants,
   withGrants,
 } from "#domain/money/grant.ts";
-import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import { type AuditRow, type JobRow, type MoneyRow, type Row, withActivity } from "#domain/money/ledger.ts";
 import { type Money, zero } from "#domain/money/money.ts";
+import { activityMoveId } from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   chargeIdOf,
@@ -61,7 +62,7 @@ import { isSameMovement } from "../repeated-commands.ts";
 import { settlementActionId } from "./charge.ts";
 import { type MovementRequest, moveCredit } from "./movement.ts";
 import { answerRefundRequest } from "./refund-answer.ts";
-import { findMoneyRow } from "./rows.ts";
+import { findMoneyRow, findRow } from "./rows.ts";
 import { findCorrectedVat, taxRefund, toPaidPart } from "./vat.ts";
 
 export interface RefundCommands {
@@ -230,7 +231,23 @@ export function approveCharge(
   return done;
 }
 
-/** Finds a charge's rows, in the ledger or among the rows still waiting to be copied there. */
+export const findRefundRow = (view: View, charge: ReservationId): MoneyRow | undefined =>
+  findMoneyRow(view, rowId(refundCommandId(charge), 0));
+
+/** Lists the moves of a charge to other activities, oldest first. */
+export function listActivityMoves(view: View, charge: ReservationId): NonNullable<AuditRow["move"]>[] {
+  const moves: NonNullable<AuditRow["move"]>[] = [];
+  for (;;) {
+    const row = findRow(view, rowId(activityMoveId(charge, moves.length + 1), 0));
+    if (row?.kind !== "audit" || !row.move) return moves;
+    moves.push(row.move);
+  }
+}
+
+/**
+ * Finds a charge's rows, in the ledger or among the rows still waiting to be copied there. They have the activity
+ * and the quotas that the last move gave them.
+ */
 export function findChargeRows(
   view: View,
   { reservation, order }: Pick<Command<"refund">, "reservation" | "order">,
@@ -244,9 +261,12 @@ export function findChargeRows(
   // the reservation made when the order was printed. If there was no reservation, it is the job's id.
   if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
     return {};
+  const move = listActivityMoves(view, reservation).at(-1);
+  const withMove = <T extends JobRow | MoneyRow>(row: T): T =>
+    move ? { ...withActivity(row, move.activity), ...defined({ counted: move.counted }) } : row;
   return defined({
-    charge: charge && withCorrections(view, charge),
-    ending: ending && chargeIdOf(ending) === reservation ? ending : undefined,
+    charge: charge && withMove(withCorrections(view, charge)),
+    ending: ending && chargeIdOf(ending) === reservation ? withMove(ending) : undefined,
   });
 }
 

@@ -35,6 +35,7 @@ import {
   titleOfBudget,
   unitOfBudget,
 } from "#state/money/budgets.ts";
+import { findPayerUnder } from "#state/money/moved-payer.ts";
 import { listOpenBudgets, type OpenBudgets } from "#state/money/open-budgets.ts";
 import {
   activityOfChoice,
@@ -98,6 +99,8 @@ export interface BudgetQueries {
         }
       | undefined;
   };
+  /** Who pays for a user's job that `purse` has paid, once it is moved to an activity. */
+  "payer-under": { input: { user: UserId; purse: Purse; activity: string }; answer: Purse | undefined };
   /** What a purse can pay for a user's job. Without `purse`, that is the user's credit. */
   purse: { input: { user: UserId; purse?: Purse | undefined }; answer: PurseStanding | undefined };
 }
@@ -162,6 +165,13 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
     },
   },
   purses: { answer: listPurses, scope: ifUserInScope(undefined) },
+  "payer-under": {
+    answer: (state, { user: id, purse, activity }) => {
+      const user = state.get(keys.user(state.get(keys.user(id))?.joinedTo ?? id));
+      return user && findPayerUnder(state, user, purse, activity);
+    },
+    scope: ifUserInScope(undefined),
+  },
   purse: {
     answer: (state, { user, purse = "credit" }) => describePurse(state, user, purse),
     scope: ifUserInScope(undefined),

@@ -365,6 +365,10 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { group: "staff", plan: { amount: money(100), span: "month", zone: "UTC" } },
   ],
   adjust: ["an administrator", { ...person, amount: money(100), reason: "error" }],
+  "move-to-activity": [
+    "an administrator",
+    { job: "j1" as JobId, reservation: "r" as ReservationId, activity: "" },
+  ],
   "move-charge": [
     "an administrator",
     { ...person, reservation: "r" as ReservationId, purse: "credit", reason: "private" },

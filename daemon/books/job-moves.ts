@@ -1,0 +1,78 @@
+// Says under which activity an ended job stands after it was moved, and whose it is if it was nobody's. A job's rows
+// never change, so lists and reports read them through this file. Everything is derived from the rows of the moves.
+import { closingIdPrefix } from "#domain/money/closed-month.ts";
+import { type JobRow, withActivity } from "#domain/money/ledger.ts";
+import type { BooksFile } from "./ledger-database.ts";
+import { isJobMoneySql, isMoveSql, movedJobSql } from "./schema.ts";
+
+const activitySql = "nullif(coalesce(json ->> '$.move.activity', json ->> 'activity'), '')";
+
+/** SQL for a field of a moved charge, if it is the first charge of a job that was nobody's. */
+const buildOwnerSql = (field: "user" | "department"): string =>
+  `(SELECT nullif(row.json ->> '${field}', '') FROM row AS job
+    WHERE job.id = row.json ->> 'corrects' AND +job.kind = 'job' AND job.json ->> 'user' IS NULL)`;
+
+/** SQL table of all moves, each with what held before it. `nth` counts the moves of one job from 1. */
+const movesSql = `(SELECT seq, at, job, activity, row_number() OVER through AS nth, lag(activity) OVER through AS formerActivity,
+    max(user) OVER through AS user, max(user) OVER earlier AS formerUser,
+    max(department) OVER through AS department, max(department) OVER earlier AS formerDepartment
+  FROM (SELECT seq, at, ${movedJobSql} AS job, ${activitySql} AS activity,
+      ${buildOwnerSql("user")} AS user, ${buildOwnerSql("department")} AS department FROM row WHERE ${isMoveSql})
+  WINDOW through AS (PARTITION BY job ORDER BY seq), earlier AS (through ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING))`;
+
+/**
+ * SQL table with two lines for each move of a job and each of that job's rows (`rowSeq`): its end, its refunds and its
+ * separate charges. The line with `sign` -1 takes the row from where it stood, and that with 1 puts it where it goes.
+ * Both count from ledger row `seq` on. They bear the row's own date, unless its month was closed before the move: then
+ * they are `late`, and bear the date of the move. Read the activity with {@link buildMovedActivitySql}.
+ */
+export const movedRowsSql = `(WITH
+  closing AS MATERIALIZED (SELECT seq, json ->> '$.closing.to' AS until FROM row
+    WHERE id > '${closingIdPrefix}' AND id < '${closingIdPrefix}~'),
+  move AS MATERIALIZED ${movesSql},
+  pair AS (SELECT *, rowSeq < seq AND EXISTS (SELECT 1 FROM closing WHERE closing.seq < own.seq AND until > rowAt) AS late
+    FROM (SELECT move.*, row.seq AS rowSeq, row.at AS rowAt FROM move CROSS JOIN row ON row.id = 'job.' || move.job || '/0'
+      UNION ALL SELECT move.*, row.seq, row.at FROM move CROSS JOIN row ON json_extract(json, '$.job') = move.job
+        WHERE ${isJobMoneySql}) AS own)
+  SELECT rowSeq, job, sign, late, max(rowSeq, seq) AS seq, iif(late, max(at, rowAt), rowAt) AS at,
+    sign < 0 AND nth = 1 AS isAsWritten, iif(sign < 0, formerActivity, activity) AS activity,
+    iif(sign < 0, formerUser, user) AS user, iif(sign < 0, formerDepartment, department) AS department
+  FROM pair CROSS JOIN (SELECT -1 AS sign UNION ALL SELECT 1))`;
+
+/** Builds the SQL for the activity of a line `moved` of {@link movedRowsSql}, given the one that its row names. */
+export const buildMovedActivitySql = (written: string): string =>
+  `iif(moved.isAsWritten, ${written}, moved.activity)`;
+
+/**
+ * Builds the SQL that selects the `seq` of the jobs that count under an activity or a department in a period, as a
+ * report counts them. Its parameters are the name, or "" for none, and the period's start and end; all three twice.
+ */
+export function buildJobsUnderSql(key: "activity" | "department"): string {
+  const moved =
+    key === "activity"
+      ? buildMovedActivitySql("job_report.activity")
+      : "coalesce(job_report.department, moved.department)";
+  return `SELECT seq FROM (
+      SELECT seq, 1 AS sign FROM job_report WHERE ${key} IS nullif(?, '') AND at >= ? AND at < ?
+      UNION ALL SELECT rowSeq, sign FROM ${movedRowsSql} AS moved CROSS JOIN job_report ON job_report.seq = rowSeq
+      WHERE ${moved} IS nullif(?, '') AND moved.at >= ? AND moved.at < ?)
+    GROUP BY seq HAVING sum(sign) > 0`;
+}
+
+/** Builds the SQL that selects the `seq` of the jobs that were nobody's, and were charged to one of `users` since. */
+export const buildNamedJobsSql = (users: string): string =>
+  `SELECT (SELECT job.seq FROM row AS job WHERE job.id = row.json ->> 'corrects') FROM row
+   WHERE ${isMoveSql} AND ${buildOwnerSql("user")} IN (${users})`;
+
+const buildLastMoveSql = (job: string): string =>
+  `SELECT ${activitySql} AS activity FROM row AS move WHERE ${isMoveSql} AND ${movedJobSql} = ${job} ORDER BY seq DESC LIMIT 1`;
+
+/** SQL for the activity under which the job `row` stands now. */
+export const currentActivitySql = `iif(row.json ->> 'job' IN (SELECT ${movedJobSql} FROM row WHERE ${isMoveSql}),
+  (${buildLastMoveSql("row.json ->> 'job'")}), row.json ->> 'activity')`;
+
+/** Returns a job's row with the activity under which the job stands now. */
+export function withCurrentActivity(books: BooksFile, row: JobRow): JobRow {
+  const move = books.guard(() => books.prepareOnce(buildLastMoveSql("?")).get(row.job));
+  return move ? withActivity(row, String(move["activity"] ?? "")) : row;
+}

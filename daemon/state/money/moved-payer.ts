@@ -1,0 +1,26 @@
+// Says who pays for an ended job once it is moved to another activity.
+import { budgetOwnerOf, type Purse, toBudgetName } from "#domain/limits/purse.ts";
+import type { User } from "#domain/people/user.ts";
+import type { KeyReader } from "../storage/transaction-view.ts";
+import { budgetOf } from "./budgets.ts";
+import { chargesNothing, findPresetPurse, listOwnPurses } from "./purse-choice.ts";
+
+export const isActivityBudget = (purse: Purse | undefined): boolean =>
+  budgetOwnerOf(purse)?.kind === "activity";
+
+/**
+ * The budget of the new activity takes the job over if it pays by default, or if the budget of another activity paid.
+ * Otherwise the payer stays, except that an activity's budget hands the job to whoever pays outside activities.
+ * `activity` is "" for none.
+ */
+export function findPayerUnder(view: KeyReader, user: User, payer: Purse, activity: string): Purse {
+  const budget =
+    activity === "" || chargesNothing(view)
+      ? undefined
+      : budgetOf(view, { kind: "activity", name: activity });
+  if (budget && (budget.pays || isActivityBudget(payer) || user.optionalActivities?.includes(activity)))
+    return toBudgetName(budget.owner);
+  if (!isActivityBudget(payer)) return payer;
+  const purses = [findPresetPurse(view, user, undefined).purse, ...listOwnPurses(view, user)];
+  return purses.find((purse) => !isActivityBudget(purse)) ?? "establishment";
+}
