@@ -55,7 +55,6 @@ test("moving a job's charge to a budget refunds the user and raises that budget'
   const { page, picture } = await consoleOn(`/admin/jobs/ended?open=${own}`);
   await page.getByRole("button", { name: say("fr", "move.open") }).click();
   const form = page.getByRole("form", { name: say("fr", "move.open") });
-  await form.getByLabel(say("fr", "admin.credit.reason")).fill("Pour le cours");
   await picture("charge-move");
   await form.getByRole("button", { name: /0,10/ }).click();
   await form.waitFor({ state: "detached" });

@@ -117,11 +117,10 @@ test("a closed accounting month has a numbered statement for each budget, and an
   await open(first, `/admin/jobs/ended?open=${own}`);
   await page.getByRole("button", { name: "Réimputer à un autre payeur" }).click();
   const form = page.getByRole("form", { name: "Réimputer à un autre payeur" });
-  await form.getByLabel("Motif").fill("pour la classe");
   await picture("charge-move");
   await assertAccessible();
   await form.getByRole("button", { name: /^Réimputer/ }).click();
-  await page.getByText(/Lettres.*réimputé.*pour la classe/).waitFor();
+  await page.getByText(/Lettres.*réimputé/).waitFor();
   await page.goto(new URL("/admin/reports/show/departments", first.ready.http).href);
   await page.getByText("Qui a payé").click();
   await page.getByRole("columnheader", { name: "Payé par les budgets" }).waitFor();

@@ -1,5 +1,4 @@
-// Moves the charge of a job to another payer, with a reason that is recorded in the ledger. For copies that were
-// nobody's, it first asks who made them.
+// Moves the charge of a job to another payer. For copies that were nobody's, it first asks who made them.
 import { Button, Radio } from "@mantine/core";
 import { useState } from "react";
 import type { JobMoney } from "#features/credit/routes/refunds.ts";
@@ -7,13 +6,13 @@ import type { JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import type { Body } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { Form, FormFoot, SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
-import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Move = Body<"PUT /api/v1/jobs/{job}/payer">;
 
@@ -23,10 +22,12 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   const { id, movable } = job;
   const isOwnerless = job.login === undefined && job.service !== undefined && !job.refundablePages;
   const [isOpen, setOpen] = useState(false);
-  const form = useFields({ chosen: null as string | null, reason: "", login: job.login });
-  const { chosen, reason, login = "" } = form.values;
+  const form = useFields({ chosen: null as string | null, typed: "", login: job.login });
+  const { chosen, typed, login = "" } = form.values;
   const { data } = useApi("GET /api/v1/users/{login}/purses", {
     params: { login },
+    query: typed === "" ? {} : { search: toSearch(typed) },
+    keepsPrevious: typed !== "",
     enabled: movable !== undefined && login !== "",
   });
   const move = useApiAction("PUT /api/v1/jobs/{job}/payer", (body: Move) => ({ params: { job: id }, body }), {
@@ -44,7 +45,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     query: { payer: purse ?? "credit" },
     enabled: isOpen && !isOwnerless && !move.isPending,
   });
-  if (!movable || !(data || isOwnerless) || purse === undefined) return null;
+  if (!movable || !(data || isOwnerless) || (purse === undefined && !isOpen)) return null;
   const title = say(isOwnerless ? "move.ownerless" : "move.open");
   if (!isOpen)
     return (
@@ -52,13 +53,13 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         {title}
       </Button>
     );
-  const isReady = data !== undefined && reason.trim() !== "" && !trial?.refusal;
+  const isReady = data !== undefined && purse !== undefined && !trial?.refusal;
   return (
     <Form
       action={move}
       isReady={isReady}
       onSubmit={() =>
-        isReady && move.mutate({ charge: movable.charge, purse, reason, ...(isOwnerless && { login }) })
+        isReady && move.mutate({ charge: movable.charge, purse, ...(isOwnerless && { login }) })
       }
       aria-label={title}
       gap="xs"
@@ -70,7 +71,10 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
           choose={form.set("login")}
         />
       )}
-      <Radio.Group {...labelled("move.payer")} value={purse} onChange={form.set("chosen")}>
+      {(data?.hasMore || typed !== "") && (
+        <SearchField placeholder={say("move.search")} {...form.bind("typed")} />
+      )}
+      <Radio.Group {...labelled("move.payer")} value={purse ?? null} onChange={form.set("chosen")}>
         {payers.map((each) => (
           <Radio
             key={each.purse}
@@ -82,7 +86,6 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
       </Radio.Group>
       <Hint>{say(isOwnerless ? "move.ownerless.hint" : "move.hint")}</Hint>
       {trial?.refusal && !move.error && <ErrorAlert>{trial.refusal}</ErrorAlert>}
-      <ReasonInput {...form.bind("reason")} disabled={move.isPending} />
       <FormFoot
         label={isOwnerless ? title : say("move.act", { amount: money(movable.amount) })}
         w="fit-content"

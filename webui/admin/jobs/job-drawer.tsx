@@ -22,9 +22,11 @@ import { lacksCount } from "#words/printing/rest.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
+import { useActivityLabel } from "../parts/inputs/activity-picker.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { accountUrl, boxUrl } from "../parts/urls.ts";
 import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
+import { ActivityMove } from "./activity-move.tsx";
 import { ChargeMove } from "./charge-move.tsx";
 import { useJobAction } from "./job-actions.tsx";
 import { ApproveChargeButton } from "./job-approval.tsx";
@@ -76,6 +78,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
   const { tone, word } = jobStateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const reason = job.sentence ?? explainJobState(words, job);
+  const activity = useActivityLabel(job.activity);
   const actor = job.by && nameActor(language, job);
   return (
     <Stack>
@@ -120,7 +123,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
           ],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
           [say("admin.job.watermark"), job.watermark],
-          [say("admin.job.activity"), job.activity],
+          [say("admin.job.activity"), job.activity && activity],
           [say("admin.job.named-activity"), job.namedActivity],
           [say("acts.job.file"), job.title || undefined],
           [say("admin.job.queue"), job.queueTitle ?? job.queue],
@@ -135,6 +138,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
         ]}
       />
       <Allowed to="money.refund">
+        <ActivityMove key={`${job.id} activity`} job={job} />
         <ChargeMove key={`${job.id} ${job.movable?.charge}`} job={job} />
         <JobRefund key={`${job.id} refund`} job={job} />
       </Allowed>
@@ -158,7 +162,9 @@ function describePayer(
 ): string | undefined {
   if (endedAt === undefined || !(purse ?? moved)) return undefined;
   const payer = purseLabel(language, purse ?? "credit");
-  return moved ? say("move.moved", { payer, reason: moved.reason }) : payer;
+  return moved
+    ? say(moved.reason ? "move.moved" : "move.moved.bare", { payer, reason: moved.reason })
+    : payer;
 }
 
 /** Actions available on a job that is waiting or printing. */

@@ -41,7 +41,7 @@ export const jobCommands = noun("job", [
     options: {
       purse: text("cli.option.recharge-purse").parse(parsePurse),
       login: text("cli.option.recharge-login"),
-      reason: reasonOption.required(),
+      reason: reasonOption,
     },
     route: "PUT /api/v1/jobs/{job}/payer",
     show: async ({ say, money, language, client }, { from, purse, givenBack, charged }, { id }) => [
