@@ -18,7 +18,7 @@ export async function describeReadiness(
   const groups = { pupils: pupils.groups, staff: staff.groups };
   const all = await finishInTurns(accounting.query({ name: "readiness", groups }));
   const findUser = (id: UserId) => accounting.query({ name: "user", id });
-  const hasService = hasWorkingProvider(context);
+  const hasService = await hasWorkingProvider(context);
   const needsService = createServiceNeedCheck(context);
   const codeCutoff = accounting.query({ name: "slip-code-cutoff" });
   const shutOut = await flatMapInTurns(

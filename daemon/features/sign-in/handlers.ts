@@ -30,6 +30,7 @@ import type { SignInContext } from "./service.ts";
 import { enterFromService } from "./service-entry.ts";
 import { buildSessionView, openSession } from "./sessions.ts";
 import { listOfferedProviders, refreshProvider, removeProvider, setProvider } from "./sign-in-services.ts";
+import { type FindServiceProblem, fetchServiceProblems } from "./ways-in.ts";
 
 /**
  * Says whether the user has no authenticator app yet. Such a user has no code with which to prove their identity,
@@ -173,15 +174,17 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
 
   // External sign-in services: their settings, and the result of a test sign-in.
 
-  "GET /api/v1/sign-in-services": (context, { language }) => ({
-    services: context.accounting
-      .query({ name: "providers" })
-      .map((provider) => toServiceView(context, provider, language)),
-  }),
+  "GET /api/v1/sign-in-services": async (context, { language }) => {
+    const findProblem = await fetchServiceProblems(context);
+    const providers = context.accounting.query({ name: "providers" });
+    return { services: providers.map((provider) => toServiceView(context, provider, findProblem, language)) };
+  },
 
   "PUT /api/v1/sign-in-services/{service}": async (context, { params, body, by, language }) => {
     const provider = await setProvider(context, params.service, body, by);
-    return isRefusal(provider) ? provider : toServiceView(context, provider, language);
+    return isRefusal(provider)
+      ? provider
+      : toServiceView(context, provider, await fetchServiceProblems(context), language);
   },
 
   "DELETE /api/v1/sign-in-services/{service}": (context, { params, by }) =>
@@ -189,7 +192,9 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
 
   "POST /api/v1/sign-in-services/{service}/refresh": async (context, { params, language }) => {
     const provider = await refreshProvider(context, params.service);
-    return isRefusal(provider) ? provider : toServiceView(context, provider, language);
+    return isRefusal(provider)
+      ? provider
+      : toServiceView(context, provider, await fetchServiceProblems(context), language);
   },
 
   "GET /api/v1/sign-in-services/{service}/trial": async (context, { browser, language }) => {
@@ -216,11 +221,12 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
 function toServiceView(
   context: SignInContext,
   stored: IdentityProvider,
+  findProblem: FindServiceProblem,
   language: Language,
 ): SignInServiceView {
   const { operators, fence, version = 1, ...provider } = stored;
   const origin = boxOrigin(context, "outside");
-  const problem = provider.offered && context.providers.health.findProblem(stored);
+  const problem = provider.offered && findProblem(stored);
   return completeView({
     ...provider,
     fenced: fence && fence === "on",

@@ -6,10 +6,12 @@ import type { Accounting } from "#accounting.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "#boxes/voters/voter-calls.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
+import type { ProviderName } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import type { SignIn } from "./credential-check.ts";
 import type { PasskeyAnswer } from "./passkeys/webauthn.ts";
+import type { Advice } from "./providers/advice-codes.ts";
 import type { ProviderSignIn, ReceivedAnswer } from "./providers/single-sign-on.ts";
 import type { RecoverAccount, RecoveryRequest, RecoveryVerdict } from "./recovery-codes.ts";
 import { assertion } from "./routes/passkey-shapes.ts";
@@ -43,12 +45,15 @@ export interface RemoteSignInParts {
   readonly signIn: Pick<SignIn, "byPassword" | "byLink">;
   readonly secondFactors: Pick<SecondFactors, "check">;
   readonly recoverAccount: RecoverAccount;
-  readonly providers: Pick<ProviderSignIn, "check" | "entryOf">;
+  readonly providers: Pick<ProviderSignIn, "check" | "entryOf" | "health">;
 }
 
 const path = "sign-in";
 const answerPath = "sign-in-answer";
 const recoveryPath = "recover-account";
+const problemsPath = "sign-in-problems";
+/** A page waits for this answer. */
+const problemsTimeoutMs = 2_000;
 /** A password hash takes 0.2 s, but other checks may be queued and a directory server may be slow. */
 const requestTimeoutMs = 15_000;
 const maxTextLength = 1_024;
@@ -127,6 +132,18 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
       return { body: refuse("sign-in-over") };
     return { body: await providers.check({ provider, origin, proof, query, form }) };
   });
+  peers.serve(problemsPath, async () => {
+    const problems = accounting.query({ name: "providers" }).flatMap((provider): ServiceProblem[] => {
+      const advice = providers.health.findProblem(provider);
+      return advice ? [{ service: provider.name, advice }] : [];
+    });
+    return { body: { problems } };
+  });
+}
+
+interface ServiceProblem {
+  readonly service: ProviderName;
+  readonly advice: Advice;
 }
 
 type Verdict = { done: true } | Refusal;
@@ -145,6 +162,13 @@ export const signInAtVoter = (voters: Voters, request: SignInRequest): Promise<V
 export const checkAnswerAtVoter = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>
   callAnyVoter(voters, answerPath, answer);
 
+/** A voting box of the previous release rejects the call. */
+const listProblemsAtVoter = (voters: Voters): Promise<ServiceProblem[] | undefined> =>
+  callAnyVoter<{ problems: ServiceProblem[] }>(voters, problemsPath, {}, problemsTimeoutMs).then(
+    (answer) => answer?.problems,
+    () => undefined,
+  );
+
 /** Has a voting box check and spend a recovery code. */
 export const recoverAtVoters =
   (voters: Voters): RecoverAccount =>
@@ -155,14 +179,14 @@ async function callAnyVoter<Answer>(
   voters: Voters,
   route: string,
   body: object,
+  timeoutMs = requestTimeoutMs,
 ): Promise<Answer | undefined> {
-  for await (const verdict of callVoters<Answer>(voters, route, { body, timeoutMs: requestTimeoutMs }))
-    return verdict;
+  for await (const verdict of callVoters<Answer>(voters, route, { body, timeoutMs })) return verdict;
   return undefined;
 }
 
 /**
- * Forwards sign-ins to a voting box for verification. Both methods resolve to undefined if this box is itself
+ * Forwards sign-ins to a voting box for verification. Each method resolves to undefined if this box is itself
  * a voting box, or if no voting box answers.
  */
 export interface VoterSignIn {
@@ -170,6 +194,8 @@ export interface VoterSignIn {
   signIn(request: SignInRequest): Promise<Verdict | undefined>;
   /** Asks a voting box to check the response of an external sign-in service. */
   checkAnswer(answer: ReceivedAnswer): Promise<Verdict | undefined>;
+  /** Asks the voting box that checks those responses which services it has found failing. */
+  listProblems(): Promise<readonly ServiceProblem[] | undefined>;
 }
 
 /**
@@ -180,5 +206,6 @@ export function signInAtVoters(voters: Voters | undefined, isCutOff: () => boole
   return {
     signIn: async (request) => (voters && !isCutOff() ? signInAtVoter(voters, request) : undefined),
     checkAnswer: async (answer) => (voters && !isCutOff() ? checkAnswerAtVoter(voters, answer) : undefined),
+    listProblems: async () => (voters && !isCutOff() ? listProblemsAtVoter(voters) : undefined),
   };
 }

@@ -1,15 +1,33 @@
 // Says who has no way to sign in, on the pages or at a printer.
 import type { Core } from "#core.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { hasPassword, listPasswordSources } from "#domain/people/password-sources.ts";
 import { patronOf } from "#domain/people/patron.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
+import type { Advice } from "./providers/advice-codes.ts";
 import type { SessionService } from "./service.ts";
 import { listOfferedProviders } from "./sign-in-services.ts";
 
+export type FindServiceProblem = (provider: IdentityProvider) => Advice | undefined;
+
+/**
+ * Returns the lookup of why a service lets nobody in at this box. A voter checks the answers that an observer
+ * receives, so only that voter learns that a service refuses the secret.
+ */
+export async function fetchServiceProblems(context: Core & SessionService): Promise<FindServiceProblem> {
+  const { providers, voterSignIn } = context;
+  const atVoter = listOfferedProviders(context).length > 0 ? await voterSignIn.listProblems() : undefined;
+  return (provider) =>
+    providers.health.findProblem(provider) ??
+    atVoter?.find(({ service }) => service === provider.name)?.advice;
+}
+
 /** Whether the sign-in page offers a service that is not known to fail. */
-export const hasWorkingProvider = (context: Core & SessionService): boolean =>
-  listOfferedProviders(context).some((provider) => !context.providers.health.findProblem(provider));
+export async function hasWorkingProvider(context: Core & SessionService): Promise<boolean> {
+  const findProblem = await fetchServiceProblems(context);
+  return listOfferedProviders(context).some((provider) => !findProblem(provider));
+}
 
 const listDirectories = ({ accounting }: Core): readonly string[] =>
   listPasswordSources(accounting.query({ name: "sources" }));
