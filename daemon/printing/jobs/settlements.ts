@@ -12,6 +12,7 @@ import type { Log } from "#runtime/logs/log.ts";
 import type { Command } from "#state/commands.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import type { HabitBook } from "../printers/habit-book.ts";
+import { logUnreadableRecord } from "../spool/delivery-records.ts";
 import type { DeliveryRecord } from "./batches.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 import type { UnconfirmedPrints } from "./unconfirmed-prints.ts";
@@ -77,10 +78,12 @@ export class Settlements {
 
   /** Reports the pages of a reservation that has ended. Its job may have been released again since. */
   async #reportOrphan(command: Command<"settle">, pinned: Reservation): Promise<void> {
-    const { accounting, spool } = this.#deps;
+    const { accounting, spool, log } = this.#deps;
     const isReported = isOrphaned(accounting, pinned);
     if (isRefusedUnasked(await accounting.execute({ ...command, pinned })) || !isReported) return;
-    const record = await spool.deliveryOf?.(firstPartOf(pinned.job)).catch(() => undefined);
+    const record = await spool
+      .deliveryOf?.(firstPartOf(pinned.job))
+      .catch(logUnreadableRecord(log, pinned.job));
     if (record?.reservation === pinned.id) await this.#clearRecord(pinned.job);
   }
 

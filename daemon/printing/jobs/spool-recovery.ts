@@ -4,6 +4,7 @@ import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { sweepScratch } from "../documents/convert/encrypted-temp-file.ts";
 import type { PrintingParts } from "../printing-parts.ts";
+import { logUnreadableRecord } from "../spool/delivery-records.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake, LeftoverState } from "./intake.ts";
 import { findLivePart } from "./live-part.ts";
@@ -65,12 +66,17 @@ export async function recoverSpool(
  * Destroys other boxes' documents that a crash left here, except those kept as second copies. A document that
  * was being sent to a printer stays until the charge for that print is settled.
  */
-async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, spool: Spool): Promise<void> {
+async function destroyForeignDocuments(
+  { accounting, box, log }: SpoolRecoveryDeps,
+  spool: Spool,
+): Promise<void> {
   for (const id of await spool.ids()) {
     if (findLivePart(accounting, id)?.copy === box) continue;
     const found = await spool.header(id).catch(() => undefined);
-    if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined)
-      await spool.destroy(id);
+    if (!found || found.job.spoolBox === box) continue;
+    // A record that cannot be read must not stop the start. Something may have been sent, so the document stays.
+    const isUnsent = await spool.deliveryOf(id).then((record) => !record, logUnreadableRecord(log, id));
+    if (isUnsent) await spool.destroy(id);
   }
 }
 

@@ -15,6 +15,7 @@ import type { Clock } from "#runtime/clock.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { readDispensableFile, type Stored, storedObject } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import { logUnreadableRecord } from "../spool/delivery-records.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 
 interface UnconfirmedPrintsDeps {
@@ -67,7 +68,9 @@ export class UnconfirmedPrints {
     const { stoppedBy: _, ...evidence } = reported;
     const isUnconfirmed = evidence.final === "unknown" && evidence.source === "ipp" && isBreakdown(reported);
     if (!reservation.resumable || !isUnconfirmed) return;
-    const record = await this.#deps.spool.deliveryOf(firstPartOf(reservation.job)).catch(() => undefined);
+    const { spool, log } = this.#deps;
+    const { job } = reservation;
+    const record = await spool.deliveryOf(firstPartOf(job)).catch(logUnreadableRecord(log, job));
     if (record?.reservation !== reservation.id) return;
     // No erasure reaches this file, so it must not say who released the print.
     const { pinned: _pinned, ...nameless } = record;

@@ -11,6 +11,7 @@ import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { Fault } from "#runtime/faults.ts";
 import { isMissing, replaceFile } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { type DirectorySync, datasync, diskFault, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {
@@ -116,6 +117,12 @@ export async function readDelivery(path: string, id: JobId): Promise<Delivery | 
     ? undefined
     : { ...(first as SendingRecord), ...(second as { handle: string } | undefined) };
 }
+
+/** Handles the fault of `readDelivery` for a caller that has to go on without the record. */
+export const logUnreadableRecord =
+  (log: Pick<Log, "warn">, job: JobId) =>
+  (error: unknown): undefined =>
+    void log.warn("a delivery record could not be read", { error, job });
 
 async function readRecordLines(
   path: string,

@@ -13,6 +13,7 @@ import type { Log } from "#runtime/logs/log.ts";
 import type { Random } from "#runtime/random.ts";
 import {
   type Delivery,
+  logUnreadableRecord,
   readDelivery,
   removeDelivery,
   type SendingRecord,
@@ -261,7 +262,8 @@ export class Spool {
     await this.writing.get(id)?.abort();
     try {
       const existed = await destroyFile(this.path(id, "job"), async () => {
-        const record = this.keepsDelivery && (await this.deliveryOf(id).catch(() => undefined));
+        const record =
+          this.keepsDelivery && (await this.deliveryOf(id).catch(logUnreadableRecord(this.log, id)));
         if (!record || !this.keepsDelivery?.(record)) await removeDelivery(this.path(id, "delivery"));
         await removeDelivery(this.path(id, "handed"));
         await this.removeSideFiles(id);

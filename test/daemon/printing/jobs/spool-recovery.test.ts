@@ -1,5 +1,7 @@
 // Tests spool files found at start-up while the state of their jobs is unknown.
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { BoxId, JobId } from "#domain/ids.ts";
 import { createIntake, type LeftoverState } from "#printing/jobs/intake.ts";
@@ -58,6 +60,26 @@ test("a spool file found at start-up is left alone until the cluster answers, an
   clock.advance(10_000);
   await until("it is taken up", () => accepted.includes(job.id));
   assert.equal(isUnsure(job.id), false);
+});
+
+test("a damaged delivery record of another box's document is logged, and does not stop the start", async (t) => {
+  const data = await createTempDirectory(t);
+  const spool = await openSpool(t, data);
+  const [sent, unsent] = [buildSpoolJob(), buildSpoolJob()];
+  for (const job of [sent, unsent]) await putDocument(spool, job, randomDocument(50));
+  await writeFile(join(data, `${sent.id}.delivery`), "00000000 {}\n");
+  const warnings: string[] = [];
+  const parts = partial<SpoolRecoveryDeps>({
+    data,
+    box: "box-9" as BoxId,
+    clock: new ManualClock(),
+    log: { ...discardingLog, warn: (event) => void warnings.push(event) },
+    voters: () => ["box-1"],
+    shutdown: partial({}),
+    accounting: partial({ query: answerQueries({ reservations: () => [], job: () => undefined }) }),
+  });
+  await recoverSpool(parts, { spool, intake: partial({ recover: async () => {} }), documents: partial({}) });
+  assert.deepEqual([await spool.ids(), warnings], [[sent.id], ["a delivery record could not be read"]]);
 });
 
 test("at start-up a box takes its highest job number from jobs that it received, not from those it printed for other boxes", () => {

@@ -11,6 +11,7 @@ import {
   boxKey,
   buildSpoolJob,
   createTempDirectory,
+  discardingLog,
   openSpool,
   putDocument,
   randomDocument,
@@ -154,6 +155,18 @@ test("the delivery record of a print that is not reported yet outlives its docum
     await spool.destroy(job.id);
     assert.deepEqual([await spool.ids(), await spool.deliveryIds()], [[], at === 1 ? [job.id] : []]);
   }
+});
+
+test("a damaged delivery record is logged when it goes with its document", async (t) => {
+  const directory = await createTempDirectory(t);
+  const warnings: string[] = [];
+  const log = { ...discardingLog, warn: (event: string) => void warnings.push(event) };
+  const spool = await openSpool(t, directory, { keepsDelivery: () => true, log });
+  const job = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(50));
+  await writeFile(join(directory, `${job.id}.delivery`), "00000000 {}\n");
+  await spool.destroy(job.id);
+  assert.deepEqual([await spool.deliveryIds(), warnings], [[], ["a delivery record could not be read"]]);
 });
 
 test("two concurrent requests to destroy one document both succeed", async (t) => {
