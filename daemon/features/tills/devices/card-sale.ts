@@ -14,9 +14,11 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { randomDigits } from "#features/people/index.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { CardSale, CashFile } from "./device-state-file.ts";
-import { requireAnswer } from "./interrupted.ts";
+import { type CashlessParts, reportInterruptedPayment, requireAnswer } from "./interrupted.ts";
 
-export interface CardSalesParts extends Pick<Core, "clock" | "random" | "log"> {
+export interface CardSalesParts
+  extends Pick<Core, "clock" | "random" | "log">,
+    Pick<CashlessParts, "till" | "hasTill"> {
   readonly file: Pick<CashFile, "record" | "change">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
@@ -183,7 +185,6 @@ export class CardSales {
     controls: DispenserControls,
     shouldDispense: boolean,
   ): Promise<SoldCard | Refusal> {
-    const { log } = this.#parts;
     const paid = await this.#pay(sale, -1);
     if (!shouldDispense) requireAnswer(paid);
     if (isRefusal(paid)) {
@@ -197,17 +198,17 @@ export class CardSales {
       // Mark the sale as failed before refunding, so that a card read later is not given to any user.
       await this.#parts.file.change((record) => ({ ...record, card: { ...sale, failed: true } }));
       const refund = requireAnswer(await this.#pay(sale, 1));
-      if (isRefusal(refund))
-        log.warn("the price of a card that was not sold could not be paid back", { refused: refund.refused });
+      if (isRefusal(refund)) await reportInterruptedPayment(this.#parts, this.#id(sale), sale);
     }
     await this.#clearSale(isRefusal(sold));
     return isRefusal(sold) ? sold : { login: sold.login, credit: this.#creditOf(sold.id) };
   }
 
   /** Debits the price (`sign` -1) or refunds it (`sign` 1). Idempotent. */
-  async #pay({ n, user, amount }: CardSale, sign: 1 | -1): Promise<unknown> {
-    const { accounting, by, title: reason, file, soldAt } = this.#parts;
-    const id = `card.${file.record.id}.${n}${sign > 0 ? ".back" : ""}` as CommandId;
+  async #pay(sale: CardSale, sign: 1 | -1): Promise<unknown> {
+    const { accounting, by, title: reason, soldAt } = this.#parts;
+    const { user, amount } = sale;
+    const id = `${this.#id(sale)}${sign > 0 ? ".back" : ""}` as CommandId;
     const purchase = { by, id, user, amount: money(sign * amount), reason, ...defined({ soldAt }) };
     return amount === 0 ? undefined : accounting.execute({ name: "adjust", ...purchase, own: true });
   }
@@ -271,6 +272,10 @@ export class CardSales {
     const { clock } = this.#parts;
     const until = clock.monotonic() + creditTimeoutMs;
     while (this.#creditOf(user) < amount && clock.monotonic() < until) await clock.sleep(pollIntervalMs);
+  }
+
+  #id({ n }: CardSale): CommandId {
+    return `card.${this.#parts.file.record.id}.${n}` as CommandId;
   }
 
   #creditOf(user: UserId): Money {

@@ -1,6 +1,6 @@
-// Reports card payments and vending sales whose result the payment device never confirmed. They are listed on
-// the terminal's till until a cashier counts that till, so that staff can compare them with the device's own
-// report.
+// Reports card payments and sales whose result the payment device never confirmed, or whose refund was refused.
+// They are listed on the terminal's till until a cashier counts that till, so that staff can compare them with the
+// device's own report.
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { CommandId, TillName } from "#domain/ids.ts";
@@ -41,7 +41,7 @@ export function requireAnswer<Outcome>(outcome: Outcome): Outcome {
  * when the payment began. It is absent for payments saved by older versions of Quoin.
  */
 export async function reportInterruptedPayment(
-  parts: CashlessParts,
+  parts: Pick<CashlessParts, "accounting" | "by" | "till" | "clock" | "log" | "hasTill">,
   id: CommandId,
   payment: { amount: Money; at?: number },
 ): Promise<void> {

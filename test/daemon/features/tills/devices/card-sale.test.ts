@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "#accounting.ts";
-import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
+import type { BoxId, CommandId, TillName, UserId } from "#domain/ids.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
@@ -18,6 +18,7 @@ import { partial } from "#test/fakes/partial.ts";
 const paid = money(20_000);
 const price = money(15_000);
 const by = { kind: "box", name: "box-1" } as const;
+const till = "coins-hall" as TillName;
 
 const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
@@ -84,6 +85,8 @@ class DispenserTerminal {
         change: (change) => around(() => void (terminal.disk = structuredClone(change(terminal.disk)))),
       },
       by,
+      till,
+      hasTill: async () => true,
       title: "Card",
       nameOf: (number) => `Card ${number}`,
       beginVisit: () => visits.beginAtTerminal("en"),
@@ -201,6 +204,29 @@ for (const [what, refused, prepare] of [
     assert.equal(sales.trouble, "card-lost");
     assert.deepEqual(terminal.box.world.breaches(), []);
   });
+
+test("if the refund of a card that did not come out is refused, the terminal's till lists the price", async () => {
+  const terminal = new DispenserTerminal();
+  const { accounting, box } = terminal.box.deps;
+  terminal.box.world.must({
+    name: "set-till",
+    by,
+    till: { name: till, title: "Hall", box, zone: "UTC", mostADay: paid, automatic: true },
+  });
+  terminal.cards = [];
+  const sales = terminal.start();
+  const user = await beginSale(sales);
+  terminal.pay(user);
+  const { execute } = accounting;
+  const refuseRefunds: typeof execute = async (...args) =>
+    args[0].id?.endsWith(".back") ? refuse("account-authorization-failed") : execute(...args);
+  Object.assign(accounting, { execute: refuseRefunds });
+  const selling = sales.sell(user);
+  await terminal.pass();
+  assert.deepEqual(await selling, refuse("card-not-given"));
+  const listed = accounting.query({ name: "till", till })?.state?.unclaimed?.map(({ amount }) => amount);
+  assert.deepEqual([terminal.creditOf(user), listed, terminal.disk.card], [paid - price, [price], undefined]);
+});
 
 test("a card dispensed as the box went offline is assigned to its buyer on reconnection", async () => {
   const terminal = new DispenserTerminal();
