@@ -222,6 +222,19 @@ test("counting the cash of a till moved to another box does not report a cheque 
   );
 });
 
+test("a new till goes on with the receipts and the cash of a removed till of its name", async (t) => {
+  const place = await openDesk(t);
+  await place.must(count(15, 10));
+  await place.cluster.must({ name: "remove-till", by, till });
+  await place.cluster.must({ name: "set-till", by, till: desk }, place.box);
+  await place.must(openCommand(10));
+  await place.must(payment(2));
+  assert.deepEqual(
+    [receiptsOf(place.cluster), differencesOf(place.cluster), cashOf(place.cluster)],
+    [["desk-1", "desk-2"], [], [12, 12]],
+  );
+});
+
 test("an offline cash count is recorded even if its till was removed and its box declared dead", async (t) => {
   const place = await openDesk(t);
   await place.must(count(15, 15));
