@@ -12,7 +12,7 @@ import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { collatorOf } from "#shared/tables/table-view.ts";
 import { RowProblems, UnusedInput } from "../parts/lists/list-preview.tsx";
-import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
+import { AtMainBox, SaidActContext, useIsElsewhere } from "../parts/main-box.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 /**
@@ -68,7 +68,11 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
           <SettingLink after={`source.problem.${run.problem.code}`} />
         </ErrorAlert>
       )}
-      {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
+      {run?.awaits !== undefined && (
+        <SaidActContext value="directory-run">
+          <MassClosureWarning source={source.name} leavers={run.awaits} />
+        </SaidActContext>
+      )}
       {!isRunning && ask && run?.doubts && (
         <Alert color="yellow" icon={<IconHelpCircle aria-hidden />} title={say("source.doubt")}>
           <Button onClick={ask}>{say("source.doubt.open", { n: run.doubts.length })}</Button>

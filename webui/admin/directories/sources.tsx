@@ -16,7 +16,7 @@ import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { topicUrls, useHiddenTabs } from "../parts/frame/tab-topics.ts";
-import { AtMainBox } from "../parts/main-box.tsx";
+import { AtMainBox, SaidActContext } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
@@ -94,9 +94,11 @@ function SourceAside({
       {source && (
         <>
           <SourceLastRun source={source} ask={askAgain} />
-          <ReloadableForm key={source.name}>
-            <SourceForm source={source} done={leave} />
-          </ReloadableForm>
+          <SaidActContext value="directory-run">
+            <ReloadableForm key={source.name}>
+              <SourceForm source={source} done={leave} />
+            </ReloadableForm>
+          </SaidActContext>
         </>
       )}
     </Aside>

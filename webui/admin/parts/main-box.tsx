@@ -1,6 +1,6 @@
 // At an ordinary box, leads to a main box in place of what only that one can do (`daemon/http/main-box-acts.ts`).
 import { Anchor, Text } from "@mantine/core";
-import type { ReactNode } from "react";
+import { createContext, type ReactNode, useContext } from "react";
 import { useLocation, useSearch } from "wouter";
 import type { MainBoxAct } from "#features/cluster/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -15,6 +15,9 @@ export function useIsElsewhere(): (act: MainBoxAct | undefined) => boolean {
   return (act) => act !== undefined && acts.includes(act);
 }
 
+/** Wraps a part of a page in which another part already says where to do this act, so that it is said once. */
+export const SaidActContext = createContext<MainBoxAct | undefined>(undefined);
+
 interface Props {
   /** Undefined if the children need no main box this time. */
   readonly act: MainBoxAct | undefined;
@@ -27,7 +30,9 @@ interface Props {
 export function AtMainBox({ act, at, children }: Props) {
   const { say } = useWords();
   const isElsewhere = useIsElsewhere()(act);
+  const saidNearby = useContext(SaidActContext);
   if (act === undefined || !isElsewhere) return children;
+  if (act === saidNearby) return null;
   return (
     <Text size="sm" role="note">
       {say("main-box.only", { act: say(`main-box.act.${act}`) })} <MainBoxLink at={at} />
