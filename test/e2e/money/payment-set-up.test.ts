@@ -76,6 +76,11 @@ test("a coin acceptor is added, tried, changed and removed in the console", {
   await press("Retirer l'appareil");
   await panel.getByRole("button", { name: "Ajouter un monnayeur" }).waitFor();
 
+  // Among several boxes, a terminal without any device stands at none, and the console would ask for the place.
+  await box.client.call("POST /api/v1/terminals/{terminal}/devices", {
+    params,
+    body: { driver: "simulated-reader" },
+  });
   // No coin acceptor answers on the second adapter, so the console asks what it is.
   await press("Fermer");
   await page.getByRole("button", { name: "Installer ici" }).nth(1).click();

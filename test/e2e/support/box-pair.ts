@@ -65,6 +65,14 @@ export const documentsMailHost = ({ data }: { readonly data: string }): string =
 export const readOperatorToken = ({ data }: { readonly data: string }): string =>
   pairs.get(data)?.token ?? readFileSync(join(data, "secrets", "api-token"), "utf8").trim();
 
+const ownDirectoryOf = (main: StartedBox): string => join(main.data, "own");
+
+/** The `--data` with which a program on the box itself, such as its monitor, reaches the box's real socket. */
+export function ownSocketDirectory({ data }: { readonly data: string }): string {
+  const main = pairs.get(data)?.main;
+  return main ? ownDirectoryOf(main) : data;
+}
+
 /** Returns the ordinary box once it has joined. */
 export async function startPair<Box extends StartedBox>(
   settings: string,
@@ -86,8 +94,15 @@ export async function startPair<Box extends StartedBox>(
   const body = { token: invitation.token };
   await waitForRestart(box, await box.client.call("POST /api/v1/cluster/membership", { body }));
   const socketDirectory = join(main.data, "operator");
-  await mkdir(socketDirectory);
-  const parts = { directory: socketDirectory, mainData: main.data, ordinaryData: box.data, token };
+  const ownDirectory = ownDirectoryOf(main);
+  await Promise.all([mkdir(socketDirectory), mkdir(ownDirectory)]);
+  const parts = {
+    directory: socketDirectory,
+    ownDirectory,
+    mainData: main.data,
+    ordinaryData: box.data,
+    token,
+  };
   const socket = new OperatorSocket(parts);
   await socket.listen();
   socket.leadTo(box.ready.http);

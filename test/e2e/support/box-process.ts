@@ -143,7 +143,9 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
     return { ...restarted, ...connectToBox(restarted.data, restarted.ready) };
   }
   if (!wantsPair(settings) || !canJoin(options)) return start(settings);
-  const box = await startPair(settings, (config) => spawnBox({ config, env }), start);
+  // A main box orders the site's certificate, and only one that serves HTTPS does.
+  const args = options.args?.includes("--https") ? ["--https", "127.0.0.1:0"] : [];
+  const box = await startPair(settings, (config) => spawnBox({ config, env, args }), start);
   return { ...box, ...connectToBox(box.data, box.ready) };
 }
 

@@ -1,7 +1,7 @@
 // Stands in for the Unix socket of an ordinary box, which by design has no operator's rights. It passes each request
 // to that box's HTTP port with an administrator's API key. What only a main box may do then goes to the main box.
 import { once } from "node:events";
-import { lstatSync, rmSync, symlinkSync } from "node:fs";
+import { lstatSync, renameSync, symlinkSync } from "node:fs";
 import {
   createServer,
   type IncomingMessage,
@@ -22,6 +22,8 @@ const socketOf = (data: string): string => join(data, "quoin.sock");
 interface SocketParts {
   /** The directory in which this socket lies. */
   readonly directory: string;
+  /** The directory to which the ordinary box's real socket is moved. */
+  readonly ownDirectory: string;
   readonly mainData: string;
   readonly ordinaryData: string;
   readonly token: string;
@@ -64,7 +66,7 @@ export class OperatorSocket {
   #replaceOwnSocket(): void {
     const own = socketOf(this.#parts.ordinaryData);
     if (!lstatSync(own, { throwIfNoEntry: false })?.isSocket()) return;
-    rmSync(own, { force: true });
+    renameSync(own, socketOf(this.#parts.ownDirectory));
     symlinkSync(socketOf(this.#parts.directory), own);
   }
 

@@ -4,12 +4,14 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { type TestContext, test } from "node:test";
 import { boxProgram } from "#test/runner/box-program.ts";
+import { ownSocketDirectory } from "../support/box-pair.ts";
 import { startBoxProcess, type TestBox } from "../support/box-process.ts";
 import { until } from "../support/boxes.ts";
 import { startHallInOwnProcess } from "../support/hall.ts";
 
 /** Starts a monitor, and returns a function that reads its current text. */
-function startMonitor(t: TestContext, { data }: TestBox): () => string {
+function startMonitor(t: TestContext, box: TestBox): () => string {
+  const data = ownSocketDirectory(box);
   const child = spawn(process.execPath, [boxProgram(), "display", "--data", data, "--language", "en"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
