@@ -249,9 +249,7 @@ export interface RefusalFacts extends ExtraFacts {
   } & RestStart;
   "printer-unreachable": None;
   // The user may not charge budget `name`, a typed `account`, their credit, or the establishment.
-  "purse-not-allowed": { name?: string; account?: string } & Flags<
-    "credit" | "establishment" | "typed" | "unknown" | "ambiguous" | "isClosed"
-  >;
+  "purse-not-allowed": { name?: string } & Flags<"credit" | "establishment" | "typed"> & DoubtedAccount;
   "queue-closed": Named; // an administrator closed the queue to new jobs
   "queue-paused": Named; // an administrator paused the queue's printing
   "pool-stopped": Partial<Named> & Unprinted; // every suitable printer of the pool is stopped
@@ -272,7 +270,8 @@ export interface RefusalFacts extends ExtraFacts {
   "job-sent-twice": None; // the same document was sent just before
   "job-waited-too-long": Partial<Named> & Unprinted; // the box has given up printing the job; printer `name` stayed off
   "job-field-needed": { name: string; field: string }; // a required job field has no value
-  "activity-needed": { activities?: string }; // the user can charge several activities (projects) and chose none
+  // The user can charge several activities (projects), and chose none or typed an `account` that cannot be used.
+  "activity-needed": { activities?: string } & DoubtedAccount;
   "pin-needed": Named; // the printer needs a PIN as well as the card
   "watermark-format": None; // the box cannot draw the document, so cannot stamp it
   "watermark-options": None; // stamping would change the price, or the printer could not print the result
@@ -374,6 +373,9 @@ export interface RefusalFacts extends ExtraFacts {
 
 type Extras = typeof extraRefusals;
 type ExtraFacts = { [Code in keyof Extras]: Extras[Code] extends { facts: infer Facts } ? Facts : None };
+
+/** An account that was typed in a print dialog, and why it cannot be used. */
+export type DoubtedAccount = { account?: string } & Flags<"unknown" | "ambiguous" | "isClosed">;
 
 type None = Record<never, never>;
 type Named = { name: string };

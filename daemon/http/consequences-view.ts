@@ -153,7 +153,8 @@ function showRecord(
   { name: stored, ...change }: ChangedRecord,
 ): ChangeLineView["named"][number] {
   const name = record === "price" ? priceTitle(reader.language, stored) : stored;
-  if (field === undefined || (record === "user" && field === "closed")) return { name };
+  const isSaid = ["user closed", "activity closed", "activity reopened"].includes(`${record} ${field}`);
+  if (field === undefined || isSaid) return { name };
   if (field === joinedField) return { name, before: String(change.before), after: String(change.after) };
   if (record === "user" && field === creditField) {
     const format = (amount: AuditValue | undefined): string =>

@@ -6,6 +6,7 @@ import { lockOf } from "#domain/jobs/job.ts";
 import { isRuledAlike, parseEffect, purseOfEffect } from "#domain/limits/rule-effect.ts";
 import { creditOf, type UsableAmount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
+import { labelActivity } from "#domain/people/activity.ts";
 import { sumAll, sumBy } from "#domain/sum.ts";
 import type { CreditView } from "#state/queries/money/credit.ts";
 import { basketView, jobView, listView, orderView, titleFor } from "./job-list-views.ts";
@@ -200,7 +201,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
         state: "question",
         title: titleFor(visit.person, state.order.title),
         text: state.text,
-        ...defined({ price: state.order.shown }),
+        ...defined({ price: state.order.shown, doubt: state.doubt }),
         ...choicesIn(state),
         ...header,
       };
@@ -286,9 +287,7 @@ function choicesIn({
 }: Pick<StateNamed<"question">, "activities">): Pick<ScreenOf<"question">, "choices" | "total" | "search"> {
   if (!activities) return {};
   const { found, total, search } = activities;
-  const choices = found.map(({ name, title }) =>
-    title === undefined || title === name ? name : `${name} · ${title}`,
-  );
+  const choices = found.map(labelActivity);
   return { choices, total, ...(search === "" ? {} : { search }) };
 }
 

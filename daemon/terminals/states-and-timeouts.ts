@@ -246,6 +246,7 @@ export type SignedInState =
       readonly order: ConfirmedJob;
       readonly text: string;
       readonly activities?: ActivitySearch;
+      readonly doubt?: { readonly account: string; readonly why: "unknown" | "ambiguous" | "closed" };
       /** Name of the custom field that is asked for; `text` is then its title. */
       readonly field?: string;
       readonly since: number;

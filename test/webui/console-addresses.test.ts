@@ -47,15 +47,28 @@ test("every console address of a release opens a page or leads to one", async ()
   assert.equal(findNewAddress("/admin/jobs/unclaimed", query), "/admin/jobs/review?open=12");
 });
 
-test("the console has 24 tabs, of which a new place shows 16 to 18", async () => {
+test("the console has 25 tabs, of which a new place shows 16 to 18", async () => {
   const { tabs } = await loadConsolePages();
-  assert.equal(tabs.length, 24);
+  assert.equal(tabs.length, 25);
   const countShown = (topics: readonly TabTopic[]): number =>
     tabs.filter(({ topic, segments }) => (topic ? topics.includes(topic) : !segments[0]?.service)).length;
   assert.deepEqual(
     Object.fromEntries(placeKinds.map((kind) => [kind, countShown(placePresets[kind].tabs)])),
     { school: 17, university: 18, library: 16, office: 16, shop: 16 },
   );
+});
+
+test("the word for a project leads to the activities", async () => {
+  const { namedPages: pages } = await loadConsolePages();
+  const { findPlaces } = await loadConsoleModule<Search>("find/places.ts");
+  for (const [word, language] of [
+    ["projets", "fr"],
+    ["project", "en"],
+  ] as const)
+    assert.equal(
+      findPlaces(word, language, { pages, settings: [], may: () => true })[0]?.at,
+      "/admin/activities",
+    );
 });
 
 test("the search finds each tab by its name, and answers to the name of each former tab", async () => {

@@ -34,7 +34,14 @@ import type { SlotFillers } from "./parts/frame/slots.tsx";
 import type { Permission } from "./parts/permissions.tsx";
 import { findSettingLink } from "./parts/settings/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
-import { peoplePages, peopleRecords, sitePages, unitPages, visitorPages } from "./people/pages.tsx";
+import {
+  activityPages,
+  peoplePages,
+  peopleRecords,
+  sitePages,
+  unitPages,
+  visitorPages,
+} from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerSlots } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
@@ -86,6 +93,7 @@ const menu: readonly MenuHead[] = [
     tabs: [
       { key: "admin.page.everybody", segments: peoplePages },
       { key: "admin.page.groups", topic: "groups", segments: unitPages },
+      { key: "admin.page.activities", topic: "activities", segments: activityPages },
       { key: "menu.arrivals", topic: "directories", segments: directoryPages, linked: listPages },
       { key: "admin.page.visitors", topic: "visitors", segments: visitorPages },
     ],

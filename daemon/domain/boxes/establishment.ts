@@ -31,6 +31,10 @@ export interface PlaceDescription {
   readonly paper?: OfficePaper;
   /** The establishment pays for every page. Credit and budgets stay as they are, and pay for nothing. */
   readonly chargesNothing?: boolean;
+  /** The groups whose people may choose any open activity. `*` is everybody. */
+  readonly activityGroups?: readonly string[];
+  /** Their pages wait until they have chosen one. */
+  readonly needsActivity?: boolean;
 }
 
 /** The part of the description that every text and paper follows. */

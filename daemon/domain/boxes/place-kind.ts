@@ -10,6 +10,7 @@ export const optionalTabs = [
   "queues",
   "leases",
   "groups",
+  "activities",
   "directories",
   "new-year",
   "visitors",

@@ -23,3 +23,9 @@ export const describeActivity = ({ name, code, title, client, closed }: Describe
   ...defined({ client }),
   ...(closed ? { closed } : {}),
 });
+
+/** Names an activity in one line, such as "2421 · Library". */
+export function labelActivity(unit: Described): string {
+  const { code, title } = describeActivity(unit);
+  return code === title ? code : `${code} · ${title}`;
+}

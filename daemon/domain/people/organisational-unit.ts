@@ -36,7 +36,7 @@ export interface Unit extends LocalRecord {
   readonly department?: string;
   /** Whether a group holds pupils or staff. The settings of a group of pupils do not apply to staff. */
   readonly audience?: Audience;
-  /** Set if no new members may be added. The unit's history is kept. */
+  /** Set if no new members may be added, and nobody may choose an activity. The unit's history is kept. */
   readonly closed?: true;
   readonly version?: number;
 }
@@ -47,12 +47,12 @@ export const maxSiteBoxes = 500;
 export const everyActivity = "*";
 
 /** An activity (a project or cost centre) that a user can choose to charge a job to. */
-export type ActivityChoice = Pick<Unit, "name" | "title">;
+export type ActivityChoice = Pick<Unit, "name" | "title" | "code" | "client">;
 
 /** The answer "none" to the question of which activity a job is for. */
 export const noActivity = "-";
 
-interface ActivityMember {
+export interface ActivityMember {
   readonly activities?: readonly string[];
   readonly optionalActivities?: readonly string[];
   readonly asksActivity?: boolean;

@@ -45,6 +45,7 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
     help: "cli.help.source.file",
     options: {
       file: upload("cli.option.list"),
+      holds: choice(["activities"] as const, "cli.option.list-holds"),
       ...readingOptions,
       group: text("cli.option.list-group"),
       "credit-as": choice(creditOrigins, "cli.option.credit-as"),

@@ -40,6 +40,7 @@ export function start(core: StartupCore, { lists, ...others }: DirectoriesNeeds)
     ...core,
     ...others,
     pins: lists.pins,
+    accountImporter: lists.accountImporter,
     findBooking: lists.findBooking,
     log: log.child("sources"),
     folder: join(data, "lists"),

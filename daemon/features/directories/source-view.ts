@@ -9,7 +9,7 @@ import { completeView } from "#http/complete-view.ts";
 import { describeOtherSheets, describeUnused } from "#http/refused-rows.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
-import { type Language, say } from "#words/index.ts";
+import { fill, isKey, type Language, say } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { DoubtView, SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
@@ -133,9 +133,10 @@ export function toProblemView(
 }
 
 export const describeProblems = (language: Language, problems: readonly PersonProblem[]) =>
-  problems
-    .slice(0, maxRefusedRows)
-    .map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) }));
+  problems.slice(0, maxRefusedRows).map(({ row, why, what }) => {
+    const key = [`import.why.${why}`, `import.account.${why}`].find(isKey) ?? "import.why.not-now";
+    return { row, why: fill(language, key, { what }) };
+  });
 
 export function toTrialPerson(language: Language, { person, problems }: CheckedPerson) {
   const { id = "", login = problems[0]?.row ?? "", fields = {}, cards = [], disabled = false } = person ?? {};

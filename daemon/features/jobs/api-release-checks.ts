@@ -50,7 +50,9 @@ export async function chooseActivity(
       search: activity,
       limit: 1,
     }).activities;
-    if (found?.name !== activity) return notFound("activity", activity);
+    // A closed activity is no longer listed. Its release says that it is closed.
+    const isKnown = [found?.name, found?.code, ...owner.activities].includes(activity) && activity !== "*";
+    if (!isKnown) return notFound("activity", activity);
   }
   if (job && isHeld(job) && job.activity !== activity)
     await accounting.execute({ name: "change-job", by, job: id, activity });

@@ -11,6 +11,7 @@ import { finishings } from "#domain/jobs/options/finishings.ts";
 import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
 import { type ChosenPaper, mediaSize, selectablePapers } from "#domain/jobs/paper/paper-size.ts";
 import { toBudgetName } from "#domain/limits/purse.ts";
+import { noActivity } from "#domain/people/organisational-unit.ts";
 import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { isUploadedFromAfar } from "#printing/jobs/auto-print-policy.ts";
@@ -18,6 +19,7 @@ import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { describePictures } from "./job-pictures.ts";
 import { printersForJob } from "./job-printers.ts";
 import { buildJobView, countImpressions, describeLoss, toJobFieldView } from "./job-view.ts";
@@ -55,7 +57,7 @@ export function buildMyJobView(
     ...paperChoicesOf(context, job),
     ...defined({ activity: job.activity, order: job.order }),
     ...(held ? customFieldsOf(context) : {}),
-    ...(held && facts ? findOpenQuestions(context, job) : {}),
+    ...(held && facts ? findOpenQuestions(context, job, language) : {}),
     ...(held && !lock ? describePictures(context, job) : {}),
     colored:
       (countImpressions({ ...job, ticket: { ...job.ticket, color: "auto" } })?.impressionsColor ?? 0) > 0,
@@ -120,7 +122,11 @@ function customFieldsOf({ accounting }: Core): Pick<MyJobView, "extras"> {
  * Returns the questions that a job's owner must answer before the job is printed: which activity to charge,
  * any required fields, and any confirmation that a print rule demands.
  */
-function findOpenQuestions({ accounting }: Core, job: Job): Pick<MyJobView, "asked"> {
+function findOpenQuestions(
+  { accounting, currency }: Core,
+  job: Job,
+  language: Language,
+): Pick<MyJobView, "asked"> {
   const user = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
   const isOpen = user && accounting.query({ name: "activity-asked", user: user.id, named: job });
   const quote = job.agreed ? undefined : accounting.query({ name: "quote", job: job.id });
@@ -130,8 +136,13 @@ function findOpenQuestions({ accounting }: Core, job: Job): Pick<MyJobView, "ask
   const activities = isOpen
     ? accounting.query({ name: "activities-of", user: user.id, limit: maxActivityChoices }).activities
     : [];
+  const doubt = isOpen?.question.with?.account;
+  const hasPayer = ({ name }: { readonly name: string }): boolean =>
+    name === noActivity || user?.optionalActivities?.includes(name) === true;
   return {
     asked: {
+      ...(isOpen && doubt ? { doubt: refusalSentence(language, isOpen.question, currency) } : {}),
+      ...(isOpen?.isOptional && !doubt && activities.every(hasPayer) ? { byPayer: true as const } : {}),
       ...(isOpen ? { activities: activities.map(({ name }) => name) } : {}),
       ...defined({ agree }),
       ...(lacks ? { fields: true as const } : {}),

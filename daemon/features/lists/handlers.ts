@@ -231,7 +231,7 @@ async function importAccounts(
     .within(context)
     .run(document, by, { ...query, fields: query.columns });
   if (isRefusal(result)) return result;
-  const { id, columns, size, unused, ...counts } = result;
+  const { id, columns, size, unused, names: _names, ...counts } = result;
   const refused = describeRefusedRows(language, "import.account", counts.refused, context);
   return { id, columns, size, counts: { ...counts, refused, ...describeUnused(language, unused) } };
 }

@@ -14,6 +14,7 @@ import type { ListsService } from "./service.ts";
 import { ImportRecords } from "./undo-records.ts";
 import { SchoolYear } from "./year/school-year.ts";
 
+export type { AccountRemark } from "./accounts/shared-accounts.ts";
 export { forEachConcurrently } from "./concurrency.ts";
 export type { BookedCredit } from "./credit/booked-lists.ts";
 export { canBook, creditTermsOf } from "./credit/credit-choice.ts";

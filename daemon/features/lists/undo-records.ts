@@ -36,7 +36,7 @@ export interface ImportRecord {
   readonly credits?: readonly ImportedCredit[];
   /** How they were booked. Absent in imports recorded by older versions, which booked corrections. */
   readonly terms?: CreditTerms;
-  /** The departments or activities that an import of shared accounts created or gave a budget. */
+  /** The departments or activities that an import of shared accounts created, changed or gave a budget. */
   readonly units?: readonly UnitStep[];
   /** Set if the import also started a new school year. */
   readonly year?: YearRecord;
@@ -66,11 +66,20 @@ export interface CodeChange {
   readonly after: PrintCode;
 }
 
-/** A department or activity that an import created or gave a budget. */
+/** The fields of a department or activity that a list changes. An empty text stands for an absent one. */
+export interface UnitPart {
+  readonly title?: string;
+  readonly code?: string;
+  readonly client?: string;
+  readonly closed?: boolean;
+}
+
+/** A department or activity that an import created, changed or gave a budget. */
 export interface UnitStep {
   readonly kind: UnitKind;
   readonly name: string;
   readonly isNew: boolean;
+  readonly change?: { readonly before: UnitPart; readonly after: UnitPart };
   /** The budget that was opened, with its first balance. */
   readonly budget?: { readonly amount: Money; readonly unlimited?: true; readonly refill?: Refill };
   /** The quota that an older version set instead. `before` is absent if there was none. */

@@ -248,7 +248,13 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     return isRefusal(found) ? found : buildUnitDetails(core, found);
   },
   "DELETE /api/v1/departments/{name}": departments.remove,
-  "GET /api/v1/activities": activities.list,
+  "GET /api/v1/activities": async (context, call) => {
+    const page = await activities.list(context, call);
+    if (isRefusal(page)) return page;
+    const { activityGroups = [], needsActivity = false } =
+      context.accounting.query({ name: "establishment" }) ?? {};
+    return { ...page, activityGroups: [...activityGroups], needsActivity };
+  },
   "GET /api/v1/activities/{name}": activities.one,
   "PUT /api/v1/activities/{name}": activities.set,
   "DELETE /api/v1/activities/{name}": activities.remove,

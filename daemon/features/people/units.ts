@@ -5,6 +5,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId, SourceName } from "#domain/ids.ts";
+import { labelActivity } from "#domain/people/activity.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
@@ -56,6 +57,13 @@ function validateZone(zone: string | undefined): Refusal | undefined {
   }
 }
 
+/** Finds an activity other than `except` that a print dialog would take this code for. */
+const findActivityCoded = (core: Core, code: string, except: string): Unit | undefined =>
+  listAllUnits(core, "activity").find(
+    ({ unit }) =>
+      unit.name !== except && [unit.name, unit.code ?? ""].map(foldForSearch).includes(foldForSearch(code)),
+  )?.unit;
+
 type UnitKey = Pick<Unit, "kind" | "name">;
 
 /** Adds or changes a site, group, department or activity. Its manager is given by login. */
@@ -71,6 +79,8 @@ export async function setUnit(
   const { version, manager: typed, boxes, zone, parents, department, ...rest } = change;
   if (namesNewField(unitFields, rest) && !core.accounting.query({ name: "every-box-updated" }))
     return refuse("upgrade-under-way");
+  const twin = rest.code ? findActivityCoded(core, rest.code, name) : undefined;
+  if (twin) return refuse("already-exists", { kind, name: labelActivity(twin) });
   const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;
   const wrong = validateZone(zone);

@@ -4,11 +4,11 @@ import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
 import { defined } from "#domain/defined.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { changeSettings } from "#http/change-settings.ts";
 import { completeView } from "#http/complete-view.ts";
 import { calendarFields, establishmentFields } from "#state/fields/establishment.ts";
-import { withoutEdited } from "#state/fields/field-facts.ts";
+import { namesNewField, withoutEdited } from "#state/fields/field-facts.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
 import { listOfferedLanguages } from "#words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
@@ -40,6 +40,8 @@ export async function changeEstablishment(
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
   const described = withoutEdited(fields, calendarFields);
+  const isNew = namesNewField(establishmentFields, described) || fields.tabs?.includes("activities");
+  if (isNew && !accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
   const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });

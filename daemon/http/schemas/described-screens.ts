@@ -444,6 +444,7 @@ const plainScreens = [
     text: z.string(),
     price: optionalMoney,
     copies: optionalFlag,
+    doubt: z.object({ account: z.string(), why: z.enum(["unknown", "ambiguous", "closed"]) }).exactOptional(),
     choices: z.array(z.string()).exactOptional(),
     total: optionalInt,
     search: optionalString,

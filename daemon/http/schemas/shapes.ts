@@ -325,3 +325,16 @@ export const periodFilter = {
   from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
   to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
 };
+
+/** The establishment's route sets these. It answers anybody, so the list of activities shows them. */
+export const activityOffer = {
+  activityGroups: z
+    .array(groupName)
+    .max(100)
+    .exactOptional()
+    .describe("The groups whose people may choose any open activity. `*` is everybody but guests."),
+  needsActivity: z
+    .boolean()
+    .exactOptional()
+    .describe("The documents of those groups wait until they have an activity."),
+};

@@ -3,10 +3,10 @@ import { isClaimedBy, isSubScope, isWithinReach } from "#domain/access/role-perm
 import { budgetAccount } from "#domain/limits/purse.ts";
 import { expandGroups } from "#domain/people/group-nesting.ts";
 import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
-import { everyActivity } from "#domain/people/organisational-unit.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import type { LimitedReach } from "../decide/access/limited-reach.ts";
 import { budgetOf, isBudgetWithin, storedBudgetAccount } from "../money/budgets.ts";
+import { hasEveryActivity } from "../money/offered-activities.ts";
 import { listStoredUnits, readWholeNesting } from "../people/units.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -57,7 +57,7 @@ export class UnitOwnership {
     for (const user of this.#state.scan("/q/user/")) {
       if (isWithinReach(this.#reach, user)) continue;
       this.#outsiders.logins.add(foldForSearch(user.login));
-      if (user.activities?.includes(everyActivity)) this.#outsiders.useEveryActivity = true;
+      if (hasEveryActivity(this.#state, user)) this.#outsiders.useEveryActivity = true;
     }
     return this.#outsiders;
   }

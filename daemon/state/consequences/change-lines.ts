@@ -15,6 +15,8 @@ import type { ComparedStates } from "./compared-states.ts";
 interface Nameable {
   readonly id?: string;
   readonly title?: string;
+  readonly code?: string;
+  readonly closed?: boolean;
   readonly name?: string;
   readonly login?: string;
   readonly owner?: { readonly name: string };
@@ -54,12 +56,12 @@ export function* listChangeLines(states: ComparedStates): LongWork<ChangeLine[]>
       yield;
       for (const change of audited.find(view)) {
         const [stored, now] = [change.before, change.after] as (Nameable | undefined)[];
-        const { id, title, name, login, owner, kind } = { ...stored, ...now };
+        const { id, name, login, owner, kind } = { ...stored, ...now };
         const isUnit = audited.acts.some((each) => each === `${kind} removed`);
         const old = stored ?? (isUnit ? findUnitWithoutRecord(states, now as Unit) : undefined);
         const record = isUnit && kind ? kind : act.replace(/ \w+$/, "");
         const named = {
-          name: title || owner?.name || name || login || change.name || "",
+          name: titleOf(record, stored, now) || owner?.name || name || login || change.name || "",
           ...(act === "user changed" && { user: id as UserId }),
         };
         // An account that is joined has a line of its own.
@@ -68,7 +70,13 @@ export function* listChangeLines(states: ComparedStates): LongWork<ChangeLine[]>
         if (!old !== !now && record !== "rules") add({ record, way: now ? "added" : "removed", act }, named);
         else
           for (const { field, ...values } of audited.compare({ value: old }, { value: now }, []))
-            add({ record, way: "changed", field, act }, { ...named, ...toShown(field, old, now), ...values });
+            if (record === "activity" && field === "closed")
+              add({ record, way: "changed", field: now?.closed ? field : "reopened", act }, named);
+            else
+              add(
+                { record, way: "changed", field, act },
+                { ...named, ...toShown(field, old, now), ...values },
+              );
       }
     }
   }
@@ -78,6 +86,17 @@ export function* listChangeLines(states: ComparedStates): LongWork<ChangeLine[]>
     ...listMovedDocuments(states),
     ...listEndedAddresses(states),
   ];
+}
+
+/** An activity is named with its code. One that gets another title is named by the code alone. */
+function titleOf(
+  record: string,
+  stored: Nameable | undefined,
+  now: Nameable | undefined,
+): string | undefined {
+  const { title, code } = { ...stored, ...now };
+  if (record !== "activity" || code === undefined) return title;
+  return title === undefined || (stored && now && stored.title !== now.title) ? code : `${code} ${title}`;
 }
 
 /** Lists the accounts that are joined to another, and counts the documents that go with them. */

@@ -28,6 +28,8 @@ export const establishmentFields = {
   region: { audit: "name", storedAs: "region" },
   paper: { audit: "name", storedAs: "usualPaper" },
   chargesNothing: { audit: "switch", storedAs: "chargesNothing" },
+  activityGroups: { isNew: true, audit: "name", label: "activities.offer" },
+  needsActivity: { isNew: true, audit: "switch", label: "activities.needed" },
   subtitle: { audit: "name", storedAs: "subtitle" },
   logo: {
     audit: "name",

@@ -14,9 +14,9 @@ function indexByLabel(labels: readonly (readonly [string | undefined, BudgetOwne
 
 const indexUnits = deriveFrom("/q/unit/", (units) =>
   indexByLabel(
-    units.flatMap(({ kind, name, title }) =>
+    units.flatMap(({ kind, name, code, title }) =>
       kind === "activity" || kind === "department"
-        ? [name, title].map((label) => [label, { kind, name }] as const)
+        ? [name, code, title].map((label) => [label, { kind, name }] as const)
         : [],
     ),
   ),

@@ -24,6 +24,7 @@ import {
 } from "#domain/people/organisational-unit.ts";
 import { isPayingVisitor, type User } from "#domain/people/user.ts";
 import { oneFact, refuse } from "#domain/refusal.ts";
+import type { DoubtedAccount } from "#domain/refusal-facts.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { groupsOf } from "../people/groups.ts";
 import { keys } from "../storage/keys.ts";
@@ -40,6 +41,7 @@ import {
   titleOfBudget,
   unitOfBudget,
 } from "./budgets.ts";
+import { activitiesOf, hasEveryActivity } from "./offered-activities.ts";
 
 export interface PurseChoice {
   readonly purse: Purse;
@@ -134,6 +136,8 @@ export interface NamedAccount {
 interface FoundAccount extends NamedAccount {
   /** Why the job has to wait until its owner chooses who pays. */
   readonly refusal?: ReleaseRefusal;
+  /** The same, for the question that is asked in its place. */
+  readonly doubt?: DoubtedAccount;
 }
 
 /** Finds the purse and the activity that a job names. A chosen purse settles every doubt about a typed account. */
@@ -161,9 +165,10 @@ export function checkNamedAccount(
 
 /** An account of other people is refused like an unknown one, so that nobody learns a title by trying codes. */
 function findTypedAccount(view: KeyReader, user: User, typed: string): FoundAccount {
-  const because = (reason: "unknown" | "ambiguous" | "isClosed") => ({
-    refusal: refuse("purse-not-allowed", { account: typed, typed: 1, ...oneFact(reason, 1) }),
-  });
+  const because = (reason: "unknown" | "ambiguous" | "isClosed"): FoundAccount => {
+    const doubt: DoubtedAccount = { account: typed, ...oneFact(reason, 1) };
+    return { doubt, refusal: refuse("purse-not-allowed", { ...doubt, typed: 1 }) };
+  };
   const meanings = listMeanings(view, user, typed);
   if (meanings.length > maxMeanings) return because("ambiguous");
   const [owner, another] = meanings.filter(
@@ -171,7 +176,9 @@ function findTypedAccount(view: KeyReader, user: User, typed: string): FoundAcco
   );
   const isCreditWord = creditWords.has(foldLabel(typed)) && !mayPrintFor(view, user, typed);
   if (isCreditWord && !meanings.some((each) => budgetOf(view, each))) return { purse: "credit" };
-  if (!owner) return because("unknown");
+  // Whoever has every activity lacks only the closed ones.
+  const isClosed = hasEveryActivity(view, user) && meanings.some(({ kind }) => kind === "activity");
+  if (!owner) return because(isClosed ? "isClosed" : "unknown");
   if (another) return because("ambiguous");
   const activity = owner.kind === "activity" ? owner.name : undefined;
   if (unitOfBudget(view, owner).closed) return { activity, ...because("isClosed") };
@@ -212,27 +219,28 @@ export function activityOfChoice(view: KeyReader, user: User, named: NamedAccoun
 
 /** Returns what pays for a job without an activity, if all of the user's activities are optional. */
 export function findPurseOutsideActivities(view: KeyReader, user: User): Purse | undefined {
-  const { activities = [], optionalActivities = [] } = user;
+  const { activities = [], optionalActivities = [] } = activitiesOf(view, user);
   if (optionalActivities.length === 0 || activities.length > optionalActivities.length) return undefined;
   return listOwnPurses(view, user).find((purse) => budgetOwnerOf(purse)?.kind !== "activity");
 }
 
 /**
  * Returns the question of which activity a job is for, if its owner is asked that and has not answered. Whether the
- * job waits for the answer is told by `mustChooseActivity`.
+ * job waits for the answer is told by `waitsForActivity`.
  */
 export function checkActivityChosen(
   view: KeyReader,
   user: User,
   named: NamedAccount,
 ): ReleaseRefusal | undefined {
-  if (!user.asksActivity || !hasActivityChoice(user)) return undefined;
-  const { purse, activity } = findNamedAccount(view, user, named);
+  const member = activitiesOf(view, user);
+  if (!member.asksActivity || !hasActivityChoice(member)) return undefined;
+  const { purse, activity, doubt } = findNamedAccount(view, user, named);
   // Where the question is optional, choosing a payer answers it too.
-  const answer = mustChooseActivity(user) ? activityOfChoice(view, user, named) : (purse ?? activity);
+  const answer = mustChooseActivity(member) ? activityOfChoice(view, user, named) : (purse ?? activity);
   if (answer !== undefined) return undefined;
   const activities = user.activities?.filter((each) => each !== everyActivity) ?? [];
-  return refuse("activity-needed", { activities: activities.join("\n") });
+  return refuse("activity-needed", { activities: activities.join("\n"), ...doubt });
 }
 
 const isListed = (view: KeyReader, { id }: User, list: "joined" | "left", owner: BudgetOwner): boolean =>
@@ -304,7 +312,7 @@ export function listOwnPurses(view: KeyReader, user: User): readonly Purse[] {
 export function listGainedPurses(view: KeyReader, before: User | undefined, after: User): readonly Purse[] {
   if (after.closed || chargesNothing(view)) return [];
   const former = before?.closed ? undefined : before;
-  const hasAll = (user: User | undefined): boolean => user?.activities?.includes(everyActivity) ?? false;
+  const hasAll = (user: User | undefined): boolean => user !== undefined && hasEveryActivity(view, user);
   const gainsAll = hasAll(after) && !hasAll(former) && (view.get(keys.activityBudgetCount) ?? 0) > 0;
   const had = former ? listOwnPurses(view, former) : [];
   return [

@@ -79,7 +79,7 @@ export class PersonKinds<Kind extends object> {
   readonly #kinds = new Map<string, Decided<Kind>>();
   readonly #byUnits = new Map<object, Kind>();
   readonly #apart: readonly ReadonlySet<string>[];
-  /** The names that a rule, a price or a budget uses, and the groups with rights. */
+  /** The names that a rule, a price, a budget or the offer of activities uses, and the groups with rights. */
   readonly #named: Readonly<Record<"groups" | "departments" | "logins" | "rights", ReadonlySet<string>>>;
   readonly #storedGroups: ReturnType<typeof indexGroups>;
   readonly #namedUnits = new Map<string, boolean>();
@@ -98,6 +98,7 @@ export class PersonKinds<Kind extends object> {
       Object.keys({ ...groups, ...next?.groups }),
     );
     const paidFor = [...state.scan("/q/budget/")].flatMap(({ groups = [] }) => groups);
+    const offered = state.get(keys.establishment)?.activityGroups ?? [];
     this.#site = site;
     this.#summarize = summarize;
     this.#rename = rename;
@@ -106,7 +107,7 @@ export class PersonKinds<Kind extends object> {
     this.#replaceActivity = createActivityReplacer(site);
     this.#apart = listsOfPeopleApart.map((list) => list(state));
     this.#named = {
-      groups: toFoldedSet([...listRuled("groups"), ...priced, ...paidFor]),
+      groups: toFoldedSet([...listRuled("groups"), ...priced, ...paidFor, ...offered]),
       rights: toFoldedSet(listGroupsWithRights(state)),
       departments: toFoldedSet(listRuled("departments")),
       logins: toFoldedSet(listRuled("logins")),

@@ -17,7 +17,6 @@ import type { SideSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf, toPurseField } from "#domain/limits/purse.ts";
 import { smallestCoin } from "#domain/money/money.ts";
-import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import {
@@ -28,6 +27,7 @@ import {
   planOffer,
 } from "../limits/offering-quotas.ts";
 import { judgeStoredRight } from "../limits/rights.ts";
+import { waitsForActivity } from "../money/offered-activities.ts";
 import {
   activityOfChoice,
   checkActivityChosen,
@@ -95,7 +95,7 @@ export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages 
   const question = ruledActivity === undefined ? checkActivityChosen(view, payer, named) : undefined;
   const account = findNamedAccount(view, payer, named);
   // Somebody who must choose an activity anyway gets that question, whose answer replaces the typed account.
-  if (account.refusal && shortfall === "refuse" && !(question && mustChooseActivity(payer)))
+  if (account.refusal && shortfall === "refuse" && !(question && waitsForActivity(view, payer)))
     return account.refusal;
   const choose = shortfall === "refuse" ? choosePurse : choosePurseLeniently;
   const choice: PurseChoice | ReleaseRefusal = paidBy

@@ -259,6 +259,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
       joinedFrom: "history",
     },
   },
+  "/q/establishment": { act: "establishment set", fields: { activityGroups: drops("group") } },
   "/q/calendar": {
     act: "establishment set",
     fields: { hours: { site: ends("site") }, whenClosed: drops("group") },

@@ -267,15 +267,17 @@ const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] =
  * Returns the text of a question that the terminal asks about a job. That is a print rule's message, a
  * request to choose an activity, or the title of a custom field.
  */
-export const questionText = (
-  { title, text, choices, copies }: ScreenOf<"question">,
+export function questionText(
+  { title, text, choices, copies, doubt }: ScreenOf<"question">,
   viewer: Viewer,
-): string =>
-  choices && text === ""
-    ? copies
-      ? say(viewer.language, "screen.copy-activity")
-      : say(viewer.language, "screen.activity", { title: titleText(viewer, title) })
-    : text || say(viewer.language, "refused.rule-asks");
+): string {
+  const { language } = viewer;
+  if (!choices || text !== "") return text || say(language, "refused.rule-asks");
+  if (doubt) return say(language, `refused.activity-needed.${doubt.why}`, { account: doubt.account });
+  return copies
+    ? say(language, "screen.copy-activity")
+    : say(language, "screen.activity", { title: titleText(viewer, title) });
+}
 
 function newPriceText(
   { title, printer, before, total, effect, cutOff, paidBy }: ScreenOf<"price-changed">,

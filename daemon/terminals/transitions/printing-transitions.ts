@@ -169,7 +169,7 @@ function questionOf(
   turn: Transition,
   problem: Problem,
   { job }: ConfirmedJob,
-): Pick<StateNamed<"question">, "text" | "activities" | "field"> | undefined {
+): Pick<StateNamed<"question">, "text" | "activities" | "field" | "doubt"> | undefined {
   if (!("refused" in problem)) return undefined;
   if (isRefusedAs(problem, "rule-asks")) return { text: problem.with.message ?? "" };
   if (isRefusedAs(problem, "job-field-needed")) {
@@ -180,9 +180,11 @@ function questionOf(
       activities: searchActivities(turn, job, { search: "", from: 0, field }),
     };
   }
-  return problem.refused === "activity-needed"
-    ? { text: "", activities: searchActivities(turn, job, { search: "", from: 0 }) }
-    : undefined;
+  if (!isRefusedAs(problem, "activity-needed")) return undefined;
+  const { account, isClosed, ambiguous } = problem.with ?? {};
+  const why = isClosed ? "closed" : ambiguous ? "ambiguous" : "unknown";
+  const activities = searchActivities(turn, job, { search: "", from: 0 });
+  return account === undefined ? { text: "", activities } : { text: "", activities, doubt: { account, why } };
 }
 
 const searchActivities = (

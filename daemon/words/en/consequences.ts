@@ -88,6 +88,13 @@ export const consequences = {
     one: "{n} department changes name",
     other: "{n} departments change name",
   },
+  "change-line.activity.title": { one: "{n} activity changes name", other: "{n} activities change name" },
+  "change-line.activity.client": {
+    one: "{n} activity changes client",
+    other: "{n} activities change client",
+  },
+  "change-line.activity.closed": { one: "{n} activity closes", other: "{n} activities close" },
+  "change-line.activity.reopened": { one: "{n} activity reopens", other: "{n} activities reopen" },
   "change-line.group.title": { one: "{n} group changes name", other: "{n} groups change name" },
   "change-line.user.added": { one: "{n} person arrives", other: "{n} people arrive" },
   "change-line.user.closed": { one: "{n} account is closed", other: "{n} accounts are closed" },

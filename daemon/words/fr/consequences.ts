@@ -96,6 +96,13 @@ export const consequences: Translation<typeof english> = {
     one: "{n} département change de nom",
     other: "{n} départements changent de nom",
   },
+  "change-line.activity.title": { one: "{n} activité change de nom", other: "{n} activités changent de nom" },
+  "change-line.activity.client": {
+    one: "{n} activité change de client",
+    other: "{n} activités changent de client",
+  },
+  "change-line.activity.closed": { one: "{n} activité se ferme", other: "{n} activités se ferment" },
+  "change-line.activity.reopened": { one: "{n} activité rouvre", other: "{n} activités rouvrent" },
   "change-line.group.title": { one: "{n} groupe change de nom", other: "{n} groupes changent de nom" },
   "change-line.user.added": { one: "{n} personne arrive", other: "{n} personnes arrivent" },
   "change-line.user.closed": { one: "{n} compte est fermé", other: "{n} comptes sont fermés" },

@@ -133,6 +133,9 @@ export const problems: Translation<typeof english> = {
   },
   "refused.quota-reached.money": "Vous pouvez encore imprimer pour {left}. Imprimez moins de pages.",
   "refused.activity-needed": "Choisissez l'activité de ce document.",
+  "refused.activity-needed.ambiguous": "« {account} » peut désigner plusieurs activités. Choisissez-en une.",
+  "refused.activity-needed.closed": "L'activité « {account} » est fermée. Choisissez-en une autre.",
+  "refused.activity-needed.unknown": "Le code « {account} » est inconnu. Choisissez une activité.",
   "refused.pin-needed":
     "Cette imprimante demande la carte et le PIN. Choisissez d'abord un PIN sur votre page.",
   "refused.pin-needed.named":

@@ -467,7 +467,16 @@ export const refusalRules = {
     reason: "account-info-needed",
     more: { named: ["name"] },
   },
-  "activity-needed": { ipp: "client-error-account-info-needed", http: 409, reason: "account-info-needed" },
+  "activity-needed": {
+    ipp: "client-error-account-info-needed",
+    http: 409,
+    reason: "account-info-needed",
+    more: {
+      unknown: ["account", "unknown"],
+      ambiguous: ["account", "ambiguous"],
+      closed: ["account", "isClosed"],
+    },
+  },
   "pin-needed": { ...forbidden, more: { named: ["name"] } },
   "watermark-format": conflict,
   "watermark-options": conflict,

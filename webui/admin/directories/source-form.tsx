@@ -195,8 +195,9 @@ function ListForm({ source, done }: Props) {
     // A list that was set up without an answer keeps none until somebody gives one.
     creditAs: source ? source.list?.creditAs : "carried-over",
     group: storedGroup,
+    holdsActivities: source?.list?.holds !== undefined,
   });
-  const { naming, file, creditAs, group } = form.values;
+  const { naming, file, creditAs, group, holdsActivities } = form.values;
   const [list, setList] = useState<File | null>(null);
   const choice = { ...(creditAs ? { creditAs } : {}), ...(group.trim() ? { group: group.trim() } : {}) };
   const { name } = naming;
@@ -206,7 +207,11 @@ function ListForm({ source, done }: Props) {
       params: { source: name },
       body: {
         title: titleToStore(naming),
-        list: { ...stored, ...choice, file: file || `${name}.csv` },
+        list: {
+          ...stored,
+          ...(holdsActivities ? { holds: "activities" as const } : choice),
+          file: file || `${name}.csv`,
+        },
       },
     },
     () => done(source ? undefined : name),
@@ -214,26 +219,35 @@ function ListForm({ source, done }: Props) {
   return (
     <Form action={save}>
       <SourceNameField {...form.bind("naming")} isNew={!source} />
-      <CreditOriginInput
-        label={say("origin.source.question")}
-        origins={listedCreditOrigins}
-        {...form.bind("creditAs")}
-        isOptional
+      <SwitchField
+        {...labelled("source.holds")}
+        {...form.bind("holdsActivities")}
+        disabled={source !== undefined}
       />
-      <GroupInput {...labelled("import.group")} {...form.bind("group")} />
-      {list ? (
-        <SourceListPreview
-          source={name}
-          stored={source?.list}
-          list={list}
-          choices={choice}
-          back={() => setList(null)}
-          done={() => done(source ? undefined : name)}
-        />
-      ) : (
-        <AtMainBox act="directory-run">
-          <ListFileButton isDisabled={name === ""} choose={setList} />
-        </AtMainBox>
+      {!holdsActivities && (
+        <>
+          <CreditOriginInput
+            label={say("origin.source.question")}
+            origins={listedCreditOrigins}
+            {...form.bind("creditAs")}
+            isOptional
+          />
+          <GroupInput {...labelled("import.group")} {...form.bind("group")} />
+          {list ? (
+            <SourceListPreview
+              source={name}
+              stored={source?.list}
+              list={list}
+              choices={choice}
+              back={() => setList(null)}
+              done={() => done(source ? undefined : name)}
+            />
+          ) : (
+            <AtMainBox act="directory-run">
+              <ListFileButton isDisabled={name === ""} choose={setList} />
+            </AtMainBox>
+          )}
+        </>
       )}
       <TextField
         {...labelled("source.file")}

@@ -107,8 +107,10 @@ function SourceAside({
 
 function buildColumns(words: Words): Column<SourceView>[] {
   const { say } = words;
-  const describeCounts = ({ run }: SourceView): string =>
-    run?.problem?.sentence ?? (run?.counts ? say("source.people", { n: run.counts.read }) : "");
+  const describeCounts = ({ run, list }: SourceView): string => {
+    const things = list?.holds ? "change-line.thing.activity" : "source.people";
+    return run?.problem?.sentence ?? (run?.counts ? say(things, { n: run.counts.read }) : "");
+  };
   return [
     {
       key: "name",

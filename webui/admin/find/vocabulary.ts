@@ -26,7 +26,8 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/visitors": "sans compte, visiteur, without an account, walk-in",
   "/admin/groups": "classe, groupe, class, group",
   "/admin/departments": "discipline, matière, department",
-  "/admin/activities": "code d'activité, code projet, centre de coût, cost centre",
+  "/admin/activities":
+    "projet, project, affaire, client, code d'activité, code projet, centre de coût, cost centre",
   "/admin/sources": "annuaire, ldap, active directory, entra, scim, synchroniser, directory, sync",
   "/admin/school-year":
     "année scolaire, rentrée, passage de classe, fin d'année, school year, new year, back to school",

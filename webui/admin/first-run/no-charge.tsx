@@ -44,7 +44,9 @@ export function ChargingChoice({
   ...bound
 }: Bound<ChargingAnswer> & { readonly isOffice: boolean }) {
   const { say } = useWords();
-  const among = isOffice ? (["nothing", "department", "credit"] as const) : (["nothing", "yes"] as const);
+  const among = isOffice
+    ? (["nothing", "projects", "department", "credit"] as const)
+    : (["nothing", "yes"] as const);
   const choices = among.map((value) => ({
     value,
     label: say(`place.charges.${value}`),

@@ -142,11 +142,22 @@ export function NoColorClasses({ form, classes }: Props & { readonly classes: re
   );
 }
 
-export function StaffSentence({ form, hasGroup }: Props & { readonly hasGroup: boolean }) {
+export function StaffSentence({
+  form,
+  hasGroup,
+  isOffice,
+}: Props & Record<"hasGroup" | "isOffice", boolean>) {
   const { say } = useWords();
   const way = (
     <WordChoice
-      among={["department", ...(hasGroup ? (["establishment"] as const) : []), "credit"] as const}
+      among={
+        [
+          ...(isOffice ? (["projects"] as const) : []),
+          "department",
+          ...(hasGroup ? (["establishment"] as const) : []),
+          "credit",
+        ] as const
+      }
       name={(each) => say(`first-run.way.${each}`)}
       {...form.bind("staff")}
     />

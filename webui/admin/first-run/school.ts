@@ -1,10 +1,12 @@
 // Reads and saves who pays. Everything is an ordinary price, quota, payer, gift or right, which the
 // console's other pages show and change. Each request can be repeated after a failure.
 import { queryOptions } from "@tanstack/react-query";
-import { callApi } from "#shared/api.ts";
+import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { maxItemsOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { includesGroup } from "#words/index.ts";
 import { defaultPriceName } from "#words/money/price-names.ts";
+import { fetchAllPages } from "../parts/lists/paging.ts";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { ofDepartments, planAdmission, planWithdrawal } from "../who-may-what/cards/budget-plan.ts";
 import { type Budget, everybody } from "../who-may-what/cards/overview.ts";
@@ -18,15 +20,17 @@ export const findPayer = (payers: Payers, ...groups: readonly string[]): string 
   payers.find(({ kind, name }) => kind === "group" && includesGroup(groups, name))?.pays;
 
 async function fetchSchool() {
-  const [groups, { prices }, { quotas }, { payers }, { rights }, { plans }, { budgets }] = await Promise.all([
-    callApi("GET /api/v1/first-run/school"),
-    callApi("GET /api/v1/prices"),
-    callApi("GET /api/v1/quotas"),
-    callApi("GET /api/v1/payers"),
-    callApi("GET /api/v1/rights"),
-    callApi("GET /api/v1/grants"),
-    callApi("GET /api/v1/budgets"),
-  ]);
+  const [groups, { prices }, { quotas }, { payers }, { rights }, { plans }, { budgets }, activities] =
+    await Promise.all([
+      callApi("GET /api/v1/first-run/school"),
+      callApi("GET /api/v1/prices"),
+      callApi("GET /api/v1/quotas"),
+      callApi("GET /api/v1/payers"),
+      callApi("GET /api/v1/rights"),
+      callApi("GET /api/v1/grants"),
+      callApi("GET /api/v1/budgets"),
+      callApi("GET /api/v1/activities", { query: { limit: 1 } }),
+    ]);
   const ofPupils = [groups.pupils.group, ...groups.pupils.groups];
   const isOfPupils = (group: string): boolean => includesGroup(ofPupils, group);
   const ofStaff = budgets.filter(({ kind }) => kind === "department");
@@ -40,6 +44,7 @@ async function fetchSchool() {
     offers: quotas.filter(({ kind, name, offered }) => kind === "group" && offered && isOfPupils(name)),
     gifts: plans.filter(({ group }) => isOfPupils(group)),
     payers,
+    projects: { n: activities.total, groups: activities.activityGroups ?? [] },
     pupilPayer: findPayer(payers, ...ofPupils),
     // Where the staff is no group, only the budgets tell who pays.
     staffPayer:
@@ -76,7 +81,8 @@ export interface PayingPlan {
   readonly giftSpan: Span;
   readonly colorBan: "none" | "all" | "classes";
   readonly noColorClasses: string[];
-  readonly staff: "department" | "establishment" | "credit";
+  /** With `projects` the establishment pays, and each print names the activity to which it is billed. */
+  readonly staff: "department" | "establishment" | "credit" | "projects";
   readonly monoPrice: number;
   readonly colorPrice: number;
 }
@@ -86,7 +92,7 @@ export type PayingGroups = Readonly<Record<"pupils" | "staff", readonly string[]
 
 export const offersPages = (way: PayingPlan["pupils"]): boolean => way === "offered" || way === "mixed";
 
-async function setPayer(name: string, pays: PayingPlan["staff"]): Promise<void> {
+async function setPayer(name: string, pays: Exclude<PayingPlan["staff"], "projects">): Promise<void> {
   await saveUnit("group", name, {});
   await callApi("PUT /api/v1/payers/{kind}/{name}", { params: { kind: "group", name }, body: { pays } });
 }
@@ -120,9 +126,20 @@ export async function savePayingPlan(
         ...(school.price ? {} : { sizes: { a3: 2_000 } }),
       },
     });
-  for (const group of groups.staff)
+  const hasProjects = plan.staff === "projects";
+  const staff = hasProjects && groups.staff.includes(everybody) ? [await gatherStaff(school)] : groups.staff;
+  for (const group of staff)
     if (group === everybody) await payForEverybody(plan.staff === "department");
-    else if (isChanged("staff") || !findPayer(school.payers, group)) await setPayer(group, plan.staff);
+    else if (isChanged("staff") || !findPayer(school.payers, group))
+      await setPayer(group, plan.staff === "projects" ? "establishment" : plan.staff);
+  // Without any project, no document could ever print.
+  if (isChanged("staff") && (hasProjects || shown.staff === "projects"))
+    await callApi("PUT /api/v1/establishment", {
+      body: {
+        activityGroups: hasProjects ? [...staff] : [],
+        needsActivity: hasProjects && school.projects.n > 0,
+      },
+    });
   for (const group of groups.pupils) {
     const isNew = !findPayer(school.payers, group);
     await savePupilTerms(school, plan, group, isNew ? () => true : isChanged);
@@ -130,12 +147,29 @@ export async function savePayingPlan(
     if (isNew || (plan.pupils === "class") !== (shown.pupils === "class"))
       await setPayer(group, plan.pupils === "class" ? "department" : "credit");
   }
-  await alignBudgets([...groups.staff, ...groups.pupils]);
+  await alignBudgets([...staff, ...groups.pupils]);
   if (groups.pupils.length === 0) return;
   const bansClasses = plan.colorBan === "classes";
   if (isChanged("colorBan") && bansClasses !== school.hasClassesWithoutColor)
     await setColorBan(school.noColor.group, bansClasses);
   if (bansClasses) await saveNoColorClasses(school, school.pupils.departments, plan.noColorClasses);
+}
+
+/** The establishment pays only for a group. So everybody of an office becomes its staff. Returns that group. */
+async function gatherStaff({ staff: { group } }: School): Promise<string> {
+  await saveUnit("group", group, { audience: "staff" });
+  const limit = maxItemsOf("POST /api/v1/users/acts", "users");
+  const pages = await fetchAllPages((after?: string) =>
+    callApi("GET /api/v1/users", { query: { limit, ...(after && { after }) } }),
+  );
+  for (const { users } of pages) {
+    const body = {
+      users: users.flatMap(({ id, guest }) => (guest ? [] : id)),
+      what: { act: "join", kind: "group", unit: group } as const,
+    };
+    if (body.users.length > 0) await callApi("POST /api/v1/users/acts", { body, key: newIdempotencyKey() });
+  }
+  return group;
 }
 
 type ChangeTest = (...fields: readonly (keyof PayingPlan)[]) => boolean;

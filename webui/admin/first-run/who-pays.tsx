@@ -1,6 +1,6 @@
 // Setup wizard step that says what a page costs and who pays for the public and for staff, and opens the budgets.
 import { Button, Stack } from "@mantine/core";
-import { IconCoins, IconUser, IconUsers } from "@tabler/icons-react";
+import { IconCoins, IconFolders, IconUser, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "#shared/actions.ts";
@@ -10,7 +10,9 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ErrorAlert, Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { placePresets } from "#words/place-kinds.ts";
+import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { stepUrl } from "../parts/first-steps.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
 import { saveChargesNothing } from "../settings/charging-card.tsx";
 import { everybody } from "../who-may-what/cards/overview.ts";
 import { labelOpening, NewBudgetsTable, useNewBudgets } from "../who-may-what/new-budgets.tsx";
@@ -50,7 +52,11 @@ function toPlan(school: School, { kind, payers }: PlaceChoice): PayingPlan {
       ? "prepaid"
       : payers.audience;
   const classBan = school.hasClassesWithoutColor ? "classes" : "none";
-  const staff = (["department", "establishment", "credit"] as const).find((way) => way === staffPayer);
+  const hasProjects =
+    kind === "office" && staffPayer === "establishment" && school.projects.groups.length > 0;
+  const staff = hasProjects
+    ? "projects"
+    : (["department", "establishment", "credit"] as const).find((way) => way === staffPayer);
   return {
     pupils: pupilPayer === "department" ? "class" : ownWay,
     pages: offer?.pages ?? 100,
@@ -192,6 +198,18 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
   );
 }
 
+function ProjectsLine({ n }: { readonly n: number }) {
+  const { say } = useWords();
+  return (
+    <PresetLine Icon={IconFolders} title={say("first-run.projects")}>
+      {n > 0 ? say("first-run.projects.some", { n }) : say("first-run.projects.none")}{" "}
+      <AsideButton label={say("import.activities")} width={560} size="xs">
+        {(close) => <SharedAccountsImport kind="activity" close={close} />}
+      </AsideButton>
+    </PresetLine>
+  );
+}
+
 interface LinesProps {
   readonly form: Fields<PayingPlan>;
   readonly school: School;
@@ -242,12 +260,13 @@ function PayingLines({ form, school, choice, stopCharging }: LinesProps) {
         )}
         <PresetLine Icon={IconUser} title={say("first-run.group.staff")}>
           {groups.staff.length > 0 || audience === "none" ? (
-            <StaffSentence form={form} hasGroup={groups.staff.length > 0} />
+            <StaffSentence form={form} hasGroup={groups.staff.length > 0} isOffice={audience === "none"} />
           ) : (
             nobody
           )}
           {warnIfEmpty("staff")}
         </PresetLine>
+        {form.values.staff === "projects" && <ProjectsLine n={school.projects.n} />}
       </ul>
     </>
   );

@@ -1,6 +1,6 @@
-// Imports another product's shared accounts as departments or activities, with a preview of the columns and
-// an undo.
-import { Stack, Text } from "@mantine/core";
+// Imports a list of activities, or another product's shared accounts, with a preview and an undo.
+import { Anchor, Group, Stack, Text } from "@mantine/core";
+import { IconQuestionMark } from "@tabler/icons-react";
 import { useState } from "react";
 import type { AccountFieldName, AccountsPreview } from "#features/lists/routes/imports.ts";
 import { useAction, useToast } from "#shared/actions.ts";
@@ -9,7 +9,7 @@ import { ActionRow } from "#shared/buttons.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { Consequences } from "../parts/consequences.tsx";
+import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequences.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
@@ -17,8 +17,10 @@ import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 
 const fields = [
+  "code",
   "name",
   "part",
+  "client",
   "enabled",
   "credit",
   "limited",
@@ -36,6 +38,7 @@ interface ListChoices {
   readonly span?: Span | undefined;
   /** The field chosen for each column. If omitted, the box guesses from the headers. */
   readonly fields?: Fields;
+  readonly closeMissing?: boolean;
 }
 
 interface ImportProps {
@@ -43,9 +46,10 @@ interface ImportProps {
   readonly close: () => void;
 }
 
-const toQuery = (kind: ImportProps["kind"], { span, fields: mapping }: ListChoices) => ({
+const toQuery = (kind: ImportProps["kind"], { span, fields: mapping, closeMissing }: ListChoices) => ({
   kind,
   span,
+  closeMissing,
   columns: mapping?.join(","),
 });
 
@@ -64,53 +68,120 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
     },
     { refetch: false },
   );
+  const [showsColumns, setShowsColumns] = useState(false);
+  const has = (field: AccountFieldName) => data?.columns.some((column) => column.field === field);
+  const isPlain = isActivityList(data);
   return (
     <Stack>
-      {!choices && <Text>{say("import.accounts.hint")}</Text>}
+      {!choices && (
+        <Text>{say(kind === "activity" ? "import.activities.hint" : "import.accounts.hint")}</Text>
+      )}
       <AtMainBox act="approval" />
       {!choices && <ListUpload bring={(list) => mutate({ list })} />}
       <ProblemNotice error={error} />
       {choices && data && (
         <>
-          <ListColumns
-            columns={data.columns}
-            fields={fields}
-            labelOf={(field) => say(`import.account.${field}`)}
-            choose={(mapping) => mutate({ ...choices, fields: mapping })}
-          />
-          <SelectField
-            label={say("import.accounts.span")}
-            value={choices.span ?? "never"}
-            data={[
-              { value: "never", label: say("budget.refill.never") },
-              ...optionsOf("budget.each", quotaSpans),
-            ]}
-            change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
-          />
-          <CreditSums answer={data} texts="import.accounts.credit" />
-          <ImportSummary preview={data} asked={choices} kind={kind} close={close} />
+          <Group justify="space-between" gap="xs">
+            <Text size="sm" fw={550} className="wraps">
+              {choices.list instanceof File && choices.list.name}
+            </Text>
+            <Group gap="md">
+              {isPlain && !showsColumns && (
+                <TextButton onClick={() => setShowsColumns(true)}>
+                  {say("import.activities.columns")}
+                </TextButton>
+              )}
+              <TextButton onClick={() => setChoices(undefined)}>{say("import.activities.other")}</TextButton>
+            </Group>
+          </Group>
+          {(showsColumns || !isPlain) && (
+            <ListColumns
+              columns={data.columns}
+              fields={fields.filter(
+                (field) => kind === "activity" || (field !== "code" && field !== "client"),
+              )}
+              labelOf={(field) => say(`import.account.${field}`)}
+              choose={(mapping) => {
+                setShowsColumns(true);
+                mutate({ ...choices, fields: mapping });
+              }}
+            />
+          )}
+          {has("credit") && (
+            <SelectField
+              label={say("import.accounts.span")}
+              value={choices.span ?? "never"}
+              data={[
+                { value: "never", label: say("budget.refill.never") },
+                ...optionsOf("budget.each", quotaSpans),
+              ]}
+              change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
+            />
+          )}
+          {has("credit") && <CreditSums answer={data} texts="import.accounts.credit" />}
+          <ImportSummary preview={data} asked={choices} ask={mutate} kind={kind} close={close} />
         </>
       )}
     </Stack>
   );
 }
 
-function ImportSummary({
-  preview,
-  asked,
-  kind,
-  close,
-}: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
+/** A list of activities has codes, and neither money nor members. */
+const isActivityList = ({ columns }: Pick<AccountsPreview, "columns"> = { columns: [] }): boolean =>
+  columns.some(({ field }) => field === "code") &&
+  !columns.some(({ field }) => field === "credit" || field === "users" || field === "groups");
+
+const TextButton = (props: { readonly onClick: () => void; readonly children: string }) => (
+  <Anchor component="button" type="button" size="sm" fw={500} style={{ flexShrink: 0 }} {...props} />
+);
+
+interface SummaryProps extends ImportProps {
+  readonly preview: AccountsPreview;
+  readonly asked: ListChoices;
+  readonly ask: (choices: ListChoices) => void;
+}
+
+/** Names the activities that the list lacks, and offers to close them. */
+function MissingLine({ preview: { missing }, asked, ask }: SummaryProps) {
+  const { say } = useWords();
+  if (!missing?.n) return null;
+  const toggle = () => ask({ ...asked, closeMissing: !asked.closeMissing });
+  if (asked.closeMissing)
+    return (
+      <TakenRemedy
+        sentence={say("import.activities.missing.closed")}
+        label={say("import.activities.missing.keep")}
+        giveUp={toggle}
+      />
+    );
+  return (
+    <ConsequenceLine
+      Icon={IconQuestionMark}
+      sentence={say("import.activities.missing", { n: missing.n })}
+      summary={`${missing.names.slice(0, 3).join(", ")}${missing.n > 3 ? "…" : ""}`}
+      beside={<TextButton onClick={toggle}>{say("import.activities.missing.close")}</TextButton>}
+    />
+  );
+}
+
+function ImportSummary(props: SummaryProps) {
+  const { preview, asked, kind, close } = props;
   const { say } = useWords();
   const bringIn = useImport(asked, kind, close);
   const { added, changed, members, unlimited, refused, consequences } = preview;
   const hasNoChanges = added + changed + members === 0;
+  const isPlain = isActivityList(preview);
+  const stays = [
+    unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
+    isPlain && preview.unchanged > 0 && say("import.activities.same", { n: preview.unchanged }),
+    consequences.lines.some(({ record, field }) => record === "activity" && field === "closed") &&
+      say("import.activities.history"),
+  ];
   return (
     <>
-      <Consequences
-        view={consequences}
-        stays={unlimited > 0 ? say("import.accounts.unlimited", { n: unlimited }) : undefined}
-      />
+      <Consequences view={consequences} stays={stays.filter(Boolean).join(" ")}>
+        <MissingLine {...props} />
+      </Consequences>
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />
       <ApprovalNotice {...preview} />
@@ -119,7 +190,9 @@ function ImportSummary({
         variant={consequences.harms.length > 0 ? "default" : "filled"}
         disabled={hasNoChanges}
       >
-        {say("import.accounts.go", { n: added + changed + preview.unchanged })}
+        {isPlain
+          ? say("import.activities.go", { n: added + changed })
+          : say("import.accounts.go", { n: added + changed + preview.unchanged })}
       </ActionRow>
     </>
   );
@@ -131,8 +204,11 @@ function useImport(choices: ListChoices, kind: ImportProps["kind"], close: () =>
 
   return useAction(() => uploadList("POST /api/v1/imports/accounts", choices.list, toQuery(kind, choices)), {
     onSuccess: close,
-    toast: ({ id, added, members }) => ({
-      sentence: say("import.accounts.done", { added, n: members }),
+    toast: ({ id, added, changed, members }) => ({
+      sentence:
+        members > 0
+          ? say("import.accounts.done", { added, n: members })
+          : say("import.activities.done", { added, changed }),
       undo: async () => {
         const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
 

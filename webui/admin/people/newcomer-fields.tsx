@@ -32,6 +32,9 @@ export function IdentityFields({ form, isAdded }: Props) {
   const { titleOf } = useUnitNames("group");
   const { values } = form;
   const kind = findKind(school, values);
+  const kinds = (["pupils", "staff", "others"] as const).filter(
+    (each) => each !== "pupils" || school?.pupils,
+  );
   const [settled] = useDebouncedValue(values, 150);
   const query = toProposalQuery(school, settled);
   const { data: proposal } = useApi("GET /api/v1/user-proposal", {
@@ -58,12 +61,12 @@ export function IdentityFields({ form, isAdded }: Props) {
           {...form.bind("last")}
         />
       </SimpleGrid>
-      {kind && school?.pupils && (
+      {kind && (
         <SegmentedControl
           aria-label={say("first-run.list.kind")}
           value={kind}
-          onChange={(value) => form.setValues({ kind: value === "staff" ? "staff" : "pupils" })}
-          data={optionsOf("admin.accounts.add", ["pupils", "staff"])}
+          onChange={(value) => form.setValues({ kind: kinds.find((each) => each === value) })}
+          data={optionsOf("admin.accounts.add", kinds)}
           disabled={isAdded}
         />
       )}

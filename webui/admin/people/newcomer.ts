@@ -8,7 +8,7 @@ export interface Newcomer {
   readonly last: string;
   readonly department: string;
   /** Undefined until the operator chooses. The department then decides. */
-  readonly kind: "pupils" | "staff" | undefined;
+  readonly kind: "pupils" | "staff" | "others" | undefined;
   /** Undefined while the box's proposal is kept. */
   readonly login: string | undefined;
   readonly email: string;
@@ -39,7 +39,7 @@ type School = ReturnType<typeof useSchoolGroups>;
 
 /** Returns undefined where there is no group to put the person in. A library with only a staff group has none. */
 export function findKind(school: School, { kind, department }: Newcomer): Newcomer["kind"] {
-  if (!school?.pupils) return school?.isStaffOnly && school.staff ? "staff" : undefined;
+  if (!school?.pupils) return school?.isStaffOnly && school.staff ? (kind ?? "staff") : undefined;
   const isOfStaff =
     school.staff?.departments.includes(department) && !school.pupils.departments.includes(department);
   return kind ?? (isOfStaff ? "staff" : "pupils");
@@ -48,7 +48,12 @@ export function findKind(school: School, { kind, department }: Newcomer): Newcom
 export function toProposalQuery(school: School, newcomer: Newcomer) {
   const { first, last, department } = newcomer;
   const kind = findKind(school, newcomer);
-  return { first, last, department, group: (kind && school?.[kind]?.group) ?? "" };
+  return {
+    first,
+    last,
+    department,
+    group: (kind && kind !== "others" ? school?.[kind]?.group : undefined) ?? "",
+  };
 }
 
 /**

@@ -47,19 +47,26 @@ export const visitorPages: readonly ConsolePage[] = [
   },
 ];
 
-const unitListPage = (kind: (typeof unitKinds)[number]): ConsolePage => ({
+const unitListPage = (kind: "group" | "department" | "site"): ConsolePage => ({
   at: unitListUrl(kind),
   title: unitListTitle(kind),
   permissions: ["people.see"],
   help: "people#units",
-  fixes: kind === "activity" ? [{ codes: ["activity-unasked"], label: "admin.fix.activities" }] : [],
   // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
   Page: () => <UnitsPage key={kind} kind={kind} />,
 });
 
-export const unitPages: readonly ConsolePage[] = unitKinds
-  .filter((kind) => kind !== "site")
-  .map(unitListPage);
+export const unitPages: readonly ConsolePage[] = [unitListPage("group"), unitListPage("department")];
+export const activityPages: readonly ConsolePage[] = [
+  {
+    at: unitListUrl("activity"),
+    title: unitListTitle("activity"),
+    permissions: ["people.see"],
+    help: "rules#activities",
+    fixes: [{ codes: ["activity-unasked"], label: "admin.fix.activities" }],
+    Page: lazySection(() => import("./activities.tsx").then((file) => file.ActivitiesPage)),
+  },
+];
 export const sitePages: readonly ConsolePage[] = [unitListPage("site")];
 
 export const peopleRecords: readonly RecordPage[] = [

@@ -77,7 +77,9 @@ export function UnitProfile({ unit }: Props) {
             />
           )}
         </ValueFact>
-        {unitTitle(unit) !== unit.name && <EditableFact name={say("unit.name")} value={unit.name} />}
+        {![unitTitle(unit), unit.code].includes(unit.name) && (
+          <EditableFact name={say("unit.name")} value={unit.name} />
+        )}
         <ValueFact<string>
           label={say("unit.manager")}
           value={manager?.login ?? ""}
@@ -92,6 +94,7 @@ export function UnitProfile({ unit }: Props) {
             />
           )}
         </ValueFact>
+        {unit.kind === "activity" && <ActivityFacts unit={unit} />}
         {unit.kind === "site" && <SiteFacts unit={unit} />}
         {unit.kind === "group" && <GroupFacts unit={unit} />}
         <ValueFact<string> label={say("unit.comment")} value={comment} format={String} {...saving("comment")}>
@@ -109,6 +112,28 @@ export function UnitProfile({ unit }: Props) {
       </Facts>
     </Section>
   );
+}
+
+function ActivityFacts({ unit }: Props) {
+  const { say } = useWords();
+  const saving = useSaving(unit);
+  return (["code", "client"] as const).map((field) => (
+    <ValueFact<string>
+      key={field}
+      label={say(`activity.${field}`)}
+      value={unit[field] ?? ""}
+      format={String}
+      {...saving(field)}
+    >
+      {(bound) => (
+        <TextField
+          aria-label={say(`activity.${field}`)}
+          {...bound}
+          maxLength={maxLengthOf("PUT /api/v1/activities/{name}", field)}
+        />
+      )}
+    </ValueFact>
+  ));
 }
 
 function GroupFacts({ unit }: Props) {

@@ -1,4 +1,4 @@
-// Lists of groups, departments, activities and sites, each with its number of members.
+// Lists of groups, departments and sites, each with its number of members.
 import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
@@ -13,13 +13,16 @@ import { StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
-import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { saveUnit, type UnitKind, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 
-export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
+interface Props {
+  readonly kind: Exclude<UnitKind, "activity">;
+}
+
+export function UnitsPage({ kind }: Props) {
   const words = useWords();
   const { say } = words;
   const { data, error } = useQuery(unitsQuery(kind));
@@ -33,17 +36,16 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
     <>
       <PageHead hint={say(`units.hint.${kind}`)}>
         <Allowed to="settings.change">
-          {(kind === "activity" || kind === "department") && (
+          {kind === "department" && (
             <AsideButton label={say("import.accounts")} width={560}>
               {(close) => <SharedAccountsImport kind={kind} close={close} />}
             </AsideButton>
           )}
         </Allowed>
-        <Allowed to={kind === "group" || kind === "activity" ? "local.change" : "settings.change"}>
+        <Allowed to={kind === "group" ? "local.change" : "settings.change"}>
           <AddButton onClick={aside.add}>{say(`units.add.${kind}`)}</AddButton>
         </Allowed>
       </PageHead>
-      {kind === "activity" && <ActivityOffer />}
       <DataTable
         columns={columns}
         rows={data?.units}
@@ -87,7 +89,7 @@ function buildColumns({ say }: Words, groups: readonly UnitView[] | undefined): 
   ];
 }
 
-function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
+function AddUnitForm({ kind }: Props) {
   const { say, labelled } = useWords();
   const [, navigate] = useLocation();
   const form = useFields({ name: "", title: "" });
@@ -101,11 +103,9 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
       <TextField
         {...labelled("unit.name")}
         {...form.bind("name")}
-        {...(kind === "group" || kind === "activity"
-          ? { pattern: "[^,=]+", title: say("admin.price.group.pattern") }
-          : {})}
+        {...(kind === "group" ? { pattern: "[^,=]+", title: say("admin.price.group.pattern") } : {})}
         maxLength={
-          kind === "group" || kind === "activity"
+          kind === "group"
             ? maxLengthOf("PUT /api/v1/groups/{name}", "name")
             : maxLengthOf("PUT /api/v1/departments/{name}", "name")
         }

@@ -39,7 +39,7 @@ interface ActivityPickerProps {
 
 function ActivityPicker({ screen, choices }: ActivityPickerProps) {
   const { say, title, language } = useWording();
-  const { total = 0, search } = screen;
+  const { total = 0, search, doubt } = screen;
   const form = useFields({ search: "" });
   const [isTyping, setTyping] = useState(false);
   const { mutate, error, isPending } = useApiAction(
@@ -73,7 +73,9 @@ function ActivityPicker({ screen, choices }: ActivityPickerProps) {
   return (
     <div className={tiles.body}>
       <div className={tiles.heading}>
-        <Heading quiet>{question}</Heading>
+        <Heading quiet>
+          {doubt ? say(`refused.activity-needed.${doubt.why}`, { account: doubt.account }) : question}
+        </Heading>
       </div>
       <Tiles key={choices[0]} columns="wide">
         {isLong && (

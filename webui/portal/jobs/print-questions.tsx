@@ -14,7 +14,7 @@ import { JobFields } from "./job-fields.tsx";
 
 export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const { activities, agree, fields } = job.asked ?? {};
+  const { activities, doubt, agree, fields } = job.asked ?? {};
   const { mutate, error, isPending } = useApiAction(
     "PATCH /api/v1/me/jobs/{job}",
     (body: { activity: string } | { agreed: true }) => ({ params: { job: job.id }, body }),
@@ -22,6 +22,7 @@ export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   );
   return (
     <Stack gap="sm">
+      {doubt && <Text>{doubt}</Text>}
       {activities ? (
         <ActivitySelect choose={(activity) => mutate({ activity })} isChoosing={isPending} />
       ) : fields ? (
@@ -62,9 +63,9 @@ function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
       label={say("job.activity.ask")}
       placeholder={say("job.activity.choose")}
       data={
-        data?.activities.map(({ name, title }) => ({
+        data?.activities.map(({ name, code = name, title = code }) => ({
           value: name,
-          label: title === undefined ? activityLabel(language, name) : `${name} · ${title}`,
+          label: title === code ? activityLabel(language, code) : `${code} · ${title}`,
         })) ?? []
       }
       filter={({ options }) => options}

@@ -118,6 +118,7 @@ function ActivityQuestion({ job, release }: QuestionProps) {
   return (
     <>
       <h1 className={classes.heading}>{say(charges ? "window.activity" : "job.activity.ask")}</h1>
+      {job.asked?.doubt && <Hint>{job.asked.doubt}</Hint>}
       <div role="radiogroup" aria-label={say("job.activity.ask")} className={classes.choices}>
         {activities.map((activity) => (
           <label key={activity.name} className={classes.row}>
@@ -154,12 +155,13 @@ function ActivityQuestion({ job, release }: QuestionProps) {
 
 interface ActivityNameProps {
   readonly name: string;
+  readonly code?: string;
   readonly title?: string;
   readonly purses: NonNullable<MyJobView["purses"]>;
 }
 
 /** Names an activity, with what its budget has left. The answer "none" names who pays then. */
-function ActivityName({ name, title = name, purses }: ActivityNameProps) {
+function ActivityName({ name, code, title = name, purses }: ActivityNameProps) {
   const { say, money, language, charges } = useWords();
   const label = activityLabel(language, name);
   const isNone = label !== name;
@@ -170,7 +172,9 @@ function ActivityName({ name, title = name, purses }: ActivityNameProps) {
   const none = payer ? say("window.no-activity", { payer: payerLabel(language, payer) }) : label;
   return (
     <>
-      <span className={classes.name}>{isNone ? none : title}</span>
+      <span className={classes.name}>
+        {isNone ? none : code && code !== title ? `${code} · ${title}` : title}
+      </span>
       {amount && <Hint span>{say("window.left", { amount })}</Hint>}
     </>
   );

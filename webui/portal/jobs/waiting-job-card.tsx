@@ -297,6 +297,10 @@ interface JobReleaseProps {
   readonly fixed: boolean;
 }
 
+/** One question at a time: the activity, which may settle who pays, or else the payer that stands for it. */
+const asksActivity = ({ asked, purses }: MyJobView): boolean =>
+  asked?.activities !== undefined && !(asked.byPayer && purses && asked.agree === undefined && !asked.fields);
+
 /** Who pays for a job at its printer, and the button that prints it there. */
 function JobRelease({ job, explained, fixed }: JobReleaseProps) {
   const choice = useJobPrinter(job);
@@ -304,7 +308,7 @@ function JobRelease({ job, explained, fixed }: JobReleaseProps) {
   const quoted = choice.place?.price === undefined ? job : choice.place;
   return (
     <>
-      {job.purses && !fixed && !job.lock && (
+      {job.purses && !fixed && !job.lock && !asksActivity(job) && (
         <JobPayer job={job} value={quoted.price === undefined ? undefined : (quoted.purse ?? "credit")} />
       )}
       <ReleaseButton job={job} explained={explained} fixed={fixed} choice={choice} />
@@ -352,9 +356,10 @@ function ReleaseButton({
   if (job.lock) return <UnlockForm job={{ ...job, lock: job.lock }} />;
   if (place?.inBlack !== undefined)
     return <PrintInBlackOffer job={job} sentence={place.sentence} price={place.inBlack} />;
+  if (job.asked?.doubt) return <PrintQuestions job={job} />;
   if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined))
     return <RefusedJob job={job} place={place} fixed={fixed} />;
-  if (job.asked) return <PrintQuestions job={job} />;
+  if (job.asked && (!job.asked.activities || asksActivity(job))) return <PrintQuestions job={job} />;
   if (job.places.length === 0 || selectedPrinter === null)
     return <StatusBadge tone="waiting">{say("job.checking")}</StatusBadge>;
   if (place?.price === undefined)

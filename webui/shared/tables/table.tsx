@@ -58,6 +58,10 @@ export interface TableProps<Row> {
   };
   /** Total number of rows, if the box returned only some. The user finds the rest by searching. */
   readonly total?: number | undefined;
+  /** How many rows are rendered at first, if fewer than usual. */
+  readonly firstRows?: number;
+  /** Returns the cells of a last row, by the columns' keys, for all rows that the filter finds. */
+  readonly sumUp?: ((found: readonly Row[]) => Readonly<Record<string, ReactNode>>) | undefined;
 }
 
 /** Number of rows rendered at first, and added by each "more" click. */
@@ -70,7 +74,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
   const columns = useResponsiveColumns(props.columns);
   const { say, language } = useWords();
   const view = useTableView();
-  const [limit, setLimit] = useState(pageSize);
+  const [limit, setLimit] = useState(props.firstRows ?? pageSize);
   const shownColumns = useMemo(
     () => listVisibleColumns(columns, rows, view.hidden),
     [columns, rows, view.hidden],
@@ -112,6 +116,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
                   isUrgent={isUrgent?.(row) ?? false}
                 />
               ))}
+              {props.sumUp && <SumRow columns={shownColumns} cells={props.sumUp(found)} />}
             </Table.Tbody>
           </Table>
         </section>
@@ -129,6 +134,28 @@ export function DataTable<Row>(props: TableProps<Row>) {
         </Button>
       )}
     </Stack>
+  );
+}
+
+function SumRow<Row>({
+  columns,
+  cells,
+}: {
+  readonly columns: readonly FullColumn<Row>[];
+  readonly cells: Readonly<Record<string, ReactNode>>;
+}) {
+  return (
+    <tr className={classes.row}>
+      {columns.map(({ key, head, figures }, index) => (
+        <td
+          key={key}
+          data-head={head}
+          className={figures ? classes.figures : index === 0 ? classes.first : ""}
+        >
+          {key in cells && <b>{cells[key]}</b>}
+        </td>
+      ))}
+    </tr>
   );
 }
 

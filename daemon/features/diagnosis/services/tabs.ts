@@ -17,9 +17,12 @@ const coreTabs: TabUses<DiagnosisContext> = {
   "print-room": printRoom.isOn,
   queues: ({ accounting }) => accounting.query({ name: "queues" }).length !== 1,
   groups: ({ accounting }) =>
-    (["group", "department", "activity"] as const).some((kind) =>
+    (["group", "department"] as const).some((kind) =>
       accounting.query({ name: "units", kind }).some(({ unit }) => !isStaffGroup(unit)),
     ),
+  activities: ({ accounting }) =>
+    (accounting.query({ name: "establishment" })?.activityGroups?.length ?? 0) > 0 ||
+    accounting.query({ name: "units", kind: "activity" }).length > 0,
   directories: directory.isOn,
   visitors: ({ config }) => config.visits.open,
   "who-may-what": ({ accounting }) =>

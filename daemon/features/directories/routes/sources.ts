@@ -179,7 +179,12 @@ export const sourcePreview = z
 export type SourcePreview = z.output<typeof sourcePreview>;
 
 /** All of it but `same` is stored with the source, for later files too. */
-const listUploadQuery = z.object({ creditAs, columns: importQuery.shape.columns, ...readingQuery });
+const listUploadQuery = z.object({
+  holds: listOptions.shape.holds,
+  creditAs,
+  columns: importQuery.shape.columns,
+  ...readingQuery,
+});
 export type ListUploadQuery = z.output<typeof listUploadQuery>;
 
 const maxOrder = 1_000;

@@ -51,7 +51,10 @@ export class ListEraser {
     const { list, rows } = sheet;
     const fields = list.columns.map(({ field }) => field);
     const firstRow = list.rows[0]?.row ?? Number.POSITIVE_INFINITY;
-    const theirs = await findErasedRows(this.#parts, list, { ...options, source: source?.name }, erased, at);
+    // No row of a list of activities is a person's.
+    const theirs = options.holds
+      ? new Set<number>()
+      : await findErasedRows(this.#parts, list, { ...options, source: source?.name }, erased, at);
     // The name columns of other rows stay as they are: they may be a namesake's.
     const clean = (cell: string, i: number): string =>
       fields[i] === undefined || fields[i] === "comment" ? erased.cutOutOf(cell, at, "label") : cell;

@@ -16,6 +16,7 @@ export const listOptions = z.strictObject({
     .max(120)
     .regex(/^[\p{L}\p{N}_][\p{L}\p{M}\p{N} ._()+-]*$/u)
     .describe("Name of the file, without a folder."),
+  holds: z.literal("activities").exactOptional().describe("What the list holds. If absent, people."),
   columns: z
     .array(z.union([z.enum(importFields), z.literal("")]))
     .max(maxListColumns)

@@ -6,7 +6,7 @@ import { fitOwnGroups } from "#domain/people/group-nesting.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { personFields, textFields } from "#domain/people/person-fields.ts";
 import type { SyncedFields } from "#domain/people/user-source.ts";
-import type { RowProblem } from "#features/lists/index.ts";
+import type { AccountRemark, RowProblem } from "#features/lists/index.ts";
 import { isPin, unwrapCode } from "#runtime/sheets/cells.ts";
 import { findDamage } from "#runtime/sheets/damage.ts";
 import { truncateCell } from "#runtime/sheets/table.ts";
@@ -36,7 +36,7 @@ export interface FoundPerson {
 
 export interface PersonProblem {
   readonly row: string;
-  readonly why: RowProblem;
+  readonly why: RowProblem | AccountRemark["why"];
   readonly what: string;
 }
 

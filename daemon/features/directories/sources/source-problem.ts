@@ -53,6 +53,7 @@ const listProblems = [
   "list-too-much",
   "list-far-cell",
   "list-no-login",
+  "list-no-code",
 ] as const;
 /** Problems of a cloud's directory. Their messages are in `daemon/features/directories/words/clouds.en.ts`. */
 const cloudDirectoryProblems = [

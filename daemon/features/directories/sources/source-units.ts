@@ -38,6 +38,8 @@ export class SourceUnits {
       for (const given of this.#names[kind]) {
         const { unit, members = 0 } = accounting.query({ name: "unit", kind, unit: given }) ?? {};
         if (members + countRehearsed(given) > 0 || unit?.closed) continue;
+        // An activity with a code follows the list of activities, and needs no members.
+        if (unit?.code !== undefined) continue;
         const name = unit?.name ?? given;
         await accounting.execute({ name: "set-unit", by, unit: { kind, name, source, closed: true } });
       }

@@ -11,6 +11,7 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { lacksRight, rememberSender, type TermsChange } from "#features/lists/index.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
+import { type ActivityImporting, holdsActivities, importActivities } from "./activity-list.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { loadKnownUsers } from "./known-users.ts";
 import type { DirectorySample } from "./ldap-reader.ts";
@@ -27,7 +28,7 @@ import {
   type RunChanges,
   type RunResult,
 } from "./run-changes.ts";
-import { compareSource, type RunParts } from "./run-comparison.ts";
+import { compareSource, maxProblems, type RunParts } from "./run-comparison.ts";
 import { keepRunAlive } from "./run-heartbeat.ts";
 import type { OperatorChoices } from "./run-plan.ts";
 import { answerDoubt, findAnsweredDoubt, hasEntryExpiredSince } from "./source-doubts.ts";
@@ -38,7 +39,7 @@ import type { RunProgress, SameGroups } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
 import { creditId } from "./sync-writes.ts";
 
-export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
+export interface SourceRunsDeps extends OpeningDeps, ActivityImporting, Pick<Core, "box" | "log"> {
   readonly accounting: Pick<Core["accounting"], "query" | "execute" | "rehearse">;
   /** The folder of the list files that serve as sources. */
   readonly folder: string;
@@ -156,6 +157,19 @@ export class SourceRuns {
         problems = found;
       },
     };
+    if (holdsActivities(source)) {
+      const read = await importActivities({ ...this.#deps, ...parts }, source, request.by);
+      if (isSourceProblem(read)) return read;
+      const { names, counts, unused } = read;
+      return {
+        ...noChanges(),
+        ...names,
+        read: counts.read,
+        memberships: [],
+        problems: read.problems,
+        unused,
+      };
+    }
     const before = accounting.query({ name: "run", source: source.name });
     const compared = await compareSource(parts, source, { ...request, since: before?.marker });
     if (isSourceProblem(compared)) return compared;
@@ -205,7 +219,8 @@ export class SourceRuns {
     document?: AsyncIterable<Uint8Array>,
   ): Promise<{ readonly credits: readonly Money[]; readonly changes: readonly TermsChange[] }> {
     const { accounting, findBooking } = this.#deps;
-    const { source } = list;
+    const { source, options } = list;
+    if (options.holds) return { credits: [], changes: [] };
     const { known } = await loadKnownUsers(this.#deps, source);
     const pages = document
       ? readList(this.#deps, { ...list, known }, document)
@@ -345,6 +360,13 @@ export class SourceRuns {
 
   async #synchronize(source: Source, run: SourceRun, request: AnsweredRequest): Promise<RunResult> {
     const parts = this.#toParts(source.name);
+    if (holdsActivities(source)) {
+      const read = await importActivities({ ...this.#deps, ...parts }, source, request.by);
+      if (isSourceProblem(read)) return { counts: noCounts, ...read };
+      parts.showProblems(read.problems.slice(0, maxProblems));
+      this.#unused.set(source.name, read.unused);
+      return { counts: read.counts, marker: read.marker };
+    }
     const compared = await compareSource(parts, source, { ...request, since: run.marker });
     this.#unused.set(source.name, isSourceProblem(compared) ? undefined : compared.unused);
     return isSourceProblem(compared)

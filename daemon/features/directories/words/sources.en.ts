@@ -182,6 +182,11 @@ export const sources = {
     "A cell lies far outside the list. Delete the rows and columns after the list, or copy the list into a new file.",
   "source.problem.list-no-login":
     "It is not clear who the people of this list are. Bring the file once, and choose its columns and logins.",
+  "source.problem.list-no-code":
+    "No column of this list is known to hold codes. Give one the heading “Code”.",
+  "source.holds": "This file lists activities",
+  "source.holds.hint": "With the columns Code, Name, Client and Status, in place of people.",
+  "cli.option.list-holds": "What the list holds, if not people",
   "source.problem.nobody-found": "Nobody was found there. Check the filter or the file.",
   "source.problem.broken-off": "The reading was interrupted. It starts again by itself.",
   "doctor.login-shared": "Two accounts share the login {login}: one made here, and {name} ({other}).",

@@ -186,6 +186,11 @@ export const sources: Translation<typeof english> = {
     "Une cellule se trouve très loin de la liste. Supprimez les lignes et les colonnes après la liste, ou copiez la liste dans un nouveau fichier.",
   "source.problem.list-no-login":
     "Les personnes de cette liste ne sont pas reconnues. Apportez le fichier une fois, et choisissez ses colonnes et ses identifiants.",
+  "source.problem.list-no-code":
+    "Aucune colonne de cette liste ne semble contenir des codes. Donnez à l'une l'en-tête « Code ».",
+  "source.holds": "Ce fichier liste des activités",
+  "source.holds.hint": "Avec les colonnes Code, Nom, Client et Statut, au lieu de personnes.",
+  "cli.option.list-holds": "Ce que contient la liste, si ce ne sont pas des personnes",
   "source.problem.nobody-found": "Personne n'a été trouvé. Vérifiez le filtre ou le fichier.",
   "source.problem.broken-off": "Lecture interrompue. Elle reprendra automatiquement.",
   "doctor.login-shared": "Deux comptes ont l'identifiant {login} : l'un créé ici, et {name} ({other}).",

@@ -65,6 +65,11 @@ export const myJobView = jobView
     asked: z
       .object({
         activities: z.array(z.string()).exactOptional(),
+        doubt: z
+          .string()
+          .exactOptional()
+          .describe("Says why the account that came with the document cannot be used."),
+        byPayer: optionalFlag.describe("Choosing who pays answers the question about the activity."),
         agree: z.string().exactOptional(),
         fields: optionalFlag,
       })

@@ -1,5 +1,5 @@
-// Imports shared accounts from another print-management product. Each becomes a department or an activity,
-// with its remaining balance as a budget and its users as members.
+// Imports a list of departments or activities. It adds, renames, closes and reopens them. A shared account of another
+// product also brings its remaining balance as a budget, and its users as members.
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { Calendar, Span } from "#domain/calendar.ts";
@@ -9,8 +9,9 @@ import type { BudgetOwner } from "#domain/limits/purse.ts";
 import type { Quota } from "#domain/limits/quota.ts";
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
+import { labelActivity } from "#domain/people/activity.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
 import type { Importing } from "#http/previews.ts";
 import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -28,6 +29,7 @@ import {
   type AccountRemark,
   type AccountUnit,
   parseAccountList,
+  sharedAccountFields,
 } from "./shared-accounts.ts";
 
 export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
@@ -44,17 +46,25 @@ export interface AccountChoices {
   readonly kind: AccountUnit;
   /** If given, each budget is filled up to its imported balance at the start of every such period. */
   readonly span?: Span | undefined;
+  /** Closes the activities whose codes the list lacks. */
+  readonly closeMissing?: boolean | undefined;
+  /** Set for a file that is read at each change. It needs codes, gives no money and no members, and has no undo. */
+  readonly isSource?: true;
 }
 
 interface AccountResult {
-  /** `added` counts new departments or activities; `changed` counts existing ones that get a budget. */
+  /** `added` counts new departments or activities; `changed` counts existing ones that change or get a budget. */
   readonly added: number;
   readonly changed: number;
   readonly unchanged: number;
+  /** The names of those that `added` and `changed` count. */
+  readonly names: Readonly<Record<"added" | "changed", string[]>>;
   /** How many users join a department or activity. */
   readonly members: number;
   /** How many of the imported shared accounts have no spending limit. */
   readonly unlimited: number;
+  /** The open activities whose codes the list lacks, and the labels of the first. */
+  readonly missing: { readonly n: number; readonly names: string[] };
   readonly refused: readonly AccountRemark[];
   readonly unused: UnusedParts;
   /** The budget totals: in the file, and in Quoin before and after the import. */
@@ -67,6 +77,7 @@ interface AccountResult {
 
 /** Users read per batch before yielding to the event loop. */
 const userBatchSize = 200;
+const maxNamedMissing = 100;
 
 export class AccountImporter {
   readonly #deps: AccountImporterDeps;
@@ -76,7 +87,10 @@ export class AccountImporter {
   }
 
   /** Returns an importer that acts with the caller's session. */
-  within({ accounting, isRehearsal }: Importing): AccountImporter {
+  within({
+    accounting,
+    isRehearsal,
+  }: Pick<AccountImporterDeps, "accounting"> & Pick<Importing, "isRehearsal">): AccountImporter {
     const records = isRehearsal ? this.#deps.records.toReadOnly() : this.#deps.records;
     return new AccountImporter({ ...this.#deps, accounting, records });
   }
@@ -89,14 +103,15 @@ export class AccountImporter {
     const parsed = await this.#parseAndPlan(file, choices);
     if (isRefusal(parsed)) return parsed;
     const { plan } = parsed;
-    const { accounting, clock, random, records } = this.#deps;
+    const { accounting, clock, random } = this.#deps;
+    const records = choices.isSource ? this.#deps.records.toReadOnly() : this.#deps.records;
     const id = uuidv7(clock.now(), random);
-    const steps = plan.units.filter(({ isNew, budget }) => isNew || budget);
-    const units = steps.map(({ kind, name, isNew, budget }) => ({
+    const steps = plan.units.filter(({ fields, budget }) => fields ?? budget);
+    const units = steps.map(({ kind, name, isNew, budget, change }) => ({
       kind,
       name,
       isNew,
-      ...defined({ budget }),
+      ...defined({ budget, change }),
     }));
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
@@ -114,16 +129,20 @@ export class AccountImporter {
         else members++;
       });
     });
-    const added = done.filter(({ isNew }) => isNew).length;
+    const nameAll = (isNew: boolean): string[] =>
+      done.flatMap((step) => (step.isNew === isNew ? step.name : []));
+    const added = nameAll(true).length;
     return {
       id,
       columns: parsed.list.table.columns,
       unused: parsed.unused,
+      names: { added: nameAll(true), changed: nameAll(false) },
       added,
       changed: done.length - added,
       unchanged: plan.units.length - steps.length,
       members,
       unlimited: plan.unlimited,
+      missing: { n: plan.missing.length, names: plan.missing.slice(0, maxNamedMissing).map(labelActivity) },
       refused: refused.toSorted((a, b) => a.row - b.row),
       credit: completeSums({ ...plan.credit, booked: sumMoney(done.map((step) => step.added)) }),
       size: { kind: "import", people: members, ...giftsOf(done, accounting.query({ name: "calendar" })) },
@@ -132,10 +151,10 @@ export class AccountImporter {
 
   async #applyStep(step: AccountStep, by: Actor, id: CommandId): Promise<unknown> {
     const { accounting, language } = this.#deps;
-    const { kind, name, isNew, budget, title, comment, closed } = step;
-    const unit = { kind, name, ...defined({ title, comment }), ...(closed ? { closed } : {}) };
-    const created = isNew ? await accounting.execute({ name: "set-unit", by, unit }) : undefined;
-    if (isRefusal(created)) return created;
+    const { kind, name, budget, fields } = step;
+    const set =
+      fields && (await accounting.execute({ name: "set-unit", by, unit: { kind, name, ...fields } }));
+    if (isRefusal(set)) return set;
     const reason = say(language, "budget.reason.imported");
     return (
       budget &&
@@ -150,11 +169,18 @@ export class AccountImporter {
     );
   }
 
-  async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
+  async #parseAndPlan(file: AsyncIterable<Uint8Array>, choices: AccountChoices) {
+    const { fields, kind, span, closeMissing, isSource } = choices;
     const sheet = await openList(file, this.#deps.clock);
     if (isRefusal(sheet)) return sheet;
-    const list = await finishInTurns(parseAccountList(sheet.rows, this.#deps.currency, fields));
-    const { accounting, zone } = this.#deps;
+    const { accounting, zone, currency } = this.#deps;
+    const takesCodes = kind === "activity" && accounting.query({ name: "every-box-updated" });
+    const unread: readonly AccountField[] = [
+      ...(takesCodes ? [] : (["code", "client"] as const)),
+      ...(isSource ? sharedAccountFields.filter((field) => field !== "part") : []),
+    ];
+    const list = await finishInTurns(parseAccountList(sheet.rows, currency, fields, unread));
+    if (isSource && !list.codes) return badInput("file", "list-no-code");
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))
       if (quota.owner.kind === kind) quotas.set(quota.owner.name, quota);
@@ -163,6 +189,7 @@ export class AccountImporter {
       span,
       zone,
       quotas,
+      closesMissing: closeMissing,
       budgetOf: (name) => accounting.query({ name: "budget", owner: { kind, name } }),
       units: accounting.query({ name: "units", kind }),
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),

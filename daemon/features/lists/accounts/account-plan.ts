@@ -1,12 +1,13 @@
 // Plans the import of shared accounts by comparing them with the existing departments or activities. Pure.
 import { defined } from "#domain/defined.ts";
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
-import type { UnitView } from "#domain/people/organisational-unit.ts";
+import type { Unit, UnitView } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
 import { type CreditSums, completeSums } from "../credit/credit-sums.ts";
-import type { ProfileChange, UnitStep } from "../undo-records.ts";
+import type { ProfileChange, UnitPart, UnitStep } from "../undo-records.ts";
+import { matchAccounts } from "./account-matching.ts";
 import { type ExistingMoney, type MoneyPlan, planMoney } from "./account-money.ts";
 import type {
   AccountList,
@@ -16,10 +17,12 @@ import type {
   SharedAccount,
 } from "./shared-accounts.ts";
 
-export interface AccountStep
-  extends UnitStep,
-    MoneyPlan,
-    Pick<SharedAccount, "row" | "title" | "comment" | "closed"> {}
+export interface AccountStep extends UnitStep, MoneyPlan {
+  /** 0 for an activity that is closed because no row has it. */
+  readonly row: number;
+  /** The fields to set. Absent if the record stays as it is. */
+  readonly fields?: UnitPart & Pick<Unit, "comment">;
+}
 
 /** A user who joins a department or activity. */
 export interface MemberStep extends ProfileChange {
@@ -31,12 +34,15 @@ export interface AccountPlan {
   readonly units: readonly AccountStep[];
   readonly members: readonly MemberStep[];
   readonly unlimited: number;
+  /** The open activities whose codes the list lacks. */
+  readonly missing: readonly Unit[];
   readonly refused: readonly AccountRemark[];
   readonly credit: CreditSums;
 }
 
 export interface ExistingAccounts extends ExistingMoney {
   readonly units: readonly UnitView[];
+  readonly closesMissing?: boolean | undefined;
   byLogin(login: string): User | undefined;
   /** All users. Left empty unless one of the imported shared accounts is open to groups or to everyone. */
   readonly everybody: readonly User[];
@@ -49,24 +55,23 @@ const maxActivities = 50;
 /** The most logins listed in one remark about a row of the imported file. */
 const maxListedLogins = 5;
 
-export function* planAccounts(
-  { accounts, refused, amounts }: AccountList,
-  existing: ExistingAccounts,
-): LongWork<AccountPlan> {
-  const known = new Map(existing.units.map(({ unit }) => [foldForSearch(unit.name), unit]));
-  const units = yield* mapInSteps(accounts, (account): AccountStep => {
-    const unit = known.get(foldForSearch(account.name));
-    const name = unit?.name ?? account.name;
-    const { row, title, comment, closed } = account;
-    return {
-      row,
-      kind: existing.kind,
-      name,
-      closed,
-      isNew: unit === undefined,
-      ...defined({ title, comment }),
-      ...planMoney(account, name, existing),
-    };
+export function* planAccounts(list: AccountList, existing: ExistingAccounts): LongWork<AccountPlan> {
+  const { accounts, refused, amounts } = list;
+  const { kind } = existing;
+  const { matches, missing } = yield* matchAccounts(list, existing.units);
+  const units = yield* mapInSteps(matches, ({ account, unit, name }): AccountStep => {
+    const { row, code, client, comment, closed } = account;
+    const title = account.title === name ? undefined : account.title;
+    const step = { row, kind, name, isNew: !unit, ...planMoney(account, name, existing) };
+    if (!unit)
+      return { ...step, fields: defined({ title, code, client, comment, closed: closed || undefined }) };
+    // Without a code, another name is another account. A code keeps the spelling that it has here.
+    const listed = { title: code && account.title, code: unit.code ?? code, client, closed };
+    return { ...step, ...planChange(unit, defined(listed)) };
+  });
+  const closing = (existing.closesMissing ? missing : []).map((unit): AccountStep => {
+    const step = { row: 0, kind, name: unit.name, isNew: false, already: 0, before: 0, added: 0 };
+    return { ...step, ...planChange(unit, { closed: true }) };
   });
   const remarks = [
     ...refused,
@@ -75,10 +80,11 @@ export function* planAccounts(
   const members = yield* planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
   const sum = (field: "already" | "before" | "added"): number => sumBy(units, (unit) => unit[field]);
   return {
-    units,
+    units: [...units, ...closing],
     members,
+    missing,
     refused: remarks.toSorted((a, b) => a.row - b.row),
-    unlimited: accounts.filter(({ limited }) => !limited).length,
+    unlimited: accounts.filter(({ limited, code, hasMoney }) => !limited && (hasMoney || !code)).length,
     credit: completeSums({
       listed: sumBy(amounts, (amount = 0) => amount),
       unreadable: amounts.filter((amount) => amount === undefined).length,
@@ -87,6 +93,18 @@ export function* planAccounts(
       before: sum("before"),
     }),
   };
+}
+
+function planChange(unit: Unit, listed: UnitPart): Pick<AccountStep, "fields" | "change"> {
+  const { name, title = "", code = "", client = "", closed = false } = unit;
+  const stored: Readonly<Record<string, string | boolean>> = { title, code, client, closed };
+  const changed = Object.entries(listed).filter(
+    ([field, value]) => value !== (field === "title" ? title || name : stored[field]),
+  );
+  if (changed.length === 0) return {};
+  const after: UnitPart = Object.fromEntries(changed);
+  const before: UnitPart = Object.fromEntries(changed.map(([field]) => [field, stored[field]]));
+  return { fields: after, change: { before, after } };
 }
 
 /**

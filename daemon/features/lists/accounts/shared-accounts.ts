@@ -1,5 +1,5 @@
-// Parses another product's export of shared accounts: one department or activity per row, with its balance
-// and members. Pure.
+// Parses a list of departments or activities, one to a row: a firm's projects with their codes and clients, or another
+// product's shared accounts with their balances and members. Pure.
 import { defined } from "#domain/defined.ts";
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { type Money, money } from "#domain/money/money.ts";
@@ -13,11 +13,13 @@ import {
   parseAmountCell,
   parseOpenClosedCell,
   parseYesNoCell,
+  unwrapCode,
 } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   type CellProblem,
+  cellsInColumn,
   cellsOfField,
   type FieldRules,
   findHeaderRow,
@@ -28,8 +30,10 @@ import {
 import { readRowAmount } from "../credit/credit-sums.ts";
 
 export const accountFields = [
+  "code",
   "name",
   "part",
+  "client",
   "enabled",
   "credit",
   "limited",
@@ -44,9 +48,12 @@ export const accountUnits = ["activity", "department"] as const;
 export type AccountUnit = (typeof accountUnits)[number];
 
 const headersByField: Readonly<Record<AccountField, string>> = {
-  name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter name",
+  code: "code codes codeprojet codeduprojet codeactivite codedactivite codedelactivite codeaffaire codeanalytique n no num numero nprojet noprojet ndeprojet nduprojet numeroprojet numerodeprojet numeroduprojet naffaire ndaffaire numerodaffaire ref reference number projectcode projectno projectnumber projectid projectref activitycode costcode jobcode jobno jobnumber matterno matternumber",
+  client:
+    "client clients nomduclient maitredouvrage maitrisedouvrage donneurdordre customer clientname customername",
+  name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter costcentre name nomduprojet nomdelactivite nomdelaffaire affaire intitule libelle designation titre projectname activityname jobname matter title",
   part: "souscompte nomdusouscompte subaccount subaccountname",
-  enabled: "actif active enabled",
+  enabled: "actif active enabled statut etat ouvert ouverte status state projectstatus open",
   credit: "credit solde balance creditbalance creditrestant accountbalance budget montant amount",
   limited: "limite restricted restrictedstatus restriction limited",
   users: "utilisateurs personnes membres identifiants users members allowedusers logins",
@@ -72,19 +79,24 @@ const papercutColumns: readonly (AccountField | undefined)[] = [
 ];
 
 const rules: FieldRules<AccountField> = {
-  identifying: { name: "name", part: "name", users: "name", groups: "name" },
+  identifying: { code: "name", name: "name", part: "name", users: "name", groups: "name" },
   amounts: ["credit"],
   isCut: (field, cell) => field === "comment" && cell.length > maxCommentLength,
 };
 
 export interface SharedAccount {
   readonly row: number;
-  /** The short name that identifies the department or activity. */
+  /** Its name, with that of its parent account. */
   readonly name: string;
-  /** The full name, if it differs from `name`. */
+  /** The name that it gets if it is new. `name` is how a list without codes calls it. */
+  readonly key: string;
+  /** The full name, if it differs from `key`. */
   readonly title?: string;
+  readonly code?: string;
+  readonly client?: string;
   readonly comment?: string;
-  readonly closed: boolean;
+  /** Absent if the row does not say. */
+  readonly closed?: boolean;
   readonly credit: Money;
   /** True if printing stops when the account's credit is used up. */
   readonly limited: boolean;
@@ -100,6 +112,8 @@ export interface SharedAccount {
 export type AccountProblem =
   | CellProblem
   | "long-name"
+  | "no-code"
+  | "code-twice"
   | "unknown-people"
   | "other-department"
   | "too-many"
@@ -114,36 +128,127 @@ export interface AccountList {
   readonly table: ImportTable<AccountField>;
   readonly accounts: readonly SharedAccount[];
   readonly refused: readonly AccountRemark[];
+  /** The codes of all rows, also of the refused ones. Absent if the list has no codes. */
+  readonly codes?: readonly string[];
   /** The balance in each row, also in the refused ones. It is undefined where it cannot be read. */
   readonly amounts: readonly (number | undefined)[];
 }
 
-/** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
+/**
+ * Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. The
+ * columns of the `unread` fields are ignored.
+ */
 export function* parseAccountList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (AccountField | undefined)[],
+  unread: readonly AccountField[] = [],
 ): LongWork<AccountList> {
   const fieldOf = (head: string): AccountField | undefined =>
     findFieldOf(headersByField, normalizeAmountHeader(head, currency));
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
   const headAt = findHeaderRow(rows, fieldOf, isAmount);
-  const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercutColumns;
+  const heads = rows[headAt]?.cells.map(fieldOf);
+  const fields = (
+    chosen ??
+    (heads && withCodeOfTwoNames(heads, rows.slice(headAt + 1))) ??
+    papercutColumns
+  ).map((field) => (field && !unread.includes(field) ? field : undefined));
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
+    !unread.includes("credit") &&
     /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
     cells.some(isAmount);
   const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
-  const { items: accounts, refused } = yield* parseTableRows(
+  const codeField = unread.includes("code") ? undefined : findCodeField(table);
+  const { items: accounts, refused: found } = yield* parseTableRows(
     table,
-    (row) => parseAccountRow(table, row, currency),
-    ({ name }: SharedAccount) => foldForSearch(name),
+    (row) => parseAccountRow(table, row, currency, codeField),
+    ({ code, name }: SharedAccount) => foldForSearch(code ?? name),
   );
+  const refused = found.map(
+    (each): AccountRemark => (codeField && each.why === "name-twice" ? { ...each, why: "code-twice" } : each),
+  );
+  const codes = codeField && table.rows.flatMap((row) => cellsOfField(table, row, codeField).map(unwrapCode));
   const problems = new Map(refused.map(({ row, why }) => [row, why]));
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
   );
-  return { table, accounts, refused, amounts };
+  return { table, accounts, refused, amounts, ...defined({ codes }) };
+}
+
+/** Whether a column has another code in every row, such as 2421 or P-12. */
+function holdsCodes(cells: readonly string[]): boolean {
+  const isCode = (cell: string): boolean => /^[\w.-]{1,20}$/.test(cell) && /\d/.test(cell);
+  return cells.length > 0 && cells.every(isCode) && new Set(cells).size === cells.length;
+}
+
+/** Under headings such as "Project" and "Name", the first column holds the codes if it reads like them. */
+function withCodeOfTwoNames(
+  fields: readonly (AccountField | undefined)[],
+  rows: readonly SheetRow[],
+): readonly (AccountField | undefined)[] {
+  const first = fields.indexOf("name");
+  const isDoubled = first !== fields.lastIndexOf("name") && !fields.includes("code");
+  return isDoubled && holdsCodes(cellsInColumn(rows, first)) ? fields.with(first, "code") : fields;
+}
+
+/** PaperCut has no column for a project's name, so firms write its code as the account and its name as the sub-account. */
+function findCodeField(table: ImportTable<AccountField>): "code" | "name" | undefined {
+  if (table.columns.some(({ field }) => field === "code")) return "code";
+  const named = table.rows.filter((row) => cellsOfField(table, row, "name").length > 0);
+  const isNamedByPart = named.every((row) => cellsOfField(table, row, "part").length > 0);
+  const accounts = named.map((row) => cellsOfField(table, row, "name")[0] ?? "");
+  return isNamedByPart && holdsCodes(accounts) ? "name" : undefined;
+}
+
+/** Removes commas and equals signs, which are separators in name lists and group prices. */
+export const toUnitName = (text: string): string => text.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
+
+/** The fields that only another product's shared accounts have. Those keep the name that they had there. */
+export const sharedAccountFields: readonly AccountField[] = ["part", "credit", "limited", "users", "groups"];
+
+const openWords = /^(encours|inprogress|ongoing|live|current)$/;
+const closedWords =
+  /^(terminee?|archivee?|achevee?|soldee?|annulee?|completed?|finished|done|archived|ended|cancell?ed)$/;
+
+/** Parses whether an account or a project is open. */
+function parseStatusCell(cell: string): boolean | undefined {
+  const word = normalizeHeader(cell);
+  if (openWords.test(word) || closedWords.test(word)) return openWords.test(word);
+  return parseYesNoCell(cell) ?? parseOpenClosedCell(cell);
+}
+
+type AccountNames = Pick<SharedAccount, "name" | "key" | "title" | "code" | "client">;
+
+function parseNames(
+  table: ImportTable<AccountField>,
+  cell: (field: AccountField) => string,
+  codeField: "code" | "name" | undefined,
+): AccountNames | Omit<AccountRemark, "row"> {
+  const hasLetters = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+  const typedCode = codeField ? unwrapCode(cell(codeField)) : "";
+  const code = hasLetters(typedCode) ? typedCode : undefined;
+  if (!hasLetters(cell("name")) && !code) return { why: "unnamed", what: "" };
+  const isBare = cell("users") + cell("groups") + cell("enabled") === "";
+  if (isBare && isTotalLabel(code ?? cell("name"))) return { why: "total", what: "" };
+  const isShared = table.columns.some(({ field }) => field && sharedAccountFields.includes(field));
+  if (codeField && !code && !isShared) return { why: "no-code", what: "" };
+  const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
+  const name = toUnitName(fullName);
+  const key = code && (!isShared || name === "") ? toUnitName(code) : name;
+  const client = cell("client");
+  const tooLong =
+    [key, code ?? ""].find(({ length }) => length > maxNameLength) ??
+    [fullName, client].find(({ length }) => length > maxTitleLength);
+  if (tooLong !== undefined) return { why: "long-name", what: tooLong.slice(0, maxNameLength) };
+  const title = codeField === "name" ? cell("part") : fullName;
+  const isTitled = title !== "" && (code !== undefined || title !== key);
+  return {
+    name,
+    key,
+    ...defined({ title: isTitled ? title : undefined, code, client: client || undefined }),
+  };
 }
 
 const maxNameLength = 64;
@@ -154,6 +259,7 @@ function parseAccountRow(
   table: ImportTable<AccountField>,
   each: SheetRow,
   currency: string,
+  codeField: "code" | "name" | undefined,
 ): SharedAccount | AccountRemark {
   const { row } = each;
   const cell = (field: AccountField): string =>
@@ -163,10 +269,8 @@ function parseAccountRow(
       .split(/[,;|]/)
       .map((each) => each.trim())
       .filter((each) => each !== "");
-  const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
-  if (!/[\p{L}\p{N}]/u.test(cell("name"))) return { row, why: "unnamed", what: "" };
-  if (isTotalLabel(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
-    return { row, why: "total", what: "" };
+  const names = parseNames(table, cell, codeField);
+  if ("why" in names) return { row, ...names };
   // Reject a file without headers that has only names and amounts. It cannot be in PaperCut's format, whose
   // second column is a name.
   if (
@@ -175,15 +279,11 @@ function parseAccountRow(
     cell("enabled") + cell("credit") === ""
   )
     return { row, why: "unclear-column", what: "2" };
-  const isOpen = parseYesNoCell(cell("enabled")) ?? parseOpenClosedCell(cell("enabled"));
+  const isOpen = parseStatusCell(cell("enabled"));
   const badAnswer = [isOpen === undefined ? cell("enabled") : "", cell("limited")].find(
     (answer) => answer !== "" && parseYesNoCell(answer) === undefined,
   );
   if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
-  // Remove commas and equals signs, which are separators in name lists and group prices.
-  const name = fullName.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
-  if (name === "" || name.length > maxNameLength || fullName.length > maxTitleLength)
-    return { row, why: "long-name", what: fullName.slice(0, maxNameLength) };
   const typed = cell("credit");
   const limited = cell("limited");
   const credit = typed === "" ? money(0) : parseAmountCell(typed, currency);
@@ -192,13 +292,12 @@ function parseAccountRow(
   const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/.test(group);
   return {
     row,
-    name,
+    ...names,
     credit,
     ...defined({
-      title: name === fullName ? undefined : fullName,
+      closed: isOpen === undefined ? undefined : !isOpen,
       comment: cell("comment").slice(0, maxCommentLength) || undefined,
     }),
-    closed: isOpen === false,
     limited: parseYesNoCell(limited) ?? typed !== "",
     hasMoney: typed !== "" || limited !== "",
     logins: splitCell("users").map(normalizeLogin),

@@ -36,11 +36,13 @@ export const importCommand = command("import [file]", {
     from: choice(creditProducts, "cli.option.credit-from"),
     accounts: choice(accountUnits, "cli.option.accounts").as("kind"),
     period: choice(spans, "cli.option.accounts-period").bare().as("span"),
+    "close-missing": flag("cli.option.close-missing"),
     "dry-run": dryRunOption,
     undo: text("cli.option.undo"),
     login: text("cli.option.undo-login"),
   },
-  run(context, { file, model, kind, span, dryRun = false, undo, login, slips, mailLinks, recall, ...query }) {
+  run(context, { file, model, kind, span, closeMissing, dryRun = false, undo, login, ...options }) {
+    const { slips, mailLinks, recall, ...query } = options;
     if (file !== undefined && undo !== undefined) throw usageError("cli.usage.import");
     const importsPeople = file !== undefined && kind === undefined;
     if (!importsPeople && (slips !== undefined || mailLinks)) throw usageError("cli.usage.import-slips");
@@ -52,7 +54,8 @@ export const importCommand = command("import [file]", {
       });
     if (undo !== undefined) return undoImport(context, undo, login);
     if (file === undefined) return listPastImports(context);
-    if (kind) return importAccounts(context, file, dryRun, { kind, span, columns: query.columns });
+    if (kind)
+      return importAccounts(context, file, dryRun, { kind, span, closeMissing, columns: query.columns });
     return importWithSlips(context, { slips, mailLinks, dryRun }, () =>
       importList(context, file, dryRun, { ...query, ...(recall ? { recall: "true" } : {}) }),
     );
@@ -95,11 +98,14 @@ async function importAccounts(
   const { client, say } = context;
   const request = { document: await readFileArgument(file), query };
   const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
-  const { members, unlimited, credit } = value;
+  const { members, unlimited, credit, missing } = value;
   if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
     say(dryRun ? "cli.import.would" : "cli.import.done", value),
     "consequences" in value && listConsequences(context.language, value.consequences),
+    missing?.n && !query.closeMissing
+      ? say("cli.import.missing", { n: missing.n, names: missing.names.slice(0, 10).join(", ") })
+      : undefined,
     say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
     formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),

@@ -119,14 +119,19 @@ const accountsQuery = z.strictObject({
     .enum(spans)
     .exactOptional()
     .describe("The period after which each budget is refilled to its imported balance."),
+  closeMissing: queryBoolean.exactOptional().describe("Closes the activities whose codes the list lacks."),
 });
 
 const accountCounts = {
   added: z.int(),
-  changed: z.int().describe("Existing departments or activities that get a budget."),
+  changed: z.int().describe("Existing departments or activities that change or get a budget."),
   unchanged: z.int(),
   members: z.int().describe("Users who become members of an imported account."),
   unlimited: z.int().describe("Accounts without a limit."),
+  missing: z
+    .object({ n: z.int(), names: z.array(z.string()).describe("The first hundred.") })
+    .exactOptional()
+    .describe("The open activities whose codes the list lacks."),
   refused: z.array(refusedRow).describe("Refused rows, including rows that were only partly imported."),
   ...unusedFields,
   credit: creditSums,
@@ -216,8 +221,8 @@ export const importRoutes = defineRoutes("people", {
   },
   "POST /api/v1/imports/accounts/preview": {
     summary: {
-      en: "Preview an import of shared accounts, such as PaperCut's",
-      fr: "Prévisualiser un import de comptes partagés, comme ceux de PaperCut",
+      en: "Preview an import of activities, or of shared accounts such as PaperCut's",
+      fr: "Prévisualiser un import d'activités, ou de comptes partagés comme ceux de PaperCut",
     },
     permission: "settings.change",
     ...usualSafeguards,
@@ -227,8 +232,8 @@ export const importRoutes = defineRoutes("people", {
   },
   "POST /api/v1/imports/accounts": {
     summary: {
-      en: "Import shared accounts as departments or activities, with their balance as a budget and their users as members",
-      fr: "Faire de chaque compte partagé un département ou une activité : son solde devient un budget, ses utilisateurs des membres",
+      en: "Add, rename, close and reopen activities or departments from a list. A balance becomes a budget, and users become members",
+      fr: "Ajouter, renommer, fermer et rouvrir des activités ou des départements d'après une liste. Un solde devient un budget, les utilisateurs des membres",
     },
     permission: "settings.change",
     reauthentication: "never",

@@ -97,9 +97,37 @@ export const imports = {
   "import.accounts.span": "Fill up to the imported balance",
   "import.accounts.credit.before": "Budgets before",
   "import.accounts.credit.after": "Budgets after the import",
-  "import.account.name": "Account",
+  "import.activities": "Import the list",
+  "import.activities.hint":
+    "One activity to a row: code, name, client, status. PaperCut's shared accounts are read too.",
+  "import.activities.go": { one: "Import {n} change", other: "Import {n} changes" },
+  "import.activities.same": {
+    one: "{n} activity stays as it is.",
+    other: "{n} activities stay as they are.",
+  },
+  "import.activities.history": "A closed activity keeps its prints and its statements.",
+  "import.activities.missing": {
+    one: "{n} activity is not in the list, and stays open",
+    other: "{n} activities are not in the list, and stay open",
+  },
+  "import.activities.missing.close": "Close them",
+  "import.activities.missing.closed": "What is not in the list closes",
+  "import.activities.missing.keep": "Keep them open",
+  "import.activities.columns": "See the columns",
+  "import.activities.other": "Change the file",
+  "import.activities.done": "{added} added, {changed} changed.",
+  "cli.import.missing": {
+    one: "{n} activity is not in the list, and stays open: {names}. --close-missing closes it.",
+    other: "{n} activities are not in the list, and stay open: {names}. --close-missing closes them.",
+  },
+  "cli.option.close-missing": "With --accounts: close the activities whose codes the list lacks",
+  "import.account.code": "Code",
+  "import.account.client": "Client",
+  "import.account.no-code": "No code.",
+  "import.account.code-twice": "This code is already on row {what}.",
+  "import.account.name": "Name",
   "import.account.part": "Sub-account",
-  "import.account.enabled": "Active",
+  "import.account.enabled": "Status",
   "import.account.credit": "Balance",
   "import.account.limited": "Limited",
   "import.account.users": "People",
@@ -114,7 +142,8 @@ export const imports = {
   "import.account.debt": "“{what}” starts at 0: its debt is not imported.",
   "cli.option.accounts-period":
     "With --accounts: fill each budget up to its imported balance every such period",
-  "cli.option.accounts": "Shared accounts, such as PaperCut's: each becomes an activity or a department",
+  "cli.option.accounts":
+    "A list of activities or departments, such as projects or PaperCut's shared accounts",
   "import.changed": { one: "{n} person to update", other: "{n} people to update" },
   "import.unchanged": { one: "{n} already up to date", other: "{n} already up to date" },
   "import.refused": { one: "{n} row skipped", other: "{n} rows skipped" },
@@ -208,6 +237,7 @@ export const imports = {
     "the file holds more than a box reads at once. Save only the sheet and the columns that are needed, or split the list",
   "detail.list-far-cell":
     "a cell lies far outside the list. Delete the rows and columns after the list, or copy the list into a new file",
+  "detail.list-no-code": "no column is known to hold codes. Give one the heading “Code”",
   "detail.list-no-login":
     "no column is known to hold names, addresses or logins. Choose the columns in the preview",
 } as const;

@@ -101,9 +101,37 @@ export const imports: Translation<typeof english> = {
   "import.accounts.span": "Ramener au solde importé",
   "import.accounts.credit.before": "Budgets avant",
   "import.accounts.credit.after": "Budgets après l'import",
-  "import.account.name": "Compte",
+  "import.activities": "Importer la liste",
+  "import.activities.hint":
+    "Une activité par ligne : code, nom, client, statut. Les comptes partagés de PaperCut sont lus aussi.",
+  "import.activities.go": { one: "Importer {n} changement", other: "Importer {n} changements" },
+  "import.activities.same": {
+    one: "{n} activité reste telle quelle.",
+    other: "{n} activités restent telles quelles.",
+  },
+  "import.activities.history": "Une activité fermée garde ses impressions et ses relevés.",
+  "import.activities.missing": {
+    one: "{n} activité manque dans la liste, et reste ouverte",
+    other: "{n} activités manquent dans la liste, et restent ouvertes",
+  },
+  "import.activities.missing.close": "Les fermer",
+  "import.activities.missing.closed": "Ce qui manque dans la liste se ferme",
+  "import.activities.missing.keep": "Les garder ouvertes",
+  "import.activities.columns": "Voir les colonnes",
+  "import.activities.other": "Changer de fichier",
+  "import.activities.done": "Ajouts : {added}. Modifications : {changed}.",
+  "cli.import.missing": {
+    one: "{n} activité manque dans la liste, et reste ouverte : {names}. --close-missing la ferme.",
+    other: "{n} activités manquent dans la liste, et restent ouvertes : {names}. --close-missing les ferme.",
+  },
+  "cli.option.close-missing": "Avec --accounts : fermer les activités dont le code manque dans la liste",
+  "import.account.code": "Code",
+  "import.account.client": "Client",
+  "import.account.no-code": "Pas de code.",
+  "import.account.code-twice": "Ce code est déjà à la ligne {what}.",
+  "import.account.name": "Nom",
   "import.account.part": "Sous-compte",
-  "import.account.enabled": "Actif",
+  "import.account.enabled": "Statut",
   "import.account.credit": "Solde",
   "import.account.limited": "Limité",
   "import.account.users": "Personnes",
@@ -119,7 +147,7 @@ export const imports: Translation<typeof english> = {
   "cli.option.accounts-period":
     "Avec --accounts : ramener chaque budget à son solde importé à chaque période",
   "cli.option.accounts":
-    "Comptes partagés, comme ceux de PaperCut : chacun devient une activité ou un département",
+    "Une liste d'activités ou de départements : des projets, ou les comptes partagés de PaperCut",
   "import.changed": { one: "{n} personne à modifier", other: "{n} personnes à modifier" },
   "import.unchanged": { one: "{n} déjà à jour", other: "{n} déjà à jour" },
   "import.refused": { one: "{n} ligne ignorée", other: "{n} lignes ignorées" },
@@ -222,6 +250,7 @@ export const imports: Translation<typeof english> = {
     "le fichier est trop volumineux pour être lu en une fois. N'enregistrez que la feuille et les colonnes utiles, ou divisez la liste",
   "detail.list-far-cell":
     "une cellule se trouve très loin de la liste. Supprimez les lignes et les colonnes après la liste, ou copiez la liste dans un nouveau fichier",
+  "detail.list-no-code": "aucune colonne ne semble contenir des codes. Donnez à l'une l'en-tête « Code »",
   "detail.list-no-login":
     "aucune colonne de noms, d'adresses ou d'identifiants n'est reconnue. Choisissez les colonnes dans l'aperçu",
 };

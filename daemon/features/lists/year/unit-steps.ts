@@ -1,4 +1,4 @@
-// Undoes the departments, activities and budgets created by an import.
+// Undoes the departments, activities and budgets created or changed by an import.
 import type { Accounting } from "#accounting.ts";
 import type { CommandId } from "#domain/ids.ts";
 import type { BudgetStanding } from "#domain/limits/budget.ts";
@@ -6,7 +6,7 @@ import { type BudgetOwner, namesBudget } from "#domain/limits/purse.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import type { UnitStep } from "../undo-records.ts";
+import type { UnitPart, UnitStep } from "../undo-records.ts";
 
 type StateAccess = Pick<Accounting, "query" | "execute">;
 
@@ -16,6 +16,37 @@ type StateAccess = Pick<Accounting, "query" | "execute">;
  * import stopped before creating or changing it.
  */
 export async function undoUnitStep(
+  accounting: StateAccess,
+  step: UnitStep,
+  by: Actor,
+  importId: string,
+): Promise<boolean | undefined> {
+  const results = [
+    await restoreFields(accounting, step, by),
+    await removeAdded(accounting, step, by, importId),
+  ];
+  return results.includes(false) ? false : results.find((result) => result !== undefined);
+}
+
+/** Restores the fields that a list changed, unless somebody has changed them since. */
+async function restoreFields(
+  accounting: StateAccess,
+  { kind, name, change }: UnitStep,
+  by: Actor,
+): Promise<boolean | undefined> {
+  const unit = change && accounting.query({ name: "unit", kind, unit: name })?.unit;
+  if (!change || !unit) return undefined;
+  const now: Readonly<Record<string, unknown>> = { title: "", code: "", client: "", closed: false, ...unit };
+  const holds = (part: UnitPart): boolean =>
+    Object.entries(part).every(([field, value]) => now[field] === value);
+  if (holds(change.before)) return undefined;
+  if (!holds(change.after)) return false;
+  return !isRefusal(
+    await accounting.execute({ name: "set-unit", by, unit: { kind, name, ...change.before } }),
+  );
+}
+
+async function removeAdded(
   accounting: StateAccess,
   { kind, name, isNew, budget, quota }: UnitStep,
   by: Actor,

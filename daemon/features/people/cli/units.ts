@@ -28,13 +28,27 @@ const plurals = {
   site: "sites",
 } as const;
 
+const offerCommand = command("offer", {
+  help: "cli.help.activity.offer",
+  options: {
+    to: text("cli.option.activity.to").parse(splitNames).as("activityGroups"),
+    needed: flag("cli.option.activity.needed").as("needsActivity"),
+  },
+  route: "PUT /api/v1/establishment",
+  done: "cli.activity.offered",
+});
+
 export const unitCommands = (["group", "department", "activity", "site"] as const).map((kind) =>
-  noun({ name: kind, alias: plurals[kind] }, declareVerbs(kind)),
+  noun({ name: kind, alias: plurals[kind] }, [
+    ...declareVerbs(kind),
+    ...(kind === "activity" ? [offerCommand] : []),
+  ]),
 );
 
 function declareVerbs(kind: UnitKind): Command[] {
   const path = `/api/v1/${plurals[kind]}/{name}` as const;
   const forGroups = { hidden: kind !== "group" };
+  const forActivities = { hidden: kind !== "activity" };
   const memberOptions = { "dry-run": dryRunOption };
   return [
     command("list", {
@@ -63,6 +77,8 @@ function declareVerbs(kind: UnitKind): Command[] {
       help: "cli.help.unit.set",
       options: {
         title: text("cli.option.unit.title"),
+        code: text("cli.option.activity.code").with(forActivities).bare(),
+        client: text("cli.option.activity.client").with(forActivities).bare(),
         comment: text("cli.option.unit.comment"),
         manager: text("cli.option.unit.manager"),
         closed: flag("cli.option.unit.closed"),
@@ -167,6 +183,8 @@ const formatUnitDetails = ({ say, pairs }: Context, unit: UnitDetails): Lines =>
   pairs([
     ["unit.name", unit.name],
     ["unit.title", unit.title],
+    ["activity.code", unit.code],
+    ["activity.client", unit.client],
     ["unit.comment", unit.comment],
     ["unit.manager", unit.manager?.login],
     ["unit.source", unit.source],

@@ -5,7 +5,15 @@ import { audiences, maxParents } from "#domain/people/group-nesting.ts";
 import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
-import { done, groupName, sharedMark, text, typedLogin, version } from "#http/schemas/shapes.ts";
+import {
+  activityOffer,
+  done,
+  groupName,
+  sharedMark,
+  text,
+  typedLogin,
+  version,
+} from "#http/schemas/shapes.ts";
 
 export const unitView = z
   .object({
@@ -193,6 +201,7 @@ export const unitRoutes = defineRoutes("people", {
     },
     permission: "people.see",
     ...list,
+    answer: list.answer.extend(activityOffer),
   },
   "GET /api/v1/activities/{name}": {
     summary: { en: "One activity", fr: "Une activité" },

@@ -7,6 +7,7 @@ export const accounts = {
   "admin.accounts.add.with-slip": "Add and download their slip",
   "admin.accounts.add.without": "Add without a slip",
   "admin.accounts.add.pupils": "Patron",
+  "admin.accounts.add.others": "Other",
   "admin.accounts.add.staff": "Staff",
   "admin.accounts.add.groups": "Will be in: {groups}.",
   "admin.accounts.add.other-groups": "Other groups",

@@ -10,6 +10,7 @@ export const accounts: Translation<typeof english> = {
   "admin.accounts.add.with-slip": "Ajouter et télécharger sa fiche",
   "admin.accounts.add.without": "Ajouter sans fiche",
   "admin.accounts.add.pupils": "Usager",
+  "admin.accounts.add.others": "Autre",
   "admin.accounts.add.staff": "Personnel",
   "admin.accounts.add.groups": "Sera dans : {groups}.",
   "admin.accounts.add.other-groups": "Autres groupes",

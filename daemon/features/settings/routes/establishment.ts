@@ -5,7 +5,7 @@ import { placeKinds, tabTopics } from "#domain/boxes/place-kind.ts";
 import { officePapers, regions } from "#domain/boxes/region.ts";
 import { placeNetworks } from "#features/network/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { version } from "#http/schemas/shapes.ts";
+import { activityOffer, version } from "#http/schemas/shapes.ts";
 import { allLanguages } from "#words/index.ts";
 import { calendarChange, calendarView } from "./calendar.ts";
 
@@ -91,6 +91,7 @@ const establishmentChange = z.strictObject({
   tabs: z.array(z.enum(tabTopics)).max(tabTopics.length).exactOptional(),
   languages: offeredLanguages.exactOptional(),
   ...usage,
+  ...activityOffer,
   ...calendarChange.shape,
   version: version.exactOptional(),
 });

@@ -157,7 +157,14 @@ export const quotaRoutes = defineRoutes("people", {
       limit: z.coerce.number().int().min(1).max(200).default(50),
     }),
     answer: z.object({
-      activities: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
+      activities: z.array(
+        z.object({
+          name: z.string(),
+          title: z.string().exactOptional(),
+          code: z.string().exactOptional(),
+          client: z.string().exactOptional(),
+        }),
+      ),
       total: z.int(),
     }),
   },

@@ -217,13 +217,19 @@ export const readJoinToken: Reader<"/q/join/"> = ({ before, after }) => when(!be
 export const readSecretSetup: EffectReader<object> = (change) => when(differs(change, ["version"]), access);
 
 /** Sign-in links lead to the public address, and the networks say from where the console opens. */
-export const readEstablishment: Reader<"/q/establishment"> = ({ before, after }) => [
+export const readEstablishment: Reader<"/q/establishment"> = ({ before, after }, view) => [
   ...when(
     after?.publicAddress !== before?.publicAddress ||
       JSON.stringify(after?.networks) !== JSON.stringify(before?.networks),
     access,
   ),
   ...when(after?.chargesNothing && !before?.chargesNothing, { unlimited: true }),
+  // Whoever may choose every activity may spend the budgets of them all.
+  ...when(
+    after?.activityGroups?.some((group) => !before?.activityGroups?.includes(group)) &&
+      (view.get(keys.activityBudgetCount) ?? 0) > 0,
+    { unlimited: true },
+  ),
 ];
 
 export const readBackupPlan: Reader<"/q/nightly-backup"> = ({ before, after }) =>

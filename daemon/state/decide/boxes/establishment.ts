@@ -12,6 +12,9 @@ import { parsePublicAddress } from "#domain/boxes/public-address.ts";
 import { paperOfRegion } from "#domain/boxes/region.ts";
 import { defined } from "#domain/defined.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { establishmentFields } from "#state/fields/establishment.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -42,6 +45,8 @@ export const establishmentCommands: CommandTable<EstablishmentCommands> = {
 function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View): Establishment | Refusal {
   const before = view.get(keys.establishment);
   const { title, logo, description = {} } = command;
+  if (namesNewField(establishmentFields, description) && !isEveryBoxUpdated(view))
+    return refuse("upgrade-under-way");
   const { region } = description;
   const name = title ?? before?.name;
   const subtitle = command.subtitle ?? (title === undefined ? before?.subtitle : undefined);

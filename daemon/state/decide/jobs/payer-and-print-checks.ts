@@ -31,6 +31,7 @@ import {
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
+import { isOfferedActivities } from "#state/money/offered-activities.ts";
 import { chargesNothing, checkNamedAccount } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import {
@@ -242,9 +243,11 @@ export function priceRelease(
     shortfall: isOrder || isLenient ? "record" : "refuse",
   });
   if (isRefusal(pages)) return pages;
-  // Even a tracked queue waits, rather than charge somebody's credit in place of the account that they typed.
-  const isFromCredit = isLenient && !isOrder && pages.choice?.purse === "credit" && pages.quote.total > 0;
-  const doubt = payer && isFromCredit && checkNamedAccount(view, payer, job);
+  // Even a tracked queue waits, rather than charge somebody's credit in place of the account that they typed, or
+  // drop the code of an activity where those are offered.
+  const isFromCredit = pages.choice?.purse === "credit" && pages.quote.total > 0;
+  const waits = payer && isLenient && !isOrder && (isFromCredit || isOfferedActivities(view, payer));
+  const doubt = waits && checkNamedAccount(view, payer, job);
   if (doubt) return doubt;
   return {
     ...pages,

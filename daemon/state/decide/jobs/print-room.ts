@@ -19,7 +19,6 @@ import {
 import type { Purse } from "#domain/limits/purse.ts";
 import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
-import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import {
   addFacts,
@@ -31,6 +30,7 @@ import {
   refuse,
 } from "#domain/refusal.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
+import { waitsForActivity } from "#state/money/offered-activities.ts";
 import { checkActivityChosen } from "#state/money/purse-choice.ts";
 import { evenPrices, priceOrder } from "#state/prices/order-pricing.ts";
 import { findPricesOfQueue } from "#state/prices/pricing.ts";
@@ -127,7 +127,7 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   if (!isOffered(wish.binding, bindings)) return refuse("bad-input", { field: "binding" });
   // The owner cannot change the activity once the job is an order.
   const person = view.get(keys.user(user));
-  const activityRefusal = person && mustChooseActivity(person) && checkActivityChosen(view, person, job);
+  const activityRefusal = person && waitsForActivity(view, person) && checkActivityChosen(view, person, job);
   if (activityRefusal) return activityRefusal;
   // Its owner hands the document over, so their computer no longer holds it back.
   const ordered = toHeldJob({ ...job, heldByClient: false, ticket, order: id });

@@ -24,9 +24,9 @@ import type { Attribution } from "#domain/limits/quota-usage.ts";
 import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
-import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type Saving, savingOf } from "#domain/reports/saving.ts";
+import { waitsForActivity } from "#state/money/offered-activities.ts";
 import { chargesNothing } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -193,9 +193,9 @@ export function markBegun(command: Command<"begin-print">, view: View): Done {
 }
 
 /** A terminal or a page asks about an optional activity before it releases. Scripts and queues cannot answer. */
-function withoutOptionalQuestion(quoted: PricedJob): PricedJob {
+function withoutOptionalQuestion(view: View, quoted: PricedJob): PricedJob {
   const { question: _optional, ...unasked } = quoted;
-  return quoted.payer && mustChooseActivity(quoted.payer) ? quoted : unasked;
+  return quoted.payer && waitsForActivity(view, quoted.payer) ? quoted : unasked;
 }
 
 /** Refuses if the requester may not release the job or change its ticket, or has a question to answer first. */
@@ -212,7 +212,7 @@ function checkRequester(
       : (refuseIfOwnerOnly(job) ?? refuse("account-authorization-failed"));
   const inputRefusal =
     checkSizeAgreed(quoted.quote, command) ??
-    findOpenQuestion(view, withoutOptionalQuestion(quoted), job) ??
+    findOpenQuestion(view, withoutOptionalQuestion(view, quoted), job) ??
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
   const isOwner = by.kind !== "user" || !quoted.payer || isUser(by, quoted.payer);

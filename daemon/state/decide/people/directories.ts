@@ -23,6 +23,7 @@ import {
 } from "#domain/people/user-source.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { sourceFields, userFields } from "#state/fields/people.ts";
@@ -147,6 +148,11 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
   const { name } = command.source;
   const before = view.get(keys.source(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
+  const holds = command.source.options?.["holds"];
+  if (holds !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  // The people of a source would stay linked to a list that no longer has any.
+  if (before && holds !== undefined && holds !== before.options["holds"])
+    return refuse("already-exists", { kind: "source", name });
   const secrets = chooseSourceSecrets(before, command.source);
   if (isRefusal(secrets)) return secrets;
   const defaults = { order: 0, options: {} };

@@ -3,11 +3,11 @@
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
-import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import { listPrintersOfJob } from "#state/decide/jobs/payer-and-print-checks.ts";
 import { findSuggestion } from "#state/decide/jobs/suggestions.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
+import { activitiesOf, waitsForActivity } from "#state/money/offered-activities.ts";
 import { Rehearsal } from "#state/release/release-explanation.ts";
 import type { ReleaseFindings } from "#state/release/release-steps.ts";
 import { findSizeQuestion } from "#state/release/size-question.ts";
@@ -92,7 +92,8 @@ function findOptionalActivity(
   printer: PrinterName | undefined,
 ): Refusal | undefined {
   const owner = job?.sender.user && state.get(keys.user(job.sender.user));
-  if (!job || !printer || !owner?.asksActivity || mustChooseActivity(owner)) return undefined;
+  if (!job || !printer || !owner) return undefined;
+  if (!activitiesOf(state, owner).asksActivity || waitsForActivity(state, owner)) return undefined;
   const { question } = new Rehearsal(state, "verdict").examine(job, printer);
   return question?.refused === "activity-needed" ? question : undefined;
 }

@@ -22,8 +22,8 @@ import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { type Account, spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { money, zero } from "#domain/money/money.ts";
-import { everyActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
 import { describeShare, listShareAccounts, shareLimitOf } from "#state/limits/remaining-quota.ts";
@@ -36,6 +36,7 @@ import {
   unitOfBudget,
 } from "#state/money/budgets.ts";
 import { findPayerUnder } from "#state/money/moved-payer.ts";
+import { hasEveryActivity, waitsForActivity } from "#state/money/offered-activities.ts";
 import { listOpenBudgets, type OpenBudgets } from "#state/money/open-budgets.ts";
 import {
   activityOfChoice,
@@ -67,8 +68,11 @@ export interface BudgetQueries {
   "accounts-labeled": { input: { label: string }; answer: readonly BudgetOwner[] };
   /** The activity that a job of this user counts for, before any rule. */
   "named-activity": { input: { user: UserId; named: NamedAccount }; answer: string | undefined };
-  /** Whether the user must still say which activity such a job is for. */
-  "activity-asked": { input: { user: UserId; named: NamedAccount }; answer: boolean };
+  /** The question of which activity such a job is for, while the user has to be asked. */
+  "activity-asked": {
+    input: { user: UserId; named: NamedAccount };
+    answer: { readonly question: Refusal; readonly isOptional: boolean } | undefined;
+  };
   /** Who is listed for the budget of an activity without being among its members, as older boxes stored it. */
   "members-to-merge": { input: object; answer: readonly UserId[] };
   /** The terms of every budget. The query `budget` also returns a budget's balance. */
@@ -120,9 +124,10 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
   "activity-asked": {
     answer: (state, { user: id, named }) => {
       const user = state.get(keys.user(id));
-      return user !== undefined && checkActivityChosen(state, user, named) !== undefined;
+      const question = user && checkActivityChosen(state, user, named);
+      return user && question && { question, isOptional: !waitsForActivity(state, user) };
     },
-    scope: ifUserInScope(false),
+    scope: ifUserInScope(undefined),
   },
   "members-to-merge": {
     answer: (state) =>
@@ -215,7 +220,7 @@ function listPurses(
     (name) => name && budgetOf(state, { kind: "activity", name }),
   );
   const open =
-    user.activities?.includes(everyActivity) && !chargesNothing(state)
+    hasEveryActivity(state, user) && !chargesNothing(state)
       ? listActivityBudgets(
           state,
           user,

@@ -290,12 +290,12 @@ function searchUserActivities(
   const user = state.get(keys.user(id));
   const words = splitSearchWords(search);
   const searchText = foldForSearch(search.trim());
-  const rankOf = ({ choice, name, text }: SearchableChoice): number => {
-    if (name === searchText) return 0;
+  const rankOf = ({ choice, name, code, text }: SearchableChoice): number => {
+    if (name === searchText || code === searchText) return 0;
     if (choice.name === user?.lastActivity) return 1;
     return searchText !== "" && text.startsWith(searchText) ? 2 : 3;
   };
-  const found = listChoices(state, user?.activities)
+  const found = (user ? listChoices(state, user) : [])
     .filter(({ text }) => words.every((word) => text.includes(word)))
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map(({ choice }) => choice);

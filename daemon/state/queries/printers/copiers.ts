@@ -12,7 +12,6 @@ import type { QuotaUnit } from "#domain/limits/quota.ts";
 import { spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import type { Money } from "#domain/money/money.ts";
-import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import {
   type Copier,
@@ -24,6 +23,7 @@ import type { Refusal } from "#domain/refusal.ts";
 import { type CopyCheck, isCopierOpenAt, judgeCopies } from "#state/decide/printers/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { countingAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import { waitsForActivity } from "#state/money/offered-activities.ts";
 import { checkPages, type PagesToPay } from "#state/money/purse-funds.ts";
 import { toRecalledAccount } from "#state/money/usable-accounts.ts";
 import {
@@ -175,7 +175,8 @@ function computeTermsOf(
       amount: leftIn("amount"),
     }),
     ...(limits.some(({ owner }) => owner.kind !== "user") ? { sharesQuota: true } : {}),
-    ...(black.question && (mustChooseActivity(user) ? { asksActivity: true } : { offersActivity: true })),
+    ...(black.question &&
+      (waitsForActivity(state, user) ? { asksActivity: true } : { offersActivity: true })),
   };
   return extendCopierTerms(state, terms, user, activity);
 }

@@ -256,7 +256,7 @@ export const apiRecords: readonly ApiRecord[] = [
   }),
   holdToApi(establishment.establishmentFields, {
     takes: [body("PUT /api/v1/establishment")],
-    shows: [answer("GET /api/v1/establishment")],
+    shows: [answer("GET /api/v1/establishment"), answer("GET /api/v1/activities")],
     view: "settings/establishment.ts buildEstablishmentView",
     notTaken: {},
     notShown: { networks: ownRoute },

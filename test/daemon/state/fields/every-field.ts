@@ -349,6 +349,8 @@ const description = {
   languages: ["fr", "en"],
   region: "FR",
   chargesNothing: true,
+  activityGroups: ["staff"],
+  needsActivity: true,
 };
 const calendar = {
   yearStarts: "08-15",

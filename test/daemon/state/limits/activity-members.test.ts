@@ -54,7 +54,7 @@ test("a session that is no longer recent adds and removes a member of an activit
 });
 
 const isAsked = (world: World, named: { readonly activity?: string }): boolean =>
-  answerQuery({ name: "activity-asked", user: amelie, named }, world.reader);
+  answerQuery({ name: "activity-asked", user: amelie, named }, world.reader) !== undefined;
 
 test("somebody who is added to an activity's budget is in the activity, and prints as before unless they choose it", () => {
   const world = createSchoolWithGrant();

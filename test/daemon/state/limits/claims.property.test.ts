@@ -40,7 +40,7 @@ function tryPrint({ world }: RandomSite, user: UserId, print: RealPrint, isRich 
     { name: "activities-of", user, search: noActivity, limit: 1 },
     copy.reader,
   );
-  const isAsked = answerQuery({ name: "activity-asked", user, named: print }, copy.reader);
+  const isAsked = answerQuery({ name: "activity-asked", user, named: print }, copy.reader) !== undefined;
   const [own] = copy.reader.get(keys.user(user))?.activities ?? [];
   const held = printAs(
     copy,

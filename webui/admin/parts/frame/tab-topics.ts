@@ -10,6 +10,7 @@ export const topicUrls: Readonly<Record<OptionalTab, string>> = {
   queues: "/admin/queues",
   leases: "/admin/leases",
   groups: "/admin/groups",
+  activities: "/admin/activities",
   directories: "/admin/sources",
   "new-year": "/admin/school-year",
   visitors: "/admin/visitors",

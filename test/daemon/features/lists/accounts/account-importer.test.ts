@@ -295,3 +295,89 @@ test("in an account import, a manually chosen column mapping overrides the file'
     "the unknown heads are a row like others",
   );
 });
+
+async function setUpFirm(t: TestContext) {
+  const { accounting, accounts, people } = await setUp(t);
+  return {
+    people,
+    bring: async (rows: readonly string[], closeMissing = false) => {
+      const result = await accounts.run(list(rows), by, { ...choices, closeMissing });
+      assert.ok(!isRefusal(result));
+      return result;
+    },
+    stored: () =>
+      accounting
+        .query({ name: "units", kind: "activity" })
+        .map(({ unit: { name, code, title, client, closed } }) =>
+          [name, code, title, client, closed && "closed"].filter(Boolean).join("|"),
+        )
+        .sort(),
+  };
+}
+
+const firstWeek = [
+  "N° de projet;Intitulé;Maître d'ouvrage;État",
+  "0042;Frais;;En cours",
+  "2421;Bibliothèque;Ville;En cours",
+  "2430;Cabinet;Rives;Terminé",
+  "2431;Cabinet;Rives;",
+];
+
+test("a list of activities adds, renames, closes and reopens them by their codes, and is undone", async (t) => {
+  const { bring, stored, people } = await setUpFirm(t);
+  await bring(firstWeek);
+  const before = stored();
+  const { id, added, changed, unchanged, refused } = await bring([
+    "Project code,Project name,Client,Status",
+    "42,Frais,,Open",
+    "2421,Médiathèque,,Open",
+    "2430,Cabinet,Tan,Open",
+    "2431,Cabinet,Rives,Closed",
+    "2702,Crèche,Ville,",
+    "2702,Gare,Ville,",
+    ",Villa,Ville,",
+  ]);
+  assert.deepEqual(
+    [added, changed, unchanged, ...refused.map(({ why }) => why)],
+    [1, 3, 1, "code-twice", "no-code"],
+  );
+  assert.deepEqual(stored(), [
+    "0042|0042|Frais",
+    "2421|2421|Médiathèque|Ville",
+    "2430|2430|Cabinet|Tan",
+    "2431|2431|Cabinet|Rives|closed",
+    "2702|2702|Crèche|Ville",
+  ]);
+  assert.deepEqual(await people.undo(id, by), { undone: 4, kept: 0 });
+  assert.deepEqual(stored(), before);
+});
+
+test("an activity that a list lacks stays open until the operator closes it, and a refused row keeps its own", async (t) => {
+  const { bring, stored } = await setUpFirm(t);
+  await bring(firstWeek);
+  const rows = ["Code,Nom,Statut", "0042,Frais,Ouvert", "2421,Bibliothèque,peut-être"];
+  assert.partialDeepStrictEqual(await bring(rows), {
+    changed: 0,
+    missing: { n: 1, names: ["2431 · Cabinet"] },
+  });
+  assert.equal((await bring(rows, true)).changed, 1);
+  assert.deepEqual(
+    stored()
+      .filter((each) => each.endsWith("closed"))
+      .map((each) => each.slice(0, 4)),
+    ["2430", "2431"],
+  );
+});
+
+test("projects that came as accounts with sub-accounts keep their names through later lists", async (t) => {
+  const { bring, stored } = await setUpFirm(t);
+  await bring(["Account,Sub-account,Active", "2421,Library,yes", "2430,Surgery,yes", "Office,Costs,yes"]);
+  await bring(["Account,Sub-account,Active", "2421,Media library,yes"]);
+  await bring(["Account,Sub-account,Active", "Office,Costs,no"]);
+  await bring(["Code,Name,Status", "2430,Clinic,closed"]);
+  assert.deepEqual(stored(), [
+    "2421 / Library|2421|Media library",
+    "2430 / Surgery|2430|Clinic|closed",
+    "Office / Costs|closed",
+  ]);
+});

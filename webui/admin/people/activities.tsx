@@ -1,0 +1,257 @@
+// The list of activities, with their codes and clients, and what each has printed in a month.
+import { Button, Group, Menu, Progress } from "@mantine/core";
+import { IconCalendar, IconChevronDown, IconPlus, IconUpload } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo } from "react";
+import { useLocation } from "wouter";
+import type { UnitView } from "#features/people/routes/units.ts";
+import type { ReportView } from "#features/reports/routes/reports.ts";
+import { useAction } from "#shared/actions.ts";
+import { useAddressParams } from "#shared/address.ts";
+import { Problem } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
+import { collatorOf } from "#shared/tables/table-view.ts";
+import { addDays } from "#words/calendar.ts";
+import { dateFormat } from "#words/format.ts";
+import { SharedAccountsImport } from "../lists/import-accounts.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
+import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { saveUnit, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { OfferSentence } from "./activity-groups.tsx";
+
+interface Row
+  extends Pick<UnitView, "name" | "title" | "code" | "client" | "manager" | "comment" | "source"> {
+  readonly closed?: boolean;
+  readonly members?: number;
+  readonly pages: number;
+  readonly amount: number;
+}
+
+const firstRows = 12;
+const offeredMonths = 13;
+
+export function ActivitiesPage() {
+  const words = useWords();
+  const { say, language } = words;
+  const aside = useAside();
+  const months = useMonths();
+  const { data, error } = useQuery(unitsQuery("activity"));
+  const maySeeSums = usePermissions()("reports.see");
+  const { data: report, error: reportError } = useApi("GET /api/v1/reports/{report}", {
+    params: { report: "activities" },
+    query: months.days,
+    enabled: maySeeSums,
+    keepsPrevious: true,
+  });
+  const rows = useMemo(() => data && listRows(data.units, report, language), [data, report, language]);
+  const columns = useMemo(
+    () => buildColumns(words, months.chosen, report && rows?.[0]?.amount),
+    [words, months.chosen, report, rows],
+  );
+  const sumUp = (found: readonly Row[]) => ({
+    code: say("activities.total"),
+    pages: words.count(found.reduce((sum, { pages }) => sum + pages, 0)),
+    amount: <Amount amount={found.reduce((sum, { amount }) => sum + amount, 0)} share={0} />,
+  });
+  return (
+    <>
+      <PageHead>
+        <Allowed to="local.change">
+          <Button variant="default" leftSection={<IconPlus aria-hidden />} onClick={aside.add}>
+            {say("units.add.activity")}
+          </Button>
+        </Allowed>
+        <Allowed to="settings.change">
+          <AsideButton
+            label={say("import.activities")}
+            width={560}
+            variant="filled"
+            leftSection={<IconUpload aria-hidden />}
+          >
+            {(close) => <SharedAccountsImport kind="activity" close={close} />}
+          </AsideButton>
+        </Allowed>
+      </PageHead>
+      <OfferSentence />
+      <ActivityOffer />
+      <ProblemNotice error={reportError} />
+      <DataTable
+        columns={columns}
+        rows={rows}
+        error={error}
+        keyOf={({ name }) => name}
+        empty={{ title: say("units.none.activity"), hint: say("import.activities.hint") }}
+        tools={report && rows?.length !== 0 && <MonthMenu {...months} />}
+        firstRows={firstRows}
+        sumUp={report && sumUp}
+      />
+      <Aside title={say("units.add.activity")} opened={aside.adding} close={aside.close}>
+        <AddActivityForm />
+      </Aside>
+    </>
+  );
+}
+
+/** Lists the largest amounts first. An activity that has prints and no record is listed too, so that the total is whole. */
+function listRows(
+  units: readonly UnitView[],
+  report: ReportView | undefined,
+  language: Words["language"],
+): Row[] {
+  const figureOf = (values: readonly (number | null)[], key: string): number =>
+    values[report?.columns.slice(1).findIndex((column) => column.key === key) ?? -1] ?? 0;
+  const rows = new Map<string, Row>(units.map((unit) => [unit.name, { ...unit, pages: 0, amount: 0 }]));
+  for (const { key: name, values, isRest } of report?.rows ?? []) {
+    const figures = { pages: figureOf(values, "total"), amount: figureOf(values, "charged") };
+    if (name !== "" && !isRest) rows.set(name, { name, ...rows.get(name), ...figures });
+  }
+  const { compare } = collatorOf(language);
+  return [...rows.values()].sort(
+    (a, b) =>
+      b.amount - a.amount ||
+      b.pages - a.pages ||
+      Number(a.closed ?? false) - Number(b.closed ?? false) ||
+      compare(a.code ?? unitTitle(a), b.code ?? unitTitle(b)),
+  );
+}
+
+/** Without the `largest` amount, there are no figures. */
+function buildColumns({ say }: Words, month: string, largest: number | undefined): Column<Row>[] {
+  const figures: Column<Row>[] = [
+    { key: "pages", head: say("activities.pages"), quantity: ({ pages }) => pages },
+    {
+      key: "amount",
+      head: say("activities.amount"),
+      amount: ({ amount }) => amount,
+      show: ({ amount }) => <Amount amount={amount} share={amount / (largest || 1)} />,
+      ifCharging: true,
+    },
+  ];
+  return [
+    {
+      key: "code",
+      head: say("activity.code"),
+      text: ({ name, title, code = title === undefined ? "" : name }) => code,
+      appended: true,
+    },
+    {
+      key: "name",
+      head: say("admin.name"),
+      text: unitTitle,
+      show: (row) => (
+        <Group gap="xs">
+          <RowLink to={`${unitUrl("activity", row.name)}?month=${month}`}>{unitTitle(row)}</RowLink>
+          {row.closed && <StatusBadge tone="unknown">{say("activities.closed")}</StatusBadge>}
+        </Group>
+      ),
+    },
+    { key: "client", head: say("activity.client"), appended: true },
+    { key: "members", head: say("unit.members"), quantity: ({ members }) => members, seldom: true },
+    { key: "manager", head: say("unit.manager"), text: ({ manager }) => manager?.name ?? "" },
+    { key: "comment", head: say("unit.comment"), seldom: true },
+    { key: "source", head: say("unit.source"), seldom: true },
+    ...(largest === undefined ? [] : figures.map((column) => ({ ...column, appended: true as const }))),
+  ];
+}
+
+function Amount({ amount, share }: Readonly<Record<"amount" | "share", number>>) {
+  return (
+    <Group gap="xs" justify="flex-end" wrap="nowrap">
+      <b>{useWords().money(amount)}</b>
+      <Progress.Root w={80} size="sm" bg="transparent" visibleFrom="md" aria-hidden>
+        <Progress.Section value={100 * share} color="gray" withAria={false} />
+      </Progress.Root>
+    </Group>
+  );
+}
+
+/** The month is kept in the address. */
+function useMonths() {
+  const zone = useZone();
+  const { params, put } = useAddressParams();
+  const today = new Intl.DateTimeFormat("en-CA", zone === undefined ? {} : { timeZone: zone }).format();
+  const months: string[] = [];
+  for (let day = today; months.length < offeredMonths; day = addDays(`${day.slice(0, 7)}-01`, -1))
+    months.push(day.slice(0, 7));
+  const chosen = months.find((month) => month === params.get("month")) ?? today.slice(0, 7);
+  const next = months[months.indexOf(chosen) - 1];
+  const days = { from: `${chosen}-01`, to: next ? addDays(`${next}-01`, -1) : today };
+  return { months, chosen, days, choose: (month: string) => put({ month }) };
+}
+
+function MonthMenu({ months, chosen, choose }: ReturnType<typeof useMonths>) {
+  const { language } = useWords();
+  const format = dateFormat(language, { month: "long", year: "numeric" }, "UTC");
+  const nameOf = (month: string): string =>
+    format.format(Date.parse(`${month}-01`)).replace(/^./, (first) => first.toUpperCase());
+  return (
+    <Menu position="bottom-end" shadow="md">
+      <Menu.Target>
+        <Button
+          variant="default"
+          leftSection={<IconCalendar aria-hidden />}
+          rightSection={<IconChevronDown size={16} aria-hidden />}
+        >
+          {nameOf(chosen)}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {months.map((month) => (
+          <Menu.Item key={month} onClick={() => choose(month)}>
+            {nameOf(month)}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
+
+/** The code becomes the activity's key. Until every box is updated, it is only that. */
+function AddActivityForm() {
+  const { say, labelled } = useWords();
+  const [, navigate] = useLocation();
+  const form = useFields({ code: "", title: "", client: "" });
+  const { title, client } = form.values;
+  const code = form.values.code.trim();
+  const add = useAction(
+    async () => {
+      const body = { title, version: 0, ...(client.trim() === "" ? {} : { client }) };
+      return saveUnit("activity", code, { ...body, code }).catch((error: unknown) => {
+        if (error instanceof Problem && error.code === "upgrade-under-way")
+          return saveUnit("activity", code, body);
+        throw error;
+      });
+    },
+    (created) => navigate(unitUrl("activity", created.name)),
+  );
+  const route = "PUT /api/v1/activities/{name}";
+  return (
+    <Form action={add} isReady={code !== ""}>
+      <TextField
+        {...labelled("activity.code")}
+        {...form.bind("code")}
+        pattern="[^,=]+"
+        title={say("admin.price.group.pattern")}
+        maxLength={maxLengthOf(route, "code")}
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      <TextField label={say("admin.name")} {...form.bind("title")} maxLength={maxLengthOf(route, "title")} />
+      <TextField
+        label={say("activity.client")}
+        {...form.bind("client")}
+        maxLength={maxLengthOf(route, "client")}
+      />
+      <FormFoot label={say("units.add.activity")} />
+    </Form>
+  );
+}
