@@ -1,5 +1,5 @@
-// Says under which activity an ended job stands after it was moved, and whose it is if it was nobody's. A job's rows
-// never change, so lists and reports read them through this file. Everything is derived from the rows of the moves.
+// Says under which activity and payer an ended job stands after it was moved, and whose it is if it was nobody's. A
+// job's rows never change, so lists and reports read them through this file, which derives it all from the moves' rows.
 import { closingIdPrefix } from "#domain/money/closed-month.ts";
 import { type JobRow, withActivity } from "#domain/money/ledger.ts";
 import type { BooksFile } from "./ledger-database.ts";
@@ -12,11 +12,16 @@ const buildOwnerSql = (field: "user" | "department"): string =>
   `(SELECT nullif(row.json ->> '${field}', '') FROM row AS job
     WHERE job.id = row.json ->> 'corrects' AND +job.kind = 'job' AND job.json ->> 'user' IS NULL)`;
 
+/** SQL for the purse of a moved charge after the 15 digits of its `seq`, so that the greatest is the latest. */
+const rankedPurseSql =
+  "iif(kind = 'charge', format('%015d%s', seq, coalesce(json ->> 'purse', 'credit')), NULL)";
+
 /** SQL table of all moves, each with what held before it. `nth` counts the moves of one job from 1. */
 const movesSql = `(SELECT seq, at, job, activity, row_number() OVER through AS nth, lag(activity) OVER through AS formerActivity,
+    substr(max(purse) OVER through, 16) AS purse, substr(max(purse) OVER earlier, 16) AS formerPurse,
     max(user) OVER through AS user, max(user) OVER earlier AS formerUser,
     max(department) OVER through AS department, max(department) OVER earlier AS formerDepartment
-  FROM (SELECT seq, at, ${movedJobSql} AS job, ${activitySql} AS activity,
+  FROM (SELECT seq, at, ${movedJobSql} AS job, ${activitySql} AS activity, ${rankedPurseSql} AS purse,
       ${buildOwnerSql("user")} AS user, ${buildOwnerSql("department")} AS department FROM row WHERE ${isMoveSql})
   WINDOW through AS (PARTITION BY job ORDER BY seq), earlier AS (through ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING))`;
 
@@ -24,7 +29,8 @@ const movesSql = `(SELECT seq, at, job, activity, row_number() OVER through AS n
  * SQL table with two lines for each move of a job and each of that job's rows (`rowSeq`): its end, its refunds and its
  * separate charges. The line with `sign` -1 takes the row from where it stood, and that with 1 puts it where it goes.
  * Both count from ledger row `seq` on. They bear the row's own date, unless its month was closed before the move: then
- * they are `late`, and bear the date of the move. Read the activity with {@link buildMovedActivitySql}.
+ * they are `late`, and bear the date of the move. Read the activity with {@link buildMovedActivitySql}. The purse,
+ * user and department are NULL where the row's own hold.
  */
 export const movedRowsSql = `(WITH
   closing AS MATERIALIZED (SELECT seq, json ->> '$.closing.to' AS until FROM row
@@ -36,6 +42,7 @@ export const movedRowsSql = `(WITH
         WHERE ${isJobMoneySql}) AS own)
   SELECT rowSeq, job, sign, late, max(rowSeq, seq) AS seq, iif(late, max(at, rowAt), rowAt) AS at,
     sign < 0 AND nth = 1 AS isAsWritten, iif(sign < 0, formerActivity, activity) AS activity,
+    iif(sign < 0, formerPurse, purse) AS purse,
     iif(sign < 0, formerUser, user) AS user, iif(sign < 0, formerDepartment, department) AS department
   FROM pair CROSS JOIN (SELECT -1 AS sign UNION ALL SELECT 1))`;
 
@@ -43,17 +50,39 @@ export const movedRowsSql = `(WITH
 export const buildMovedActivitySql = (written: string): string =>
   `iif(moved.isAsWritten, ${written}, moved.activity)`;
 
+/** SQL for the purse that a line of `job_report` was written with. That of a job which its owner paid is not read. */
+export const writtenPurseSql = `iif(job_report.budgets = 0 AND job_report.charged <> 0, NULL,
+  (SELECT json ->> 'purse' FROM row WHERE row.seq = job_report.seq))`;
+
 /**
- * Builds the SQL that selects the `seq` of the jobs that count under an activity or a department in a period, as a
- * report counts them. Its parameters are the name, or "" for none, and the period's start and end; all three twice.
+ * Builds the SQL for who bears a cost: the department whose budget paid, `activity:NAME` for an activity's budget, and
+ * otherwise the department of the job's owner.
  */
-export function buildJobsUnderSql(key: "activity" | "department"): string {
-  const moved =
-    key === "activity"
-      ? buildMovedActivitySql("job_report.activity")
-      : "coalesce(job_report.department, moved.department)";
+export const buildPayerSql = (purse: string, department: string): string =>
+  `(SELECT CASE WHEN paying GLOB 'department:*' THEN substr(paying, ${"department:".length + 1})
+    WHEN paying GLOB 'activity:*' THEN paying ELSE ${department} END FROM (SELECT ${purse} AS paying))`;
+
+const movedDepartmentSql = "coalesce(job_report.department, moved.department)";
+
+/** What a move can change of a job, each with the SQL for its value as it was written, and in a line `moved`. */
+const movableFacts = {
+  activity: ["activity", buildMovedActivitySql("job_report.activity")],
+  paidBy: [
+    buildPayerSql(writtenPurseSql, "department"),
+    buildPayerSql(`coalesce(moved.purse, ${writtenPurseSql})`, movedDepartmentSql),
+  ],
+  department: ["department", movedDepartmentSql],
+} as const;
+export const movableFactNames = Object.keys(movableFacts) as (keyof typeof movableFacts)[];
+
+/**
+ * Builds the SQL that selects the `seq` of the jobs that have a fact's value in a period, as a report counts them. Its
+ * parameters are the value, or "" for none, and the period's start and end; all three twice.
+ */
+export function buildJobsUnderSql(fact: keyof typeof movableFacts): string {
+  const [written, moved] = movableFacts[fact];
   return `SELECT seq FROM (
-      SELECT seq, 1 AS sign FROM job_report WHERE ${key} IS nullif(?, '') AND at >= ? AND at < ?
+      SELECT seq, 1 AS sign FROM job_report WHERE ${written} IS nullif(?, '') AND at >= ? AND at < ?
       UNION ALL SELECT rowSeq, sign FROM ${movedRowsSql} AS moved CROSS JOIN job_report ON job_report.seq = rowSeq
       WHERE ${moved} IS nullif(?, '') AND moved.at >= ? AND moved.at < ?)
     GROUP BY seq HAVING sum(sign) > 0`;

@@ -32,6 +32,7 @@ import {
   buildJobsUnderSql,
   buildNamedJobsSql,
   currentActivitySql,
+  movableFactNames,
   withCurrentActivity,
 } from "./job-moves.ts";
 import type { BooksFile } from "./ledger-database.ts";
@@ -285,13 +286,13 @@ export interface EndedJobs {
   readonly total: number;
 }
 
-/** Builds the SQL condition, with its values, for the period and for what a move can change: activity and department. */
+/** Builds the SQL condition, with its values, for the period and for what a move can change. */
 function buildPeriodCondition({
   since = 0,
   to = Number.MAX_SAFE_INTEGER,
   facts = {},
 }: EndedJobsQuery): [string, ...(string | number)[]] {
-  const keys = (["activity", "department"] as const).filter((key) => facts[key] !== undefined);
+  const keys = movableFactNames.filter((key) => facts[key] !== undefined);
   // The unary "+" makes SQLite use the job indexes; the time index would scan rows of every kind.
   if (keys.length === 0)
     return since > 0 || to < Number.MAX_SAFE_INTEGER ? ["+at >= ? AND +at < ?", since, to] : ["true"];
@@ -320,7 +321,7 @@ function buildOwnerCondition(books: BooksFile, owners: readonly UserId[]): reado
 
 /** Builds the SQL condition and its values for the other `facts` and for `saved`. Undefined if none is set. */
 function buildReportCondition({
-  facts: { activity: _activity, department: _department, ...facts } = {},
+  facts: { activity: _activity, department: _department, paidBy: _paidBy, ...facts } = {},
   saved,
 }: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
   const values: string[] = [];

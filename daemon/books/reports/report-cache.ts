@@ -29,6 +29,7 @@ import {
   isReportFiltered,
   type LinesSql,
   listTransactionLines,
+  payerSql,
   type RowRange,
   readLastSeq,
   type SumFields,
@@ -56,7 +57,7 @@ import {
 } from "./report-spans.ts";
 
 /** Increase this when the way of summing changes, so that existing caches are rebuilt. */
-const countingVersion = 5;
+const countingVersion = 7;
 
 /** Ledger rows summed per transaction: a few seconds on a small box. */
 const rowsPerTransaction = 250_000;
@@ -77,15 +78,16 @@ export class ReportSumsFile {
     const existingColumns = database.prepare("SELECT name FROM pragma_table_info('span_sum')").all();
     const hasOtherFields =
       existingColumns
-        .slice(4)
+        .slice(5)
         .map(({ name }) => name)
         .join() !== sumFields.join();
     if (hasOtherFields || database.prepare("PRAGMA user_version").get()?.["user_version"] !== countingVersion)
       database.exec(`BEGIN IMMEDIATE; DROP TABLE IF EXISTS month_sum; DROP TABLE IF EXISTS span_sum; DROP TABLE IF EXISTS counted;
         PRAGMA user_version = ${countingVersion}; COMMIT`);
     database.exec(`CREATE TABLE IF NOT EXISTS span_sum (
-        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, department TEXT NOT NULL, ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
-        PRIMARY KEY (key, span, value, department)
+        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, department TEXT NOT NULL, payer TEXT NOT NULL,
+        ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
+        PRIMARY KEY (key, span, value, department, payer)
       ) WITHOUT ROWID;
       CREATE TABLE IF NOT EXISTS used_field (name TEXT PRIMARY KEY) WITHOUT ROWID;
       CREATE TABLE IF NOT EXISTS counted (one INTEGER PRIMARY KEY CHECK (one = 1), seq INTEGER NOT NULL, hash BLOB);`);
@@ -270,7 +272,7 @@ export class ReportSumsFile {
       )
       .get(after, upTo);
     const insert = this.#books.database.prepare(
-      `INSERT INTO span_sum VALUES (?, ?, ?, '', ${sumFields.map(() => "?").join(", ")}) ${buildAddToSumsSql()}`,
+      `INSERT INTO span_sum VALUES (?, ?, ?, '', '', ${sumFields.map(() => "?").join(", ")}) ${buildAddToSumsSql()}`,
     );
     for (let month = monthOf(Number(found?.["first"])); month <= monthOf(Number(found?.["last"])); month++) {
       const range = { from: startOfMonth(month), to: startOfMonth(month + 1), after, upTo };
@@ -312,10 +314,11 @@ export class ReportSumsFile {
       const [column, join] = buildGroupingSql(by);
       const day = dailyKeys.has(by) ? `${firstDay} + CAST(at / ${dayMs} AS INTEGER)` : "NULL";
       const addSpan = (span: number | "day"): string =>
-        `INSERT INTO span_sum SELECT '${by}', ${span}, line, unit, ${sumColumnsSql} FROM temp.grouped
-         WHERE true GROUP BY ${span === "day" ? "day, " : ""}line, unit ${buildAddToSumsSql()};`;
+        `INSERT INTO span_sum SELECT '${by}', ${span}, line, unit, payer, ${sumColumnsSql} FROM temp.grouped
+         WHERE true GROUP BY ${span === "day" ? "day, " : ""}line, unit, payer ${buildAddToSumsSql()};`;
       this.#books.database.exec(`CREATE TEMP TABLE grouped AS
-          SELECT ${day} AS day, ${column} AS line, coalesce(department, '') AS unit, ${sumColumnsSql} FROM facts ${join} GROUP BY 1, 2, 3;
+          SELECT ${day} AS day, ${column} AS line, coalesce(department, '') AS unit, coalesce(${payerSql}, '') AS payer,
+            ${sumColumnsSql} FROM facts ${join} GROUP BY 1, 2, 3, 4;
         ${addSpan(month)} ${addSpan(quarterOf(month))} ${dailyKeys.has(by) ? addSpan("day") : ""}
         DROP TABLE temp.grouped`);
     }

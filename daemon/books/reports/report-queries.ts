@@ -18,12 +18,12 @@ import {
 } from "#domain/reports/report.ts";
 import { type SavingCause, savingCauses } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
-import { buildMovedActivitySql, movedRowsSql } from "../job-moves.ts";
+import { buildMovedActivitySql, buildPayerSql, movedRowsSql, writtenPurseSql } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { isSeparateChargeSql } from "../schema.ts";
 import { buildLineSumSql, type LedgerTables, paidSql, printsWithoutJobSql } from "./charge-sums.ts";
 
-type ReportFilter = Pick<SumsQuery, "only" | "users" | "departments">;
+type ReportFilter = Pick<SumsQuery, "only" | "users" | "departments" | "byPayer">;
 
 export type SumFields = readonly (keyof ReportSums)[];
 export const sumFields = Object.keys(noSums) as SumFields;
@@ -70,7 +70,7 @@ const buildChargeFieldSql = (fact: string): string =>
 /** SQL for the columns of `facts` by which the money of `charge` is grouped. */
 const chargeKeysSql = `iif(job.json ->> '$.report.visit', NULL, ${buildChargeFieldSql("user")}),
   coalesce(charge.json ->> '$.printed.printer', printer), ${buildChargeFieldSql("department")},
-  ${buildChargeFieldSql("activity")}, format, source, coalesce(groups, '[]')`;
+  ${buildChargeFieldSql("activity")}, format, source, coalesce(groups, '[]'), charge.json ->> 'purse'`;
 
 /** Builds the SQL for the columns of `facts` that are summed. Those that are left out are 0. */
 const buildSumsSql = (sums: Partial<Record<keyof ReportSums, string>>): string =>
@@ -135,13 +135,13 @@ const printWithoutJobSumsSql = buildSumsSql({
  * `where` selects. A refund counts on the date of the refund, under the department and activity of the original charge.
  */
 const buildRowFactsSql = (where: (table: string) => string): string => `
-  SELECT seq, at, user, printer, department, activity, format, source, groups, ${jobSumsSql}
+  SELECT seq, at, user, printer, department, activity, format, source, groups, ${writtenPurseSql} AS purse, ${jobSumsSql}
   FROM job_report WHERE ${where("job_report")}
   UNION ALL
   SELECT row.seq, row.at, ${chargeKeysSql}, ${buildSumsSql({ ...paidSql, establishment: `-${buildOfferedSql("row", "offered")} - ${refundedPriceSql}` })}
   FROM row ${joinChargeSql} WHERE row.kind = 'refund' AND ${where("row")} AND ${isAttributedSql}
   UNION ALL
-  SELECT refund.seq, refund.at, user, printer, department, activity, format, source, groups, ${buildSumsSql({ establishment: `-${unchargedRefundSql}` })}
+  SELECT refund.seq, refund.at, user, printer, department, activity, format, source, groups, job.json ->> 'purse', ${buildSumsSql({ establishment: `-${unchargedRefundSql}` })}
   FROM row AS refund
   CROSS JOIN row AS job ON job.id = json_extract(refund.json, '$.corrects') CROSS JOIN job_report ON job_report.seq = job.seq
   WHERE refund.kind = 'refund' AND ${where("refund")} AND job_report.establishment > 0
@@ -158,7 +158,8 @@ const buildMovedFactsSql = (by: IndexColumn): string => `
   WITH moved AS MATERIALIZED (SELECT * FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}),
     own AS MATERIALIZED (${buildRowFactsSql((table) => `${table}.seq IN (SELECT rowSeq FROM moved)`)})
   SELECT own.seq, moved.at, coalesce(own.user, moved.user), printer, coalesce(own.department, moved.department),
-    ${buildMovedActivitySql("own.activity")}, format, source, groups, ${sumFields.map((field) => `sign * ${field}`).join(", ")}
+    ${buildMovedActivitySql("own.activity")}, format, source, groups, coalesce(moved.purse, own.purse),
+    ${sumFields.map((field) => `sign * ${field}`).join(", ")}
   FROM moved JOIN own ON own.seq = moved.rowSeq`;
 
 /**
@@ -214,11 +215,20 @@ export function withFacts(books: LedgerTables, range: RowRange, operation: () =>
   books.database.exec("DROP TABLE temp.facts");
 }
 
+/** SQL for who bears the cost of a line of `facts`. */
+export const payerSql = buildPayerSql("purse", "department");
+
+const buildColumnSql = (key: SumsQuery["by"], byPayer?: true): string =>
+  key === "department" && byPayer ? payerSql : key;
+
 /** Returns the SQL for the key of a report's lines, and what has to be joined to `facts` for it. */
-export const buildGroupingSql = (by: SumsQuery["by"]): readonly [column: string, join: string] =>
+export const buildGroupingSql = (
+  by: SumsQuery["by"],
+  byPayer?: true,
+): readonly [column: string, join: string] =>
   by === "group"
     ? ["coalesce(each.value, '')", "LEFT JOIN json_each(groups) AS each"]
-    : [`coalesce(${by}, '')`, ""];
+    : [`coalesce(${buildColumnSql(by, byPayer)}, '')`, ""];
 
 /** A statement that selects a `key` and its sums, and the values of its parameters. */
 export interface LinesSql {
@@ -237,7 +247,7 @@ export function buildJobLinesSql(
   fields = sumFields,
 ): LinesSql {
   const { where, given: parameters } = buildFilter(query);
-  const [column, join] = buildGroupingSql(query.by);
+  const [column, join] = buildGroupingSql(query.by, query.byPayer);
   return {
     sql: `SELECT ${column} AS key, ${buildSumColumnsSql(fields)} FROM ${buildFactsSql(books, range)} ${join} ${where} GROUP BY 1 ORDER BY 1`,
     fields,
@@ -284,15 +294,15 @@ export const toScopeParameters = ({ users, departments }: Pick<SumsQuery, "users
 export const buildScopeSql = (userColumn: string, departmentColumn: string): string =>
   `(${userColumn} IN (SELECT value FROM json_each(:users)) OR ${departmentColumn} IN (SELECT value FROM json_each(:departments)))`;
 
-function buildFilter({ only = {}, users, departments }: ReportFilter) {
+function buildFilter({ only = {}, users, departments, byPayer }: ReportFilter) {
   const filteredKeys = reportKeys.filter((key) => only[key] !== undefined);
   // Compare the bare columns (no coalesce) so that SQLite can use an index.
   const where = filteredKeys.map((key) => {
     if (key === "group")
       return "EXISTS (SELECT 1 FROM json_each(groups) WHERE folded(value) = folded(:only_group))";
-    return only[key] === "" ? `${key} IS NULL` : `${key} = :only_${key}`;
+    return `${buildColumnSql(key, byPayer)} ${only[key] === "" ? "IS NULL" : `= :only_${key}`}`;
   });
-  if (users) where.push(buildScopeSql("user", "department"));
+  if (users) where.push(buildScopeSql("user", buildColumnSql("department", byPayer)));
   return {
     where: where.length === 0 ? "" : `WHERE ${where.join(" AND ")}`,
     given: {

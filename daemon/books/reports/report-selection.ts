@@ -1,4 +1,4 @@
-// Chooses the cached sums that can answer a report. Each sum is kept by one job attribute and by department,
+// Chooses the cached sums that can answer a report. Each sum is kept by one job attribute, by department and by payer,
 // so the cache serves every report that involves at most one attribute besides the department.
 import { type ReportKey, reportKeys, type SumsQuery } from "#domain/reports/report.ts";
 
@@ -28,7 +28,12 @@ const inList = "IN (SELECT each.value FROM json_each(?) AS each)";
 
 /** Without `by`, selects the total. Returns undefined if the ledger's rows have to be read. */
 export function selectCachedSums(
-  { only = {}, users, departments = [] }: Pick<SumsQuery, "only" | "users" | "departments">,
+  {
+    only = {},
+    users,
+    departments = [],
+    byPayer,
+  }: Pick<SumsQuery, "only" | "users" | "departments" | "byPayer">,
   by?: ReportKey,
 ): CacheSelection | undefined {
   // A user can be in several groups, and the cached sums of one group say nothing about the others.
@@ -40,18 +45,19 @@ export function selectCachedSums(
   );
   if (further.length > 0) return undefined;
   const filters: (readonly [string, ...string[]])[] = [];
-  if (only[key] !== undefined)
+  const department = byPayer ? "payer" : "department";
+  if (key !== "department" && only[key] !== undefined)
     filters.push([key === "group" ? "folded(value) = folded(?)" : "value = ?", only[key]]);
-  if (only.department !== undefined) filters.push(["department = ?", only.department]);
+  if (only.department !== undefined) filters.push([`${department} = ?`, only.department]);
   if (users)
     filters.push([
-      `(value ${inList} OR department ${inList})`,
+      `(value ${inList} OR ${department} ${inList})`,
       JSON.stringify(users),
       JSON.stringify(departments),
     ]);
   return {
     key,
-    line: by === undefined ? "''" : by === "department" ? "department" : "value",
+    line: by === undefined ? "''" : by === "department" ? department : "value",
     conditions: filters.map(([condition]) => condition),
     parameters: filters.flatMap(([, ...values]) => values),
   };

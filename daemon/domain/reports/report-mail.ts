@@ -1,7 +1,8 @@
 // Reports that are mailed whenever a day, a week or a month has ended.
 import { dateAt, firstDayOfNextSpan, firstDayOfPreviousSpan, firstDayOfSpan } from "../calendar.ts";
+import { defined } from "../defined.ts";
 import type { Role, RoleScope } from "../people/user.ts";
-import type { MailedReport, ReportFormat } from "./report.ts";
+import type { MailedReport, ReportFormat, ReportKey } from "./report.ts";
 
 export const mailSpans = ["day", "week", "month"] as const;
 export type MailSpan = (typeof mailSpans)[number];
@@ -22,8 +23,13 @@ export const mailedRoles = [
 export interface ReportMail {
   readonly id: string;
   readonly report: MailedReport;
-  /** For meter readings: the only device to report, since each lessor has its own. */
+  /** The only device to report. For meter readings, each lessor has its own. */
   readonly printer?: string;
+  /** The rows and the filters of the report, as its page had them. */
+  readonly by?: ReportKey;
+  readonly department?: string;
+  readonly activity?: string;
+  readonly group?: string;
   readonly span: MailSpan;
   readonly as: ReportFormat;
   /** The recipients' mail addresses. */
@@ -54,6 +60,15 @@ export interface ReportMail {
     readonly after?: number;
   };
 }
+
+type ReportChoices = Pick<ReportMail, "by" | "printer" | "department" | "activity" | "group">;
+
+export const toReportChoices = ({ by, printer, department, activity, group }: ReportChoices): ReportChoices =>
+  defined({ by, printer, department, activity, group });
+
+/** Whether a mail chooses rows or filters that a box of the previous release does not know. */
+export const isReportMailNarrowed = (mail: ReportChoices & Pick<ReportMail, "report">): boolean =>
+  Object.keys(toReportChoices(mail)).some((name) => name !== "printer" || mail.report !== "meters");
 
 /**
  * How long a box may take to queue a report's mails after setting `sending`. After that, another box sends

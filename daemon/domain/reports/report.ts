@@ -10,7 +10,7 @@ export type ReportKey = (typeof reportKeys)[number];
  * that attribute.
  */
 export type JobFacts = Readonly<
-  Partial<Record<"group" | "department" | "activity" | "format" | "source", string>>
+  Partial<Record<"group" | "department" | "paidBy" | "activity" | "format" | "source", string>>
 >;
 
 export interface ReportSums {
@@ -142,6 +142,11 @@ export interface SumsQuery {
    * have since left the department.
    */
   readonly departments?: readonly string[];
+  /**
+   * Counts a job under the department whose budget paid it, or as `activity:NAME` if an activity's did. That holds
+   * for the lines, for `only` and for `departments`. The same jobs have the fact `paidBy`.
+   */
+  readonly byPayer?: true;
   /** Ignore ledger rows after this `seq`. By default all rows count. */
   readonly upTo?: number;
   /** Maximum number of lines; those with the most pages come first. Unlimited if absent. */
@@ -155,7 +160,7 @@ export interface SumsQuery {
 }
 
 /** Query for the totals of several periods, such as the months or days of a chart. */
-export interface PeriodsQuery extends Pick<SumsQuery, "only" | "users" | "departments" | "upTo"> {
+export interface PeriodsQuery extends Pick<SumsQuery, "only" | "users" | "departments" | "byPayer" | "upTo"> {
   readonly periods: readonly Pick<SumsQuery, "from" | "to">[];
 }
 
@@ -170,7 +175,7 @@ export interface PeriodSums {
  * Selects the ledger rows that an earlier report missed because they arrived late, from a box that was cut
  * off.
  */
-export interface LateRowsQuery extends Pick<SumsQuery, "users" | "departments"> {
+export interface LateRowsQuery extends Pick<SumsQuery, "users" | "departments" | "byPayer"> {
   /** Only rows dated before this time, in ms since 1970. */
   readonly before: number;
   /** The last row that the earlier report covered; `upTo` is the last row to include now. */

@@ -79,10 +79,10 @@ async function listEndedJobs(
   if (sort !== "since") return badInput("sort", "ended");
   const paging = parseListQuery({ sort: "-ended", limit, ...defined({ after }) });
   if (isRefusal(paging)) return paging;
-  const { group, department, activity, format, source } = query;
+  const { group, department, paidBy, activity, format, source } = query;
   const { jobs, total } = await core.books.endedJobs({
     ...ownerFilter,
-    facts: defined({ group, department, activity, format, source }),
+    facts: defined({ group, department, paidBy, activity, format, source }),
     ...defined({ saved }),
     limit: limit + 1, // the extra row shows whether there is a next page
     ...defined({ search, since: from, to, end: state, printer, printed }),

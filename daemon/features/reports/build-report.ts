@@ -121,16 +121,17 @@ export async function buildReportTable(
   // The comparison with the year before needs dates with years of four digits.
   if (period.from < "1971" || period.to > "9000") return refuse("bad-input", { field: "from" });
   const { by = "department", limit } = query;
+  const payers = by === "department" ? ({ byPayer: true } as const) : {};
   const sumLateJobs = async (last: number) => {
     const late = buildLateQuery(last);
-    return late ? context.books.lateJobs(late) : noSums;
+    return late ? context.books.lateJobs({ ...late, ...payers }) : noSums;
   };
   const nameOf =
     by === "user"
       ? (id: string) => context.accounting.query({ name: "user", id: id as UserId })?.name ?? "–"
       : createNameLookup(context, by, language);
   const names = { nameOf, keyOf: createKeyLookup(context, by) };
-  return buildCostTable(context, { ...parts, ...names, by, limit, sumLateJobs }, sumsQuery);
+  return buildCostTable(context, { ...parts, ...names, by, limit, sumLateJobs }, { ...sumsQuery, ...payers });
 }
 
 /** Rows of users are keyed by login, or by user id if the user no longer exists. */

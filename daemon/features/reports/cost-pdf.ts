@@ -16,7 +16,6 @@ import { buildCurvePath, listAxisTicks, placeChartLines } from "#words/chart.ts"
 import { formatCount, formatRoundMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import {
-  costColumnAt,
   describeYearChange,
   formatCents,
   formatShare,
@@ -127,12 +126,16 @@ function drawMonths(
   for (const point of lines.value) paper.fillCircle(...point, 2.6, accent);
 }
 
+const summedColumns = ["cost", "pages", "paid-by-people"];
+/** The columns that fit on the page. */
+const printedColumns = [...summedColumns, "year-change", "color-part", "budget", "budget-left"];
+
 /** Keeps the largest rows, and sums the costs and pages of the others in one row. */
-function shortenRows({ rows }: ReportTable, language: Language): readonly ReportTableRow[] {
+function shortenRows({ rows, columns: all }: ReportTable, language: Language): readonly ReportTableRow[] {
   if (rows.length <= maxRows) return rows;
   const others = rows.slice(maxRows - 1);
   const values = (others[0]?.values ?? []).map((_, at) =>
-    at === costColumnAt.cost || at === costColumnAt.pages
+    summedColumns.includes(all[at + 1]?.key ?? "")
       ? others.reduce((sum, row) => sum + (row.values[at] ?? 0), 0)
       : null,
   );
@@ -150,14 +153,15 @@ function shortenName(name: string): string {
 function layOutRows(table: ReportTable, language: Language): Block {
   const { total, currency } = table;
   const rows = shortenRows(table, language);
-  const shown = Object.values(costColumnAt).filter(
-    (at) => at !== costColumnAt.before && at !== costColumnAt.spent && (total.values[at] ?? null) !== null,
+  const keyAt = (at: number): string => table.columns[at + 1]?.key ?? "";
+  const shown = total.values.flatMap((value, at) =>
+    value !== null && printedColumns.includes(keyAt(at)) ? at : [],
   );
   const largest = Math.max(1, ...rows.map(({ values, isRest }) => (isRest ? 0 : (values[0] ?? 0))));
   const format = (value: number | null | undefined, at: number): string => {
     if (value === null || value === undefined) return "";
     const kind = table.columns[at + 1]?.kind;
-    if (kind === "percent") return formatShare(language, value, at === costColumnAt.change);
+    if (kind === "percent") return formatShare(language, value, keyAt(at) === "year-change");
     return kind === "money" ? formatCents(language, value, currency) : formatCount(language, value);
   };
   const toCells = (

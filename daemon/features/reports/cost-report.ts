@@ -1,8 +1,10 @@
-// Builds the cost report, which shows each row's cost, its cost a year earlier and its remaining budget.
+// Builds the cost report, which shows each row's cost, its cost a year earlier, its remaining budget and who paid.
+// By department, a job stands under the budget that paid it.
 import type { Core } from "#core.ts";
 import { periodOneYearEarlier } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { describeBudgetYear, forecastRunningOut } from "#domain/limits/budget-outlook.ts";
+import { type BudgetOwner, budgetOwnerOf, toBudgetName } from "#domain/limits/purse.ts";
 import {
   costOf,
   isReportLineShown,
@@ -12,11 +14,14 @@ import {
   type ReportSums,
   type SumsQuery,
 } from "#domain/reports/report.ts";
+import { sumBy } from "#domain/sum.ts";
 import { describeBudgets } from "#http/budget-standings.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt } from "#runtime/days.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { say } from "#words/index.ts";
+import { formatCents } from "#words/money/costs.ts";
+import { purseLabel } from "#words/money/purses.ts";
 import { computeCostTrend } from "./cost-trend.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "./table.ts";
 
@@ -36,6 +41,72 @@ const budgetColumns = [
   ["budget-left", "money"],
 ] as const;
 
+const payerColumns = [
+  ["paid-by-people", (sums: ReportSums) => sums.charged - sums.budgets],
+  ["paid-by-budgets", (sums: ReportSums) => sums.budgets],
+  ["paid-by-establishment", (sums: ReportSums) => sums.establishment],
+  ["unpaid", (sums: ReportSums) => sums.unpaid],
+] as const;
+type PayerColumn = (typeof payerColumns)[number];
+
+/** Says who paid, unless the cost is all of one kind of payer. Beside a budget, people's own money is always named. */
+function listPayerColumns(total: ReportSums, hasBudgets: boolean): readonly PayerColumn[] {
+  const used = payerColumns.filter(([, measure]) => measure(total) !== 0);
+  return used.length > 1 || (hasBudgets && total.charged !== total.budgets) ? used : [];
+}
+
+const listColumns = (
+  { by, language }: CostParts,
+  hasBudgets: boolean,
+  payers: readonly PayerColumn[],
+): ReportTable["columns"] => [
+  { head: say(language, `report.column.${by}`), kind: "text" },
+  ...[
+    ...costColumns,
+    ...(hasBudgets ? budgetColumns : []),
+    ...payers.map(([name]) => [name, "money"] as const),
+  ].map(([name, kind]) => ({ head: say(language, `report.column.${name}`), key: name, kind })),
+];
+
+const toCostValues = (sums: ReportSums, before: number | undefined): (number | null)[] => [
+  costOf(sums),
+  before ?? null,
+  before !== undefined && before > 0 ? costOf(sums) / before - 1 : null,
+  pagesOf(sums),
+  pagesOf(sums) > 0 ? sums.color / pagesOf(sums) : null,
+];
+
+function toBudgetValues(budget: BudgetFigures | undefined): (number | null)[] {
+  if (!budget) return [null, null, null];
+  const given = budget.spent + budget.left;
+  return [given, given > 0 ? budget.spent / given : null, budget.left];
+}
+
+/** Among the departments, the budget of an activity has a row of its own. */
+function nameRow({ accounting }: Core, { by, language, nameOf }: CostParts, key: string): string {
+  if (key === "") return say(language, `report.without.${by}`);
+  const owner = by === "department" ? budgetOwnerOf(key) : undefined;
+  if (!owner) return nameOf(key);
+  const title = accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
+  return purseLabel(language, toBudgetName(owner), title);
+}
+
+function listNotes(
+  { by, language, currency, missing = [] }: CostParts,
+  total: ReportSums,
+  isMixed: boolean,
+): string[] {
+  const own = total.charged - total.budgets;
+  return [
+    ...missing,
+    ...(by === "department" && total.budgets !== 0 ? [say(language, "report.note.by-payer")] : []),
+    ...(isMixed && own > 0
+      ? [say(language, "report.note.own-money", { amount: formatCents(language, own, currency) })]
+      : []),
+    say(language, "report.note.cost"),
+  ];
+}
+
 interface BudgetFigures {
   readonly spent: number;
   readonly left: number;
@@ -54,15 +125,15 @@ interface CostParts extends TableParts {
 export async function buildCostTable(
   core: Core,
   parts: CostParts,
-  { from, to, ...filter }: Pick<SumsQuery, "from" | "to" | "only" | "upTo">,
+  { from, to, ...filter }: Pick<SumsQuery, "from" | "to" | "only" | "byPayer" | "upTo">,
 ): Promise<ReportTable> {
   const { by, language, period, limit = maxLines } = parts;
   const today = dayAt(core.clock.now(), core.zone);
   const lineLimit = Math.min(limit, maxLines);
   const result = await core.books.report({ ...filter, from, to, by, maxLines: lineLimit, order: "cost" });
   const trend = await computeCostTrend(core, period, filter);
-  const budgets = await readBudgets(core, parts, filter, today);
   const listed = new Set(result.lines.map(({ key }) => key));
+  const budgets = await readBudgets(core, parts, filter, listed);
   const idle = result.others ? [] : [...budgets.keys()].filter((key) => !listed.has(key));
   const lines = [...result.lines, ...idle.map((key) => ({ ...noSums, key }))];
   const elapsed = period.from <= today && today < period.to ? { ...period, to: today } : period;
@@ -76,44 +147,30 @@ export async function buildCostTable(
     }));
   const costsBefore = new Map(earlier?.lines.map((line) => [line.key, costOf(line)]));
   const late = await parts.sumLateJobs(result.upTo);
+  const total = [result.total, result.unknown, late].reduce(addSums);
+  const payers = listPayerColumns(total, budgets.size > 0);
 
-  const toValues = (sums: ReportSums, before?: number, budget?: BudgetFigures): (number | null)[] => {
-    const given = budget ? budget.spent + budget.left : 0;
-    return [
-      costOf(sums),
-      before ?? null,
-      before !== undefined && before > 0 ? costOf(sums) / before - 1 : null,
-      pagesOf(sums),
-      pagesOf(sums) > 0 ? sums.color / pagesOf(sums) : null,
-      ...(budgets.size === 0
-        ? []
-        : [budget ? given : null, budget && given > 0 ? budget.spent / given : null, budget?.left ?? null]),
-    ];
-  };
+  const toValues = (sums: ReportSums, before?: number, budget?: BudgetFigures): (number | null)[] => [
+    ...toCostValues(sums, before),
+    ...(budgets.size === 0 ? [] : toBudgetValues(budget)),
+    ...payers.map(([, measure]) => measure(sums)),
+  ];
   const toRestRows = (name: string, sums: ReportSums): ReportTableRow[] =>
     isReportLineShown(sums) ? [{ key: "", isRest: true, name, values: toValues(sums) }] : [];
-  const allBudgets = [...budgets.values()].reduce(
-    (sum, { spent, left }) => ({ spent: sum.spent + spent, left: sum.left + left }),
-    { spent: 0, left: 0 },
-  );
+  const sumBudgets = (figure: "spent" | "left"): number =>
+    sumBy([...budgets.values()], (each) => each[figure]);
+  const allBudgets = { spent: sumBudgets("spent"), left: sumBudgets("left") };
   return {
     title: say(language, "report.costs"),
     ...period,
     currency: parts.currency,
     upTo: result.upTo,
     by,
-    columns: [
-      { head: say(language, `report.column.${by}`), kind: "text" },
-      ...[...costColumns, ...(budgets.size > 0 ? budgetColumns : [])].map(([name, kind]) => ({
-        head: say(language, `report.column.${name}`),
-        key: name,
-        kind,
-      })),
-    ],
+    columns: listColumns(parts, budgets.size > 0, payers),
     rows: [
       ...lines.map(({ key, ...sums }) => ({
         key: key === "" ? "" : parts.keyOf(key),
-        name: key === "" ? say(language, `report.without.${by}`) : parts.nameOf(key),
+        name: nameRow(core, parts, key),
         values: toValues(sums, earlier && (costsBefore.get(key) ?? 0), budgets.get(key)),
         ...defined({ runsOut: budgets.get(key)?.runsOut }),
       })),
@@ -127,14 +184,10 @@ export async function buildCostTable(
     total: {
       key: "",
       name: say(language, "report.total"),
-      values: toValues(
-        [result.total, result.unknown, late].reduce(addSums),
-        trend.period.before?.cost,
-        allBudgets,
-      ),
+      values: toValues(total, trend.period.before?.cost, allBudgets),
     },
     bars: [0],
-    notes: [...(parts.missing ?? []), say(language, "report.note.cost")],
+    notes: listNotes(parts, total, payers.length > 0),
     trend,
   };
 }
@@ -142,21 +195,27 @@ export async function buildCostTable(
 /**
  * Reads how much each budget has spent in the place's year and how much it has left. The box knows only
  * today's balances, so it returns nothing if the report covers another period or only some of a budget's
- * jobs.
+ * jobs. Among the departments, it adds the activities' budgets that have `listed` rows.
  */
 async function readBudgets(
   core: Core,
   { by, period }: CostParts,
   { only = {}, upTo }: Pick<SumsQuery, "only" | "upTo">,
-  today: string,
+  listed: ReadonlySet<string>,
 ): Promise<ReadonlyMap<string, BudgetFigures>> {
+  const today = dayAt(core.clock.now(), core.zone);
+  const keyOf = (owner: BudgetOwner): string => (owner.kind === by ? owner.name : toBudgetName(owner));
   const days = describeBudgetYear(today, core.accounting.query({ name: "calendar" }));
   const { year } = days;
   const isThisYear = period.from === year.from && period.to >= today && upTo === undefined;
   if (!isThisYear || Object.keys(only).some((key) => key !== by)) return new Map();
   const budgets = core.accounting
     .query({ name: "budgets" })
-    .filter(({ owner }) => owner.kind === by && (only[by] ?? owner.name) === owner.name);
+    .filter(({ owner }) =>
+      owner.kind === by
+        ? (only[by] ?? owner.name) === owner.name
+        : by === "department" && listed.has(keyOf(owner)),
+    );
   if (budgets.length === 0) return new Map();
   const standings = await finishInTurns(describeBudgets(core, budgets, (standing) => standing));
   const spending = await core.books.budgetSpending(toTimeRange(core, year));
@@ -165,7 +224,7 @@ async function readBudgets(
     standings.map((standing) => {
       const spent = spentBy.get(standing.account) ?? 0;
       const runsOut = forecastRunningOut(standing, spent, days);
-      return [standing.budget.owner.name, { spent, left: standing.balance, ...defined({ runsOut }) }];
+      return [keyOf(standing.budget.owner), { spent, left: standing.balance, ...defined({ runsOut }) }];
     }),
   );
 }

@@ -15,6 +15,7 @@ import {
   isReportMailDue,
   lastDayOfSpan,
   type ReportMail,
+  toReportChoices,
 } from "#domain/reports/report-mail.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { findRecipientsByRole } from "#features/notifications/index.ts";
@@ -192,7 +193,13 @@ function listRecipients(core: Core, mail: ReportMail): readonly Recipient[] {
   });
   const addresses = mail.to.map((to) => ({ to, language: languageOf(mail.language), department: "" }));
   const all = [...addresses, ...people, ...(mail.heads ? listDepartmentHeads(core) : [])];
-  return [...new Map(all.map((each) => [`${each.to.toLowerCase()} ${each.department}`, each])).values()];
+  // A mail about one department is not for those who may see only another.
+  const concerned = all.filter(
+    ({ department }) => department === "" || department === (mail.department ?? department),
+  );
+  return [
+    ...new Map(concerned.map((each) => [`${each.to.toLowerCase()} ${each.department}`, each])).values(),
+  ];
 }
 
 function listDepartmentHeads(core: Core): Recipient[] {
@@ -213,14 +220,15 @@ interface ContentQuery extends MailedPeriod {
 
 async function buildMailContent(
   context: ReportSources,
-  { report, span, as, printer }: ReportMail,
+  mail: ReportMail,
   { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {
+  const { report, span, as } = mail;
   const period = { from: first, to: lastDayOfSpan(span, first) };
   const found = await buildLongReport(
     context,
     report,
-    { ...period, ...defined({ printer }), ...(department === "" ? {} : { department }) },
+    { ...period, ...toReportChoices(mail), ...(department === "" ? {} : { department }) },
     language,
     after,
   );

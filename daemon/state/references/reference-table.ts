@@ -268,7 +268,14 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     thing: "report",
     nameOf: ({ report }) => report,
     act: "report mail removed",
-    fields: { printer: ends("device"), within: limit },
+    // Reports keep the names that jobs had, so a mail outlives its department, activity or group.
+    fields: {
+      printer: ends("device"),
+      department: "history",
+      activity: "history",
+      group: "history",
+      within: limit,
+    },
   },
   "/q/source/": { fields: { name: "own-name", token: person } },
   "/q/run/": {

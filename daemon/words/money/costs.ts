@@ -49,15 +49,3 @@ export function describeYearChange(
         : say(language, now < before ? "costs.less" : "costs.more", { difference }),
   };
 }
-
-/** The index of each figure in the `values` of a cost report row. */
-export const costColumnAt = {
-  cost: 0,
-  before: 1,
-  change: 2,
-  pages: 3,
-  color: 4,
-  budget: 5,
-  spent: 6,
-  left: 7,
-} as const;

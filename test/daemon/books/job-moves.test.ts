@@ -62,13 +62,19 @@ function createFirm(t: TestContext) {
     rmSync(folder, { recursive: true });
   });
   /** Formats each line of a report as "key pages cost listed-jobs". The cache has seen every earlier call's rows. */
-  const readLines = (period = january, by: "activity" | "department" = "activity"): string[] => {
+  const readLines = (period = january, fact: "activity" | "department" | "paidBy" = "activity"): string[] => {
     books.append(world.rows, { incarnation: "i", revision: world.revision });
     assert.partialDeepStrictEqual(verifyLedger(books), { ok: true });
-    const { lines } = computeReport(books, { by, ...period });
-    assert.deepEqual(cache.report({ by, ...period }).lines, lines);
+    const rows = fact === "paidBy" ? ({ by: "department", byPayer: true } as const) : { by: fact };
+    const { lines } = computeReport(books, { ...rows, ...period });
+    assert.deepEqual(cache.report({ ...rows, ...period }).lines, lines);
+    for (const { key, ...sums } of lines) {
+      const narrowed = { ...rows, ...period, only: { [rows.by]: key } };
+      for (const { total } of [computeReport(books, narrowed), cache.report(narrowed)])
+        assert.partialDeepStrictEqual(total, sums);
+    }
     return lines.map((line) => {
-      const query = { facts: { [by]: line.key }, since: period.from, to: period.to, limit: 9 };
+      const query = { facts: { [fact]: line.key }, since: period.from, to: period.to, limit: 9 };
       return [line.key, pagesOf(line), costOf(line), findEndedJobs(books, query).total].join(" ");
     });
   };
@@ -157,6 +163,23 @@ test("what a refund has left to one budget moves to another, or to the establish
   const fourth = moveCharge(moveCharge(third, "activity:hall"), "establishment", { activity: "mill" });
   refund(world, fourth, 0, { pages: 1 });
   assert.deepEqual([readLines(), accountOf(world).balance], [["mill 6 1500 1"], 10_000]);
+});
+
+test("by payer, a job and its pages stand under the budget that pays it now, or else under its owner's department", (t) => {
+  const { world, readLines, moveAlone, moveCharge } = createFirm(t);
+  changeAmelie(world, { department: "History" });
+  setPayer(world, person, { pays: "department:Lettres" });
+  const [own, subject] = [print(world, 1, 0, { purse: "credit" }), print(world, 2)];
+  print(world, 4, 0, { activity: "hall" });
+  assert.deepEqual(readLines(january, "paidBy"), [
+    "History 1 500 1",
+    "Lettres 2 1000 1",
+    "activity:hall 4 2000 1",
+  ]);
+  moveAlone(moveCharge(subject, "credit"), "gym");
+  refund(world, moveCharge(moveCharge(own, "department:Lettres"), "activity:hall"), 100);
+  assert.deepEqual(readLines(january, "paidBy"), ["History 2 1000 1", "activity:hall 5 2400 2"]);
+  assert.deepEqual(readLines(january, "department"), ["History 7 3400 3"]);
 });
 
 test("a move counts in the job's month until that is closed, and is then a late line in both activities", (t) => {

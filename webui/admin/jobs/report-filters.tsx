@@ -8,7 +8,7 @@ import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
 
-const jobAttributes = ["department", "activity", "group", "format", "source"] as const;
+const jobAttributes = ["department", "paidBy", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;
 
 export interface ReportFilterQuery
@@ -58,6 +58,10 @@ function describeFilter(
     return say("report.only", {
       name: say(`report.column.${value === "any" ? "saved" : (value as "black")}`),
     });
+  if (subject === "paidBy")
+    return value === ""
+      ? say("report.without.department")
+      : say("report.only", { name: value.replace(/^activity:/, "") });
   if (value === "" && subject !== "user") return say(`report.without.${subject}`);
   const key = `report.${subject}.${value}`;
   return say("report.only", { name: isKey(key) ? fill(language, key, {}) : value });

@@ -23,7 +23,7 @@ const filterNames = ["department", "printer", "activity", "group", "user"] as co
  * no list matches the figure exactly. `query` holds the report's filters.
  */
 export function buildDrillDownUrl(
-  { by, from, to, total }: Pick<ReportView, "by" | "from" | "to" | "total">,
+  { by, from, to, total, trend }: Pick<ReportView, "by" | "from" | "to" | "total" | "trend">,
   query: Readonly<Record<string, string>>,
   row: Row,
   { saved, cause }: Pick<Column, "saved" | "cause"> = {},
@@ -45,8 +45,11 @@ export function buildDrillDownUrl(
       query[filterName] === undefined ? [] : [[filterName, query[filterName]]],
     ),
   );
-  return reportJobsUrl(
-    { ...filters, ...(isTotal ? {} : { [by]: row.key }), ...defined({ saved }) },
-    { from, to },
-  );
+  const { department, ...others }: Record<string, string> = {
+    ...filters,
+    ...(isTotal ? {} : { [by]: row.key }),
+  };
+  // Only the report of costs has a trend. Its departments are those that paid.
+  const unit = trend && by === "department" ? { paidBy: department } : { department };
+  return reportJobsUrl({ ...others, ...defined({ ...unit, saved }) }, { from, to });
 }

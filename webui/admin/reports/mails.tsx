@@ -7,7 +7,7 @@ import { ActionButton } from "#shared/buttons.tsx";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { mailedRoles } from "#words/choices.ts";
@@ -15,7 +15,7 @@ import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
-import { allReports, mayReadReport } from "./report-address.ts";
+import { allReports, mailedChoices, mayReadReport } from "./report-address.ts";
 
 /** Converts between roles and their translated labels, for the recipient field and the list. */
 function useRoleLabels() {
@@ -64,8 +64,22 @@ export function ScheduledMailsPage() {
   );
 }
 
+type Choices = Pick<ReportMailView, (typeof mailedChoices)[number]>;
+
+/** Names a mail's rows and filters. */
+const describeChoices = (
+  { say, printerName }: Words,
+  { by, printer, department, activity, group }: Choices,
+): string[] => [
+  ...(by ? [say("audit.fact", { name: say("report.mail.by"), value: say(`report.column.${by}`) })] : []),
+  ...[printer && printerName(printer), department, activity, group].flatMap((name) =>
+    name ? say("report.only", { name }) : [],
+  ),
+];
+
 function MailLine({ mail }: { readonly mail: ReportMailView }) {
-  const { say, printerName } = useWords();
+  const words = useWords();
+  const { say } = words;
   const params = { mail: mail.id };
   const send = useApiAction("POST /api/v1/report-mails/{mail}/send", { params });
   const stop = useApiAction("DELETE /api/v1/report-mails/{mail}", { params });
@@ -76,7 +90,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
       <Text size="sm" className="wraps">
         <b>{say(`report.${mail.report}`)}</b> · {say(`report.mail.span.${mail.span}`)} ·{" "}
         {say(`report.file.${mail.as}`)} · {to}
-        {mail.printer !== undefined && ` · ${printerName(mail.printer)}`}
+        {describeChoices(words, mail).map((choice) => ` · ${choice}`)}
       </Text>
       <Group gap="xs">
         <ActionButton action={send} size="xs">
@@ -97,7 +111,8 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
 }
 
 function MailForm() {
-  const { say, printerName, labelled, optionsOf } = useWords();
+  const words = useWords();
+  const { say, labelled, optionsOf } = words;
   const [search] = useSearchParams();
   const may = usePermissions();
   const { names, recipientOf } = useRoleLabels();
@@ -114,13 +129,18 @@ function MailForm() {
     },
   );
   const isMeters = form.values.report === "meters";
-  const printer = isMeters ? search.get("printer") : null;
+  // The rows and filters belong to the report whose page led here.
+  const choices: Choices = Object.fromEntries(
+    [...search].filter(
+      ([key]) => form.values.report === report && mailedChoices.some((each) => each === key),
+    ),
+  );
   const add = useApiAction("POST /api/v1/report-mails", (values: typeof form.values) => ({
     body: {
       ...values,
       to: values.to.map(recipientOf),
       heads: values.heads && !isMeters,
-      ...(printer && { printer }),
+      ...choices,
     },
   }));
   return (
@@ -159,7 +179,11 @@ function MailForm() {
         comboboxProps={{ position: "top" }}
         {...form.getInputProps("to")}
       />
-      {printer && <Text size="sm">{say("report.only", { name: printerName(printer) })}</Text>}
+      {describeChoices(words, choices).map((choice) => (
+        <Text key={choice} size="sm">
+          {choice}
+        </Text>
+      ))}
       {!isMeters && (
         <Allowed to="settings.change">
           <SwitchField label={say("report.mail.heads")} {...form.bind("heads")} />

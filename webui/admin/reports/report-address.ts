@@ -38,3 +38,6 @@ export function reportUrl(name: ReportName, query: Readonly<Record<string, strin
   const search = `${new URLSearchParams(query)}`;
   return `${reportPath}${name}${search && `?${search}`}`;
 }
+
+/** The parameters of a report's address that its scheduled mail keeps. */
+export const mailedChoices = ["by", "printer", "department", "activity", "group"] as const;

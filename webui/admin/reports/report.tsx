@@ -10,7 +10,6 @@ import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
-import { costColumnAt } from "#words/money/costs.ts";
 import { Crumbs, PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
@@ -24,6 +23,7 @@ import classes from "./report.module.css";
 import {
   allReports,
   answers,
+  mailedChoices,
   mayReadReport,
   type ReportName,
   reportListUrl,
@@ -82,8 +82,9 @@ function Report({ name }: { readonly name: ReportName }) {
   const query: Query = { ...(hasCurve && filters["to"] === undefined && { from: yearStart }), ...filters };
   const needsUser = name === "statement" && query["user"] === undefined;
   const { data, error } = useReport(name, query, !needsUser);
-  // Every curve gets its monthly figures from the report of costs.
-  const costs = useReport("costs", { ...query, by: "department" }, hasCurve && name !== "costs", 1).data;
+  // Every curve gets its monthly figures from the report of costs. By department, that one would go by who paid.
+  const trendKey = ["activity", "group", "user"].find((key) => key in query) ?? "printer";
+  const costs = useReport("costs", { ...query, by: trendKey }, hasCurve && name !== "costs", 1).data;
   const trend = data?.trend ?? costs?.trend;
   const { chosen } = usePeriodPresets(data, preferred);
   const views = allViews.filter((each) => !data || hasColumns(data, each));
@@ -119,7 +120,7 @@ function Report({ name }: { readonly name: ReportName }) {
           measure={view.measure}
           isSchoolYear={chosen === "school-year"}
           days={data}
-          budget={data.trend && (data.total.values[costColumnAt.budget] ?? undefined)}
+          budget={data.total.values[data.columns.findIndex(({ key }) => key === "budget") - 1] ?? undefined}
         />
       )}
       {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))} />}
@@ -164,7 +165,7 @@ function ReportHead({ name, query, data, needsUser }: HeadProps) {
               isLong={data.left !== undefined && !answers(name, "devices")}
             />
           )}
-          <MailButton name={name} by={query["by"]} />
+          <MailButton name={name} query={query} />
         </div>
       </PageHead>
     </>
@@ -201,23 +202,18 @@ function ReportNotes({ report: { left, notes, zone, from, to } }: { readonly rep
   ));
 }
 
-/** A mailed report of costs is by department, so the other groupings mail their report of volume. */
-const volumeReports: Readonly<Record<string, ReportName>> = {
-  user: "users",
-  printer: "printers",
-  activity: "activities",
-  group: "groups",
-  format: "formats",
-};
-
-function MailButton({ name, by = "" }: { readonly name: ReportName; readonly by: string | undefined }) {
+/** Offers to mail the report that is shown, unless it has a filter that a mail cannot have. */
+function MailButton({ name, query }: Pick<HeadProps, "name" | "query">) {
   const { say } = useWords();
   const isMailOn = useIsServiceOn()("mail");
-  if (!usePermissions()("local.change") || !isMailOn || name === "statement") return null;
+  const { from: _from, to: _to, ...choices } = query;
+  const canBeMailed =
+    name !== "statement" && Object.keys(choices).every((key) => mailedChoices.some((each) => each === key));
+  if (!usePermissions()("local.change") || !isMailOn || !canBeMailed) return null;
   return (
     <LinkButton
       variant="filled"
-      href={`${scheduledMailsUrl}?add=${(name === "costs" && volumeReports[by]) || name}`}
+      href={`${scheduledMailsUrl}?${new URLSearchParams({ add: name, ...choices })}`}
       leftSection={<IconMail aria-hidden />}
     >
       {say("report.mail.monthly")}

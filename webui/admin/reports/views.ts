@@ -42,10 +42,21 @@ export const chargeColumns: readonly string[] = [
   "paid-by-budgets",
 ];
 
-const costColumns = ["cost", "year-change", "pages", "color-part", "budget", "budget-spent", "budget-left"];
+const payerColumns = ["paid-by-people", "paid-by-budgets", "paid-by-establishment", "unpaid"];
+const costColumns = [
+  "cost",
+  "paid-by-people",
+  "year-change",
+  "pages",
+  "color-part",
+  "budget",
+  "budget-spent",
+  "budget-left",
+];
 const costViews: readonly TableView[] = [
   { name: "cost", measure: "cost", columns: costColumns, main: "cost" },
   { name: "pages", measure: "pages", columns: costColumns, main: "pages" },
+  { name: "payers", measure: "cost", columns: ["cost", ...payerColumns], main: "cost" },
 ];
 
 const savingViews: readonly TableView[] = [
@@ -69,7 +80,7 @@ const volumeViews: readonly TableView[] = [
   {
     name: "payers",
     measure: "pages",
-    columns: ["total", "charged", "paid-by-people", "paid-by-budgets", "paid-by-establishment", "unpaid"],
+    columns: ["total", "charged", ...payerColumns],
     main: "total",
   },
 ];

@@ -282,6 +282,9 @@ export const jobRoutes = defineRoutes("jobs", {
         "Only ended jobs with this group, department, activity, format or source. An empty value selects jobs that lack the attribute.",
       ),
       department: attributeFilter,
+      paidBy: attributeFilter.describe(
+        "Only the ended jobs behind this row of the cost report by department.",
+      ),
       activity: attributeFilter,
       format: attributeFilter,
       source: attributeFilter,

@@ -4,6 +4,7 @@ import { mailedReports, reportFormats } from "#domain/reports/report.ts";
 import { mailedRoles, mailSpans } from "#domain/reports/report-mail.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done } from "#http/schemas/shapes.ts";
+import { reportQuery } from "./reports.ts";
 
 const maxRecipients = 50;
 
@@ -13,12 +14,11 @@ const recipient = z
   .describe("A mail address, or a role, which stands for all users with that role.");
 const fields = {
   report: z.enum(mailedReports),
-  printer: z
-    .string()
-    .min(1)
-    .max(200)
-    .exactOptional()
-    .describe("For meter readings: the only device to report."),
+  printer: z.string().min(1).max(200).exactOptional().describe("The only device to report."),
+  by: reportQuery.by,
+  department: reportQuery.department,
+  activity: reportQuery.activity,
+  group: reportQuery.group,
   span: z.enum(mailSpans),
   as: z.enum(reportFormats),
   to: z.array(recipient).max(maxRecipients),

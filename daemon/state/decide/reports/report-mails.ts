@@ -2,7 +2,14 @@
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "#domain/reports/report-mail.ts";
+import { isDeviceReport, isJobReport } from "#domain/reports/report.ts";
+import {
+  firstDayOfLastEndedSpan,
+  isReportMailDue,
+  isReportMailNarrowed,
+  type ReportMail,
+} from "#domain/reports/report-mail.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -36,8 +43,10 @@ const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
  * ends.
  */
 function setReportMail(command: Command<"set-report-mail">, view: View): ReportMail | Refusal {
-  if (command.mail.report !== "meters" && command.mail.printer !== undefined)
+  const { report, printer } = command.mail;
+  if (printer !== undefined && report !== "costs" && !isJobReport(report) && !isDeviceReport(report))
     return refuse("bad-input", { field: "printer" });
+  if (isReportMailNarrowed(command.mail) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
   const mails = listReportMails(view);
   const before = entryOf(mails, command.mail.id);

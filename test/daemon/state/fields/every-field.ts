@@ -401,6 +401,20 @@ const establishmentSteps: readonly Step[] = [
   ["set-retention", { retention: { titles: 9, history: 99, log: 98, money: 999, backups: 97 } }],
   ["set-job-fields", { fields: [{ name: "room", title: "Room", required: true, choices: ["A", "B"] }] }],
   ["set-report-mail", { mail: { ...reportMail, roles: ["auditor"], heads: true, within } }],
+  [
+    "set-report-mail",
+    {
+      mail: {
+        ...reportMail,
+        id: "m3",
+        report: "costs",
+        by: "user",
+        department: "letters",
+        activity: "trip",
+        group: "staff",
+      },
+    },
+  ],
   ["set-report-mail", { mail: { ...reportMail, id: "m2", report: "meters", printer: hall, heads: false } }],
   ...["private 1", "private 2"].flatMap((secret): Step[] => [
     ["set-scanning", { scanning: scanning(secret) }],
