@@ -18,9 +18,11 @@ import { BooksFile } from "./ledger-database.ts";
 import { type PackedAnswer, packAnswer } from "./packed-answer.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./personal-data/person-rows.ts";
 import { findArchiveSpan, findEndedJobs, sumUserUsage } from "./queries.ts";
+import { listActivityEntries } from "./reports/activity-entries.ts";
 import { readBudgetUse } from "./reports/budget-use.ts";
 import { computePeriodSums, listBudgetLines } from "./reports/cost-queries.ts";
 import { listMeterReadings, sumMeterPeriods } from "./reports/meter-readings.ts";
+import { sumOwed } from "./reports/owed-sums.ts";
 import { sumPayments } from "./reports/payment-sums.ts";
 import { listPrintedPaper, sumTakings } from "./reports/period-totals.ts";
 import { ReportSumsFile } from "./reports/report-cache.ts";
@@ -33,6 +35,7 @@ import {
   toRowRange,
 } from "./reports/report-queries.ts";
 import { runRuleTrial } from "./reports/rule-trial.ts";
+import { listSizeLines, type SizesQuery } from "./reports/size-sums.ts";
 import { listAlerts, sumDeviceAlerts } from "./searches/alerts.ts";
 import { findChanges } from "./searches/change-search.ts";
 import { listSuspendedRows } from "./searches/suspense.ts";
@@ -47,8 +50,11 @@ const periodSums = (books: BooksFile, query: PeriodsQuery): PeriodSums =>
   readCachedSums((cache) => cache.periodSums(query)) ?? computePeriodSums(books, query);
 const budgetSpending = (books: BooksFile, period: Pick<SumsQuery, "from" | "to">): ReportLine[] =>
   readCachedSums((cache) => cache.budgetSpending(period)) ?? listBudgetLines(books, toRowRange(period));
+const sizeSums = (books: BooksFile, query: SizesQuery): ReportLine[] =>
+  readCachedSums((cache) => cache.sizeSums(query)) ?? listSizeLines(books, query, toRowRange(query));
 
 const queries = {
+  activityEntries: listActivityEntries,
   alerts: listAlerts,
   archive: findArchiveSpan,
   budgetSpending,
@@ -66,6 +72,7 @@ const queries = {
   lateMovements: sumLateTransactions,
   meterPeriods: sumMeterPeriods,
   meterReadings: listMeterReadings,
+  owed: sumOwed,
   paymentSums: sumPayments,
   periodSums,
   personRows: listPersonRows,
@@ -73,6 +80,7 @@ const queries = {
   receiptRows: listReceiptRows,
   report,
   ruleTrial: runRuleTrial,
+  sizeSums,
   suspense: listSuspendedRows,
   takings: sumTakings,
   timeline: readTimeline,

@@ -194,12 +194,15 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     timeline: async (query) => (includesUser(query.user) ? books.timeline(query) : []),
     report: (query) => books.report({ ...query, ...reportScope() }),
     periodSums: (query) => books.periodSums({ ...query, ...reportScope() }),
+    sizeSums: (query) => books.sizeSums({ ...query, ...reportScope() }),
+    activityEntries: (query) => books.activityEntries({ ...query, ...reportScope() }),
     budgetSpending: async (period) => {
       const visible = accounting
         .query({ name: "budgets" })
         .flatMap(({ owner }): string[] => (scope.own.hasBudget(owner) ? [budgetAccount(owner)] : []));
       return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
     },
+    owed: (query) => books.owed({ ...query, users: query.users?.filter(includesUser) ?? users() }),
     paymentSums: (query) =>
       books.paymentSums({ ...query, ...reportScope(), tills: sortTillsBySite(accounting, reach.sites) }),
     transactions: (query) => books.transactions({ ...query, ...reportScope() }),

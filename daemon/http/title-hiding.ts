@@ -90,6 +90,10 @@ function hideTitlesInLedger(
       const found = await books.endedJobs({ ...query, titlesOf });
       return { ...found, jobs: found.jobs.map(hide) };
     },
+    activityEntries: async (query) => {
+      const found = await books.activityEntries(query);
+      return { ...found, entries: found.entries.map(hide) };
+    },
     endedJob: (id) => {
       const row = books.endedJob(id);
       return row && hide(row);

@@ -255,7 +255,8 @@ const ownBudget: Recipe = async (walk, as) => {
 
 const closedMonth: Recipe = async (walk) => {
   const { closable, month } = (await walk.send("GET /budget-statements")).json;
-  if (closable && !month) await walk.send("PUT /closed-months/{month}", { params: { month: closable } });
+  if (closable && !month)
+    await walk.send("PUT /closed-months/{month}", { params: { month: closable }, query: { unused: "true" } });
   return (month ?? closable) ? { params: { month: month ?? closable } } : {};
 };
 
@@ -529,7 +530,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ),
   "PUT /closed-months/{month}": async (walk) => {
     const { closable } = (await walk.send("GET /budget-statements")).json;
-    return closable ? { params: { month: closable } } : {};
+    return closable ? { params: { month: closable }, query: { unused: "true" } } : {};
   },
   ...forRoutes("GET /closed-months/{month}/journal, GET /closed-months/{month}/entries", closedMonth),
   "GET /closed-months/{month}/entries/file": async (walk, as) => {

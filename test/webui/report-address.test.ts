@@ -22,7 +22,7 @@ test("a place that shows no money keeps costs and savings, and has no report on 
   const readable = listReadable("reports.see", "reports.devices");
   assert.deepEqual(
     allReports.filter((name) => !readable.includes(name)),
-    ["takings", "transactions", "statement"],
+    ["takings", "owed", "transactions", "statement"],
   );
 });
 

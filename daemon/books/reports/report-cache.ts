@@ -37,6 +37,7 @@ import {
   sumFields,
   sumJobs,
   sumJobsWithoutReport,
+  toReportLine,
   toRowRange,
   withFacts,
 } from "./report-queries.ts";
@@ -55,9 +56,10 @@ import {
   quarterOf,
   startOfMonth,
 } from "./report-spans.ts";
+import { buildSizeLinesSql, listSizeLines, type SizesQuery } from "./size-sums.ts";
 
 /** Increase this when the way of summing changes, so that existing caches are rebuilt. */
-const countingVersion = 7;
+const countingVersion = 8;
 
 /** Ledger rows summed per transaction: a few seconds on a small box. */
 const rowsPerTransaction = 250_000;
@@ -186,6 +188,16 @@ export class ReportSumsFile {
     return this.#part.list();
   }
 
+  sizeSums(query: SizesQuery): ReportLine[] {
+    const last = this.catchUp();
+    const upTo = Math.min(last, query.upTo ?? last);
+    const selection = upTo === last && !isReportFiltered(query) ? selectAll("size") : undefined;
+    this.#fill(this.#part, selection, toRowRange({ ...query, upTo }), (edge) =>
+      listSizeLines(this.#books, query, edge),
+    );
+    return this.#part.list();
+  }
+
   /** Writes the report's lines to `#found`. With `useCache`, it uses cached sums where it can. */
   #computeLines(query: SumsQuery, useCache: boolean): Pick<ReportResult, "total" | "unknown"> {
     const range = toRowRange(query);
@@ -281,7 +293,10 @@ export class ReportSumsFile {
           for (const span of [month, quarterOf(month)])
             insert.run(key, span, line.key, ...sumFields.map((field) => line[field]));
       };
-      withFacts(this.#books, range, () => this.#countFacts(month));
+      withFacts(this.#books, range, () => {
+        this.#countFacts(month);
+        keep("size", this.#books.database.prepare(buildSizeLinesSql("facts")).all().map(toReportLine));
+      });
       keep(
         "unknown",
         [{ key: "", ...sumJobsWithoutReport(this.#books, range, "seq") }].filter(hasNonZeroSum),

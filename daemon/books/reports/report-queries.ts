@@ -166,7 +166,7 @@ const buildMovedFactsSql = (by: IndexColumn): string => `
  * Builds the SQL table `facts`, of which every figure of a period is a sum. `seq` is the ledger row that a line tells
  * of. It is a subquery, because in a WITH clause SQLite would also compute the unused columns.
  */
-function buildFactsSql(books: LedgerTables, range: RowRange, by: IndexColumn = "at"): string {
+export function buildFactsSql(books: LedgerTables, range: RowRange, by: IndexColumn = "at"): string {
   // Most periods have no move, and SQLite takes twice as long to prepare a statement that looks for them.
   const hasMoves = books.database
     .prepare(`SELECT 1 FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}`)
@@ -294,7 +294,7 @@ export const toScopeParameters = ({ users, departments }: Pick<SumsQuery, "users
 export const buildScopeSql = (userColumn: string, departmentColumn: string): string =>
   `(${userColumn} IN (SELECT value FROM json_each(:users)) OR ${departmentColumn} IN (SELECT value FROM json_each(:departments)))`;
 
-function buildFilter({ only = {}, users, departments, byPayer }: ReportFilter) {
+export function buildFilter({ only = {}, users, departments, byPayer }: ReportFilter) {
   const filteredKeys = reportKeys.filter((key) => only[key] !== undefined);
   // Compare the bare columns (no coalesce) so that SQLite can use an index.
   const where = filteredKeys.map((key) => {

@@ -2,8 +2,8 @@
 // so the cache serves every report that involves at most one attribute besides the department.
 import { type ReportKey, reportKeys, type SumsQuery } from "#domain/reports/report.ts";
 
-/** Besides a job attribute, sums are kept for jobs without report data, money transactions and budgets. */
-export type CacheKey = ReportKey | "unknown" | "transaction" | "budget";
+/** Besides a job attribute, sums are kept for jobs without report data, money transactions, budgets and paper sizes. */
+export type CacheKey = ReportKey | "unknown" | "transaction" | "budget" | "size";
 
 /** The cache also keeps these sums per day. Daily sums per user or group would be as many as the jobs. */
 export const dailyKeys: ReadonlySet<CacheKey> = new Set(["department", "printer", "activity"]);

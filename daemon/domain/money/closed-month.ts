@@ -27,6 +27,8 @@ export interface MonthClosing {
   readonly more?: { readonly list: string; readonly rows: number };
   /** The names of the boxes that had not reported since before the month's end. */
   readonly silentBoxes: readonly string[];
+  /** Set if a budget in which nothing moved has no statement. Earlier releases gave one to each. */
+  readonly skipsUnused?: true;
 }
 
 export const monthPattern = /^\d{4}-(0[1-9]|1[0-2])$/;

@@ -221,6 +221,11 @@ export interface JobRow extends RowBase {
   readonly purse?: SharedPurse;
   /** What the pages would have cost, where the establishment pays or a tracked queue only records them. */
   readonly price?: Money;
+  /**
+   * The lines of its price, if they say more than `report.sides` and a charge do: the dimensions of an unusual
+   * sheet, or the parts of a price that nobody was charged. Absent in rows of releases before level 6.
+   */
+  readonly lines?: readonly PriceLine[];
   /** The VAT rate of the job's prices, in permille, whoever paid. Absent in rows of releases before level 4. */
   readonly vatRate?: number;
   /** The sides, sheets and colour sides that quotas offered, and their value at list price (`amount`). */

@@ -237,12 +237,17 @@ export const reportNames = [
   ...deviceReports,
   "costs",
   "takings",
+  "owed",
+  "sizes",
 ] as const;
 export type ReportName = (typeof reportNames)[number];
 
 /** The reports that can be mailed. Statements are excluded because they need a user to be chosen. */
 export type MailedReport = Exclude<ReportName, "statement">;
 export const mailedReports = reportNames.filter((name): name is MailedReport => name !== "statement");
+
+/** The previous release cannot build these reports, so they are mailed only once every box is updated. */
+export const isNewReport = (name: ReportName): boolean => name === "owed" || name === "sizes";
 
 /** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName =>

@@ -24,7 +24,7 @@ export {
   withCurrentPayer,
 } from "./job-refund-lookup.ts";
 export { findMixedCharge } from "./refund-requests.ts";
-export { jobDetailsOf, listPriceLines, toStatementRows } from "./statement-view.ts";
+export { jobDetailsOf, listPriceLines, toPapersField, toStatementRows } from "./statement-view.ts";
 
 export function start(core: StartupCore): void {
   core.shutdown.add("regular grants", startBookingDueGrants(core).stop);

@@ -4,11 +4,13 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "#domain/ids.ts";
 import type { PriceLine } from "#domain/jobs/charges/price.ts";
+import { listPrintedPapers, type PrintedPaper } from "#domain/jobs/paper/printed-papers.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
-import { joiningActPrefix, type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { type JobRow, joiningActPrefix, type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import { byNameOf, findNameByLogin } from "#http/person-names.ts";
 import type { Language } from "#words/index.ts";
 import { usualPaper } from "#words/place-usage.ts";
+import { toShownSize } from "#words/printing/papers.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { StatementRow } from "./routes/ledger.ts";
 import { transferArrow } from "./transfers.ts";
@@ -81,12 +83,19 @@ export function jobDetailsOf(
   };
 }
 
-/** Lists a charge's price lines. Copies are always stored as A4 or A3, even at a site that uses Letter. */
+/** Lists a charge's price lines. */
 export function listPriceLines({ books }: Pick<Core, "books">, row: MoneyRow | undefined): PriceLine[] {
   const { lines = [], job } = row ?? {};
-  const isInches = usualPaper() === "letter" && job && (books.endedJob(job)?.service ?? "print") !== "print";
-  return lines.map((line) => {
-    const size = line.size === "a4" ? "letter" : line.size === "a3" ? "ledger" : line.size;
-    return isInches ? { ...line, size } : line;
-  });
+  const service = usualPaper() === "letter" && job ? books.endedJob(job)?.service : undefined;
+  return lines.map((line) => ({ ...line, size: toShownSize(line.size, service) }));
+}
+
+export function toPapersField(job: Pick<JobRow, "service" | "lines" | "report">): {
+  papers?: PrintedPaper[];
+} {
+  const papers = listPrintedPapers(job).map((each) => ({
+    ...each,
+    size: toShownSize(each.size, job.service),
+  }));
+  return papers.length > 0 ? { papers } : {};
 }

@@ -26,7 +26,7 @@ import { type JobRow, stopperOf } from "#domain/money/ledger.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
-import { withCurrentPayer } from "#features/credit/index.ts";
+import { toPapersField, withCurrentPayer } from "#features/credit/index.ts";
 import { completeView } from "#http/complete-view.ts";
 import { byNameOf, nameAuthor, userIdOf, userNameOf } from "#http/person-names.ts";
 import type { EndedJob } from "#state/release/job-index.ts";
@@ -259,6 +259,7 @@ const toEndedJobView = (
   endedAt: at,
   impressions: row.impressions,
   impressionsColor: row.impressionsColor,
+  ...toPapersField(row),
   sheets: row.sheets,
   charged: row.charged,
   ...(row.service === undefined || row.service === "print" ? {} : { service: row.service }),

@@ -18,21 +18,24 @@ import {
   type ReportName,
   type SumsQuery,
 } from "#domain/reports/report.ts";
-import { jobDetailsOf, toStatementRows } from "#features/credit/index.ts";
+import { toPapersField, toStatementRows } from "#features/credit/index.ts";
 import { withCurrentOrFormerUser } from "#http/find-user.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
-import { formatWhen } from "#words/format.ts";
 import { fill, isKey, type Language, say } from "#words/index.ts";
+import { formatPapers } from "#words/printing/papers.ts";
 import { buildCostTable } from "./cost-report.ts";
+import { explainDeletedTitles } from "./deleted-titles.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { jobReportDefinitions } from "./job-report-definitions.ts";
 import { buildMeterReport } from "./meter-report.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
+import { buildOwedTable } from "./owed-report.ts";
 import type { ReportSources } from "./report-sources.ts";
-import { listSilentBoxes } from "./silent-boxes.ts";
+import { describeMissingBoxes } from "./silent-boxes.ts";
+import { buildSizeTable } from "./size-report.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
 import { buildTakingsTable } from "./takings-report.ts";
 
@@ -100,13 +103,21 @@ export async function buildReportTable(
     after === undefined
       ? undefined
       : { before: from, after, upTo: last, ...defined({ department: only.department }) };
-  if (name === "transactions" || name === "takings") {
+  if (name === "transactions" || name === "takings" || name === "owed") {
     const { department, ...others } = only;
     const [field] = Object.keys(others);
     if (field !== undefined) return refuse("bad-input", { field });
     const ownerFilter = { ...(reportUser ? { users: [reportUser.id] } : {}), ...defined({ department }) };
     if (name === "takings")
       return buildTakingsTable(context, parts, { ...range, ...ownerFilter, ...defined({ after }) });
+    if (name === "owed") {
+      const names = {
+        nameOf: createNameLookup(context, "user", language),
+        keyOf: createKeyLookup(context, "user"),
+      };
+      const owed = { ...range, ...ownerFilter, ...defined({ after }) };
+      return truncateTable(await buildOwedTable(context, { ...parts, ...names }, owed), query.limit);
+    }
     const result = await context.books.transactions({ ...range, ...ownerFilter });
     const late = buildLateQuery(result.upTo);
     return transactionsTable(
@@ -116,6 +127,7 @@ export async function buildReportTable(
     );
   }
   const sumsQuery = { ...range, only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) } };
+  if (name === "sizes") return buildSizeTable(context, parts, sumsQuery);
   if (name !== "costs")
     return buildJobTable(context, { ...parts, name, lateOf: buildLateQuery }, query, sumsQuery);
   // The comparison with the year before needs dates with years of four digits.
@@ -157,19 +169,6 @@ export const isPaged = (name: ReportName): boolean =>
   isJobReport(name) &&
   !jobReportDefinitions[name].compares &&
   jobReportDefinitions[name].fewerThan === undefined;
-
-/** Returns a warning for each box whose jobs of the report's period may not be in the ledger yet. */
-async function describeMissingBoxes(
-  context: ReportSources,
-  to: number,
-  language: Language,
-): Promise<string[]> {
-  return (await listSilentBoxes(context, to, language)).map(({ name, seenAt, state }) =>
-    seenAt === undefined || state !== "silent"
-      ? say(language, "report.missing.never", { name })
-      : say(language, "report.missing", { name, since: formatWhen(language, seenAt, context.zone) }),
-  );
-}
 
 function resolvePeriod(core: Core, name: ReportName, { from, to }: ReportQuery): Period {
   const last = to ?? dayAt(core.clock.now(), core.zone);
@@ -273,11 +272,20 @@ async function buildStatement(core: Core, parts: TableParts, user: User): Promis
     toStatementRows(core, parts.language, [each], account).map((row) => ({
       ...row,
       id: row.id as RowId,
-      about: jobDetailsOf(core, row).title ?? row.transferNames ?? row.reason ?? "",
+      about: describeJob(core, parts.language, each) ?? row.transferNames ?? row.reason ?? "",
     })),
   );
   const person = user.name === user.login ? user.login : `${user.name} (${user.login})`;
-  return statementTable({ ...parts, person, dayOf: createDayMapper(core), upTo: 0 }, lines.flat());
+  const table = statementTable({ ...parts, person, dayOf: createDayMapper(core), upTo: 0 }, lines.flat());
+  const oldest = rows.findLast(({ job }) => job !== undefined);
+  return { ...table, notes: explainDeletedTitles(core, parts.language, oldest?.at) };
+}
+
+/** A charge whose title is gone still says which pages it was for. */
+function describeJob({ books }: Core, language: Language, { job: id, kind }: MoneyRow): string | undefined {
+  const job = id && books.endedJob(id);
+  if (!job) return undefined;
+  return job.title || (kind === "charge" ? formatPapers(language, toPapersField(job).papers) : "");
 }
 
 /** Reads an account's rows in batches, until there are more than a statement can have. */

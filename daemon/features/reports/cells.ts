@@ -5,7 +5,7 @@ import { formatCount, formatDecimal, formatMoney, formatWhen } from "#words/form
 import { localeOf } from "#words/languages.ts";
 import type { Language } from "#words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
-import type { ReportTable, ReportTableRow } from "./table.ts";
+import type { ReportTable, ReportTableRow, SheetRow } from "./table.ts";
 
 /** Formats a value according to its column's kind and the reader's language. `null` gives an empty cell. */
 export function formatReportCell(
@@ -33,11 +33,13 @@ export function formatReportCell(
 /** Formats a row's name and values. */
 export const formatReportRow = (
   language: Language,
-  { columns, currency }: ReportTable,
-  { name, values, texts = [] }: ReportTableRow,
+  { columns, currency }: Pick<ReportTable, "columns" | "currency">,
+  { name, values, texts = [] }: SheetRow,
 ): string[] => [
   name,
-  ...values.map((value, i) => formatReportCell(language, value, columns[i + 1]?.kind, currency)),
+  ...values.map((value, i) =>
+    typeof value === "string" ? value : formatReportCell(language, value, columns[i + 1]?.kind, currency),
+  ),
   ...texts,
 ];
 

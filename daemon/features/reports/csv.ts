@@ -34,7 +34,11 @@ export const formatCsvRows = (
         joinCsvCells(
           [
             escapeCsvCell(csvName),
-            ...values.map((value, i) => formatNumber(value, columns[i + 1], language)),
+            ...values.map((value, i) =>
+              typeof value === "string"
+                ? escapeCsvCell(value)
+                : formatNumber(value, columns[i + 1], language),
+            ),
             ...texts.map((text) => escapeCsvCell(text)),
           ],
           language,

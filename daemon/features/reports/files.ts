@@ -6,7 +6,7 @@ import type { Letterhead } from "#domain/boxes/establishment.ts";
 import type { ReportFormat } from "#domain/reports/report.ts";
 import { makeFileInThread, streamFileFromThread } from "#runtime/file-threads/runner.ts";
 import type { Language } from "#words/index.ts";
-import type { ReportTable, ReportTableRow } from "./table.ts";
+import type { PrintedStatement, ReportTable, ReportTableRow } from "./table.ts";
 
 export const reportMediaTypes: Readonly<Record<ReportFormat, string>> = {
   csv: "text/csv; charset=utf-8",
@@ -28,6 +28,12 @@ export interface ReportFileRequest {
   readonly letterhead?: Letterhead | undefined;
 }
 
+/** Statements for one PDF. */
+export interface StatementsFileRequest extends Pick<ReportFileRequest, "language" | "site" | "letterhead"> {
+  readonly title: string;
+  readonly statements: readonly PrintedStatement[];
+}
+
 /** The remaining rows of a report, in pages. */
 export type MoreRows = AsyncIterable<readonly ReportTableRow[]>;
 
@@ -37,8 +43,10 @@ const script = new URL("./report-thread.ts", import.meta.url);
  * Streams a report file, so that a large one is never fully in memory. Resolves once the first chunk is
  * ready.
  */
-export const streamReportFile = (request: ReportFileRequest, moreRows?: MoreRows): Promise<Readable> =>
-  streamFileFromThread(script, request, { batches: moreRows });
+export const streamReportFile = (
+  request: ReportFileRequest | StatementsFileRequest,
+  moreRows?: MoreRows,
+): Promise<Readable> => streamFileFromThread(script, request, { batches: moreRows });
 
 interface FileSources {
   readonly more?: MoreRows | undefined;

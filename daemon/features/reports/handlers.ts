@@ -22,6 +22,8 @@ import type { ReportView } from "./routes/reports.ts";
 import type { routes } from "./routes.ts";
 import type { ReportsContext } from "./service.ts";
 import { getReportSiteName } from "./site-name.ts";
+import { exportActivityStatements } from "./statements/activity-files.ts";
+import { showActivityStatement } from "./statements/activity-statements.ts";
 import { closeMonth, listAwaitedBoxes, listStatements } from "./statements/closed-months.ts";
 import { exportJournal } from "./statements/journal-file.ts";
 import { exportStatement } from "./statements/statement-file.ts";
@@ -46,8 +48,8 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   // Closes months, and serves their statements and journals.
 
-  "PUT /api/v1/closed-months/{month}": (context, { params, by, language }) =>
-    closeMonth(context, params.month, { by, language }),
+  "PUT /api/v1/closed-months/{month}": (context, { params, query, by, language }) =>
+    closeMonth(context, { ...params, ...query }, { by, language }),
 
   "GET /api/v1/closed-months/{month}/journal": (context, { params, query, language }) =>
     exportJournal(context, params.month, { ...query, language }),
@@ -67,6 +69,14 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   "GET /api/v1/me/budget-statements/{number}/file": (context, { params, query, me, language }) =>
     exportStatement(context, { ...params, head: me.id }, { ...query, language }),
+
+  // Serves the monthly statements of activities.
+
+  "GET /api/v1/activities/{name}/statement": (context, { params, query, language }) =>
+    showActivityStatement(context, { ...query, activity: params.name }, language),
+
+  "GET /api/v1/activity-statements/file": (context, { query, language }) =>
+    exportActivityStatements(context, query, language),
 
   // The bookkeeper's journal and its settings.
 

@@ -5,8 +5,10 @@ import {
   type Block,
   columns,
   drawing,
+  heading,
   layOutLetterhead,
   mainHeading,
+  pageBreak,
   paragraph,
   space,
 } from "#runtime/paper/blocks.ts";
@@ -17,27 +19,61 @@ import { formatDay } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { barLengthOf, formatReportCell, formatReportRow } from "./cells.ts";
 import { layOutCosts } from "./cost-pdf.ts";
-import type { ReportTable } from "./table.ts";
+import type { StatementsFileRequest } from "./files.ts";
+import type { PrintedStatement, ReportTable, Sheet, SheetRow } from "./table.ts";
 
 const maxBars = 12;
 const barWidth = 360;
+const margin = 36;
 
 /** Lays a report out as a PDF, under the establishment's letterhead. */
 export function renderReportPdf(table: ReportTable, language: Language, letterhead: Letterhead): PaperFile {
-  const { title, from, to, trend } = table;
-  const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
-  return renderPages({ title, language, createdAt: parseTimestamp(to), isLandscape: !trend, margin: 36 }, [
-    layOutLetterhead(letterhead),
-    mainHeading(title),
-    space(2),
-    paragraph(say(language, "report.period", { from: day(from), to: day(to) })),
+  const { title, to, trend } = table;
+  return renderPages({ title, language, createdAt: parseTimestamp(to), isLandscape: !trend, margin }, [
+    ...layOutHead(table, language, letterhead),
     space(14),
-    ...(trend ? layOutCosts(table, trend, language) : layOutDetails(table, language)),
+    ...(trend
+      ? layOutCosts(table, trend, language)
+      : [...layOutBars(table, language), ...layOutSheet(table, language)]),
   ]);
 }
 
-const layOutDetails = (table: ReportTable, language: Language): Block[] => [
-  ...layOutBars(table, language),
+/** Each statement begins a page with the letterhead, so that it can be sent alone. */
+export function renderStatementsPdf(
+  { title, statements, language }: StatementsFileRequest,
+  letterhead: Letterhead,
+): PaperFile {
+  const createdAt = parseTimestamp(statements[0]?.to ?? "1970-01-01");
+  const blocks = statements.flatMap((statement, i) => [
+    ...(i === 0 ? [] : [pageBreak]),
+    ...layOutHead(statement, language, letterhead),
+    ...statement.sections.flatMap((section) => [
+      heading(section.heading),
+      ...layOutSheet({ ...section, currency: statement.currency }, language),
+    ]),
+  ]);
+  return renderPages({ title, language, createdAt, margin }, blocks);
+}
+
+function layOutHead(
+  { title, subtitle, from, to }: Pick<PrintedStatement, "title" | "subtitle" | "from" | "to">,
+  language: Language,
+  letterhead: Letterhead,
+): Block[] {
+  const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
+  return [
+    layOutLetterhead(letterhead),
+    mainHeading(title),
+    space(2),
+    ...(subtitle === undefined ? [] : [paragraph(subtitle)]),
+    paragraph(say(language, "report.period", { from: day(from), to: day(to) })),
+  ];
+}
+
+const layOutSheet = (
+  table: Sheet & { readonly rows: readonly SheetRow[]; readonly currency: string },
+  language: Language,
+): Block[] => [
   layOutTable({
     columns: table.columns.map(
       ({ kind }, i): TableColumn =>
@@ -45,7 +81,7 @@ const layOutDetails = (table: ReportTable, language: Language): Block[] => [
     ),
     head: table.columns.map(({ head }) => head),
     rows: table.rows.map((row) => formatReportRow(language, table, row)),
-    total: formatReportRow(language, table, table.total),
+    ...(table.total ? { total: formatReportRow(language, table, table.total) } : {}),
   }),
   ...table.notes.flatMap((note) => [space(8), paragraph(note, { color: grey })]),
 ];

@@ -2,6 +2,7 @@
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isNewReport } from "#domain/reports/report.ts";
 import {
   isReportMailNarrowed,
   mailedRoles,
@@ -24,6 +25,8 @@ export async function addReportMail(
   request: ReportMailRequest,
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<ReportMail | Refusal> {
+  if (isNewReport(request.report) && !core.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const unknown = await checkMeterName(core, request.printer);
   if (unknown) return unknown;
   if (isReportMailNarrowed(request)) {

@@ -3,7 +3,7 @@
 import { workerData } from "node:worker_threads";
 import { reportProgress, requestBatch, sendFile } from "#runtime/file-threads/worker.ts";
 import { formatCsvHeader, formatCsvRows } from "./csv.ts";
-import type { ReportFileRequest } from "./files.ts";
+import type { ReportFileRequest, StatementsFileRequest } from "./files.ts";
 import type { ReportTableRow } from "./table.ts";
 import { XlsxFile } from "./xlsx.ts";
 
@@ -15,9 +15,13 @@ async function* readRowBatches({ table }: ReportFileRequest): AsyncGenerator<rea
   }
 }
 
-async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Array> {
-  const { table, as, language, site } = request;
-  const letterhead = { ...request.letterhead, name: site };
+async function* renderChunks(request: ReportFileRequest | StatementsFileRequest): AsyncGenerator<Uint8Array> {
+  const letterhead = { ...request.letterhead, name: request.site };
+  if ("statements" in request) {
+    yield* (await import("./pdf.ts")).renderStatementsPdf(request, letterhead);
+    return;
+  }
+  const { table, as, language } = request;
   const count = table.rows.length + (table.left ?? 0);
   let done = 0;
   const countRows = (rows: readonly ReportTableRow[]): void =>

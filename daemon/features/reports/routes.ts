@@ -1,4 +1,5 @@
 // All API routes of the reports feature.
+import { activityStatementRoutes } from "./routes/activity-statements.ts";
 import { auditRoutes } from "./routes/audit.ts";
 import { bookkeepingRoutes } from "./routes/bookkeeping.ts";
 import { budgetStatementRoutes } from "./routes/budget-statements.ts";
@@ -12,6 +13,7 @@ import { timelineRoutes } from "./routes/timeline.ts";
 export { meteredDevice, type ReadingView } from "./routes/meter-readings.ts";
 
 export const routes = {
+  ...activityStatementRoutes,
   ...auditRoutes,
   ...bookkeepingRoutes,
   ...budgetStatementRoutes,

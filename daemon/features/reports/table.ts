@@ -34,7 +34,7 @@ export interface ReportTable {
   readonly from: string;
   readonly to: string;
   /** What each line stands for. */
-  readonly by: ReportKey | "device" | "alert" | "meter" | "transaction" | "entry" | "payment";
+  readonly by: ReportKey | "device" | "alert" | "meter" | "transaction" | "entry" | "payment" | "size";
   readonly columns: readonly ReportTableColumn[];
   /**
    * Money is in ten-thousandths of the currency unit and percentages are fractions of 1. Dates and times are
@@ -58,8 +58,16 @@ export interface ReportTable {
 /** What a CSV or XLSX file is written from, besides its rows. */
 export type Sheet = Pick<ReportTable, "columns" | "notes"> & { readonly total?: SheetRow };
 
-/** A row of such a file: its name, its numbers, then any further texts. */
-export type SheetRow = Pick<ReportTableRow, "name" | "csvName" | "values" | "texts">;
+/** A row of such a file: its name, its values, then any further texts. */
+export interface SheetRow extends Pick<ReportTableRow, "name" | "csvName" | "texts"> {
+  readonly values: readonly (number | string | null)[];
+}
+
+/** A statement of several tables, which begins a page of a PDF. */
+export interface PrintedStatement extends Pick<ReportTable, "title" | "from" | "to" | "currency"> {
+  readonly subtitle?: string;
+  readonly sections: readonly (Sheet & { readonly heading: string; readonly rows: readonly SheetRow[] })[];
+}
 
 export interface ReportTableColumn {
   readonly head: string;
@@ -68,6 +76,8 @@ export interface ReportTableColumn {
   readonly kind: ColumnKind;
   /** Set if CSV must not round the amounts to hundredths, because they have to add up. */
   readonly isExact?: true;
+  /** Its width in a spreadsheet, in characters. By default it follows from `kind`. */
+  readonly width?: number;
   /** If set, this column counts only the jobs that saved money in this way. */
   readonly saved?: SavingFilter;
   /** If set, this column counts only the alerts with this cause. */

@@ -103,7 +103,11 @@ export class XlsxFile {
     for (const { name, values, texts = [] } of rows)
       this.#write((number) => [
         textCell(0, number, name, styles.text),
-        ...values.map((value, i) => numberCell(this.#table, i + 1, number, value)),
+        ...values.map((value, i) =>
+          typeof value === "string"
+            ? textCell(i + 1, number, value, styles.text)
+            : numberCell(this.#table, i + 1, number, value),
+        ),
         ...texts.map((text, i) => textCell(1 + values.length + i, number, text, styles.text)),
       ]);
     return this.#takeOutput();
@@ -165,8 +169,8 @@ export class XlsxFile {
   }
 }
 
-function formatColumnWidth({ kind }: Sheet["columns"][number], i: number): string {
-  const width = i === 0 ? 32 : kind === "text" ? 56 : 16;
+function formatColumnWidth({ kind, width: wanted }: Sheet["columns"][number], i: number): string {
+  const width = wanted ?? (i === 0 ? 32 : kind === "text" ? 56 : 16);
   return `<col min="${i + 1}" max="${i + 1}" width="${width}" customWidth="1"/>`;
 }
 

@@ -268,6 +268,10 @@ const jobRow = z.object({
   charged: moneyOut,
   purse: purse.exactOptional(),
   price: optionalMoney.describe("What the pages would have cost, where nobody was charged for them."),
+  lines: z
+    .array(priceLine)
+    .exactOptional()
+    .describe("The lines of its price, if no charge has them or a sheet has an unusual size."),
   vatRate: optionalInt.describe("VAT in the prices, in permille."),
   offered: offeredUse.exactOptional(),
   refunded: optionalMoney.describe("What was reserved for pages that were not printed."),
@@ -311,6 +315,7 @@ const monthClosing = z.object({
     .describe(
       "The boxes that had not reported when it was closed. Their charges stand in a later statement.",
     ),
+  skipsUnused: z.literal(true).exactOptional().describe("A budget in which nothing moved has no statement."),
 });
 
 const auditRow = z.object({

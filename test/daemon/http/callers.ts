@@ -277,6 +277,8 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/closed-months/{month}/journal": "muts",
   "GET /api/v1/budget-statements": "mlhuts",
   "GET /api/v1/budget-statements/{number}/file": "mlhuts",
+  "GET /api/v1/activities/{name}/statement": "mlhuts",
+  "GET /api/v1/activity-statements/file": "mlhuts",
   "GET /api/v1/reports/{report}": "mlhuts",
   "GET /api/v1/reports/{report}/file": "mlhuts",
   "GET /api/v1/prices": "mlonuts",

@@ -77,7 +77,10 @@ test("putting a user in a new group creates a console page for that group, which
     await page.getByLabel("Nom court").fill("A-7");
     await page.getByRole("dialog").getByRole("button", { name: button }).click();
     await page.getByRole("heading", { name: "A-7", level: 1 }).waitFor();
-    await openRecordTab(page, "Membres");
+    if (kind === "activities") {
+      await page.getByRole("main").getByRole("button", { name: "Autres actions" }).click();
+      await page.getByRole("menuitem", { name: "Membres" }).click();
+    } else await openRecordTab(page, "Membres");
     await page.getByText("Personne pour l'instant.").waitFor();
     await picture(`unit-${kind}`);
   }

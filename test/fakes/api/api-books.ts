@@ -4,7 +4,9 @@ import { findFirstMovement, readClosedMonth } from "#books/closed-months.ts";
 import { BookReview } from "#books/index.ts";
 import { readJournalYear } from "#books/journal-year.ts";
 import { BooksFile } from "#books/ledger-database.ts";
+import { listActivityEntries } from "#books/reports/activity-entries.ts";
 import { listMeterReadings, sumMeterPeriods } from "#books/reports/meter-readings.ts";
+import { sumOwed } from "#books/reports/owed-sums.ts";
 import { sumPayments } from "#books/reports/payment-sums.ts";
 import type { ReviewedBooks, ReviewParts } from "#books/reviews/review.ts";
 import { createChangeFilter } from "#books/searches/change-search.ts";
@@ -203,6 +205,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     report: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
     transactions: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
+    activityEntries: async (query) => readFromLedger(world, (file) => listActivityEntries(file, query)),
+    sizeSums: async () => [],
+    owed: async (query) => readFromLedger(world, (file) => sumOwed(file, query)),
     paymentSums: async (query) => readFromLedger(world, (file) => sumPayments(file, query)),
     alerts: async () => ({ alerts: [], count: 0, upTo: world.rows.length, at: 0 }),
     deviceAlerts: async () => ({ devices: [], upTo: world.rows.length, at: 0 }),

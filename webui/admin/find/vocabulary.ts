@@ -84,6 +84,8 @@ export const reportNames: Readonly<Partial<Record<ReportName, string>>> = {
   costs:
     "coût, dépense, bilan, statistique, voir qui dépense quoi, coût par département personne imprimante activité, cost, spending, statistic, see who spends what, cost by department person printer activity",
   takings: "chiffre d'affaires, régie, voir les sommes reçues, revenue, income, see what was taken",
+  owed: "indépendant, externe, dû, hors taxes, tva, freelancer, owes, vat",
+  sizes: "a3, a1, a0, plan, traceur, grand format, plot, plotter, large format",
   savings: "papier économisé, suivi des économies, paper saved",
   meters: "relevé, consulter les compteurs, numéro de série, meter, reading, counter, serial number",
   users: "consommation, pages imprimées, usage",

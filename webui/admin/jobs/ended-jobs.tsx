@@ -23,6 +23,7 @@ const columnKeys: readonly JobColumn[] = [
   "printer",
   "activity",
   "pages",
+  "paper",
   "price",
   "charged",
   "ended",

@@ -7,6 +7,7 @@ import type { Words } from "#shared/languages/words.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { type Column, RowLink } from "#shared/tables/table.tsx";
+import { formatPapers } from "#words/printing/papers.ts";
 import { lacksCount } from "#words/printing/rest.ts";
 import { accountUrl } from "../parts/urls.ts";
 import { explainJobState, formatJobNumber, formatJobTitle, jobStateLabelOf } from "./job-words.ts";
@@ -20,6 +21,7 @@ export type JobColumn =
   | "printer"
   | "activity"
   | "pages"
+  | "paper"
   | "price"
   | "charged"
   | "since"
@@ -126,7 +128,7 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 
-function buildAmountColumns({ say, money }: Words) {
+function buildAmountColumns({ say, money, language }: Words) {
   const amountColumn = (key: "price" | "charged", head: string): Column<JobView> => ({
     key,
     head,
@@ -145,6 +147,13 @@ function buildAmountColumns({ say, money }: Words) {
       key: "pages",
       head: say("admin.job.pages"),
       quantity: (job) => (lacksCount(job) ? undefined : job.impressions),
+    },
+    paper: {
+      key: "paper",
+      head: say("admin.job.paper"),
+      text: ({ papers }) => formatPapers(language, papers),
+      seldom: true,
+      appended: true,
     },
     price: amountColumn("price", say("admin.job.price")),
     charged: amountColumn("charged", say("admin.job.charged")),

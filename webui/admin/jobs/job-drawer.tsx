@@ -18,6 +18,7 @@ import { nameActor } from "#words/actors.ts";
 import { withPrice } from "#words/money/offered-pages.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { phaseOfView } from "#words/printing/job-phase.ts";
+import { formatPapers } from "#words/printing/papers.ts";
 import { lacksCount } from "#words/printing/rest.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
@@ -128,6 +129,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
           [say("acts.job.file"), job.title || undefined],
           [say("admin.job.queue"), job.queueTitle ?? job.queue],
           [say("admin.job.pages"), formatPages(words, job)],
+          [say("admin.job.paper"), formatPapers(language, job.papers) || undefined],
           [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
           [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
           [say("admin.job.sure"), job.service ? undefined : say(`least.${job.strength}`)],

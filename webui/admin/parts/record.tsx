@@ -10,6 +10,8 @@ interface RecordHeadProps {
   readonly crumbs: readonly Crumb[];
   /** Initials or a glyph, at the left of the title. */
   readonly picture?: ReactNode;
+  /** Dimmed, before the title. */
+  readonly code?: string | undefined;
   readonly title: string;
   /** A `StatusBadge` with `isPill`. */
   readonly state?: ReactNode;
@@ -20,7 +22,16 @@ interface RecordHeadProps {
   readonly children?: ReactNode;
 }
 
-export function RecordHead({ crumbs, picture, title, state, subtitle, lead, children }: RecordHeadProps) {
+export function RecordHead({
+  crumbs,
+  picture,
+  code,
+  title,
+  state,
+  subtitle,
+  lead,
+  children,
+}: RecordHeadProps) {
   useDocumentTitle(title);
   return (
     <div className={classes.top}>
@@ -29,7 +40,10 @@ export function RecordHead({ crumbs, picture, title, state, subtitle, lead, chil
         {picture}
         <div className={classes.name}>
           <div className={classes.title}>
-            <h1 dir="auto">{title}</h1>
+            <h1 dir="auto">
+              {code !== undefined && <span className={classes.code}>{code} </span>}
+              {title}
+            </h1>
             {state}
           </div>
           {subtitle && <div className={classes.subtitle}>{subtitle}</div>}

@@ -1,30 +1,29 @@
 // The list of activities, with their codes and clients, and what each has printed in a month.
-import { Button, Group, Menu, Progress } from "@mantine/core";
-import { IconCalendar, IconChevronDown, IconPlus, IconUpload } from "@tabler/icons-react";
+import { Button, Group, Progress } from "@mantine/core";
+import { IconPlus, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "#features/people/routes/units.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
 import { useAction } from "#shared/actions.ts";
-import { useAddressParams } from "#shared/address.ts";
 import { Problem } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
-import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
 import { collatorOf } from "#shared/tables/table-view.ts";
-import { addDays } from "#words/calendar.ts";
-import { dateFormat } from "#words/format.ts";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
+import { MonthPicker, useMonth } from "../parts/inputs/month-picker.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { saveUnit, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { ActivityExportMenu } from "./activity-export.tsx";
 import { OfferSentence } from "./activity-groups.tsx";
 
 interface Row
@@ -36,25 +35,24 @@ interface Row
 }
 
 const firstRows = 12;
-const offeredMonths = 13;
 
 export function ActivitiesPage() {
   const words = useWords();
   const { say, language } = words;
   const aside = useAside();
-  const months = useMonths();
+  const { month, days } = useMonth();
   const { data, error } = useQuery(unitsQuery("activity"));
   const maySeeSums = usePermissions()("reports.see");
   const { data: report, error: reportError } = useApi("GET /api/v1/reports/{report}", {
     params: { report: "activities" },
-    query: months.days,
+    query: days,
     enabled: maySeeSums,
     keepsPrevious: true,
   });
   const rows = useMemo(() => data && listRows(data.units, report, language), [data, report, language]);
   const columns = useMemo(
-    () => buildColumns(words, months.chosen, report && rows?.[0]?.amount),
-    [words, months.chosen, report, rows],
+    () => buildColumns(words, month, report && rows?.[0]?.amount),
+    [words, month, report, rows],
   );
   const sumUp = (found: readonly Row[]) => ({
     code: say("activities.total"),
@@ -89,7 +87,15 @@ export function ActivitiesPage() {
         error={error}
         keyOf={({ name }) => name}
         empty={{ title: say("units.none.activity"), hint: say("import.activities.hint") }}
-        tools={report && rows?.length !== 0 && <MonthMenu {...months} />}
+        tools={
+          report &&
+          rows?.length !== 0 && (
+            <>
+              <MonthPicker />
+              <ActivityExportMenu month={month} />
+            </>
+          )
+        }
         firstRows={firstRows}
         sumUp={report && sumUp}
       />
@@ -110,7 +116,12 @@ function listRows(
     values[report?.columns.slice(1).findIndex((column) => column.key === key) ?? -1] ?? 0;
   const rows = new Map<string, Row>(units.map((unit) => [unit.name, { ...unit, pages: 0, amount: 0 }]));
   for (const { key: name, values, isRest } of report?.rows ?? []) {
-    const figures = { pages: figureOf(values, "total"), amount: figureOf(values, "charged") };
+    // Like a statement, the amount is the cost, whoever paid.
+    const amount = ["charged", "unpaid", "paid-by-establishment"].reduce(
+      (sum, key) => sum + figureOf(values, key),
+      0,
+    );
+    const figures = { pages: figureOf(values, "total"), amount };
     if (name !== "" && !isRest) rows.set(name, { name, ...rows.get(name), ...figures });
   }
   const { compare } = collatorOf(language);
@@ -170,47 +181,6 @@ function Amount({ amount, share }: Readonly<Record<"amount" | "share", number>>)
         <Progress.Section value={100 * share} color="gray" withAria={false} />
       </Progress.Root>
     </Group>
-  );
-}
-
-/** The month is kept in the address. */
-function useMonths() {
-  const zone = useZone();
-  const { params, put } = useAddressParams();
-  const today = new Intl.DateTimeFormat("en-CA", zone === undefined ? {} : { timeZone: zone }).format();
-  const months: string[] = [];
-  for (let day = today; months.length < offeredMonths; day = addDays(`${day.slice(0, 7)}-01`, -1))
-    months.push(day.slice(0, 7));
-  const chosen = months.find((month) => month === params.get("month")) ?? today.slice(0, 7);
-  const next = months[months.indexOf(chosen) - 1];
-  const days = { from: `${chosen}-01`, to: next ? addDays(`${next}-01`, -1) : today };
-  return { months, chosen, days, choose: (month: string) => put({ month }) };
-}
-
-function MonthMenu({ months, chosen, choose }: ReturnType<typeof useMonths>) {
-  const { language } = useWords();
-  const format = dateFormat(language, { month: "long", year: "numeric" }, "UTC");
-  const nameOf = (month: string): string =>
-    format.format(Date.parse(`${month}-01`)).replace(/^./, (first) => first.toUpperCase());
-  return (
-    <Menu position="bottom-end" shadow="md">
-      <Menu.Target>
-        <Button
-          variant="default"
-          leftSection={<IconCalendar aria-hidden />}
-          rightSection={<IconChevronDown size={16} aria-hidden />}
-        >
-          {nameOf(chosen)}
-        </Button>
-      </Menu.Target>
-      <Menu.Dropdown>
-        {months.map((month) => (
-          <Menu.Item key={month} onClick={() => choose(month)}>
-            {nameOf(month)}
-          </Menu.Item>
-        ))}
-      </Menu.Dropdown>
-    </Menu>
   );
 }
 

@@ -4,6 +4,7 @@ import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 import { unitListTitle, unitListUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
 
+const ActivityPage = lazySection(() => import("./activity.tsx").then((file) => file.ActivityPage));
 const UnitPage = lazySection(() => import("./unit.tsx").then((file) => file.UnitPage));
 const UnitsPage = lazySection(() => import("./units.tsx").then((file) => file.UnitsPage));
 
@@ -80,9 +81,9 @@ export const peopleRecords: readonly RecordPage[] = [
     (kind): RecordPage => ({
       at: `${unitListUrl(kind)}/:name`,
       permissions: ["people.see"],
-      help: "people#units",
+      help: kind === "activity" ? "reports#statements" : "people#units",
       // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
-      Page: () => <UnitPage kind={kind} />,
+      Page: () => (kind === "activity" ? <ActivityPage /> : <UnitPage kind={kind} />),
     }),
   ),
 ];

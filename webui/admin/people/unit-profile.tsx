@@ -2,6 +2,7 @@
 
 import { Menu } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
 import { useAction } from "#shared/actions.ts";
@@ -190,7 +191,8 @@ function SiteFacts({ unit }: Props) {
   );
 }
 
-export function UnitMenu({ unit }: Props) {
+/** `children` are further items, which also those get who may not change the unit. */
+export function UnitMenu({ unit, children }: Props & { readonly children?: ReactNode }) {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const { kind, name, version, members, closed } = unit;
@@ -218,10 +220,11 @@ export function UnitMenu({ unit }: Props) {
     { act: say("admin.remove"), subject },
   );
   if (!usePermissions()(kind === "group" || kind === "activity" ? "local.change" : "settings.change"))
-    return null;
+    return children ? <MoreMenu>{children}</MoreMenu> : null;
   return (
     <>
       <MoreMenu>
+        {children}
         <Menu.Item onClick={() => toggle.mutate()}>{say(closed ? "unit.reopen" : "unit.close")}</Menu.Item>
         {version > 0 && members === 0 && !(kind === "group" && unit.groups) && (
           <Menu.Item c="var(--quoin-danger)" onClick={() => remove.mutate()}>

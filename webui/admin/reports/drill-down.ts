@@ -29,7 +29,8 @@ export function buildDrillDownUrl(
   { saved, cause }: Pick<Column, "saved" | "cause"> = {},
 ): string | undefined {
   const isTotal = row === total;
-  if (by === "entry" || by === "payment" || by === "alert" || by === "meter" || row.isRest) return undefined;
+  if (by === "entry" || by === "payment" || by === "alert" || by === "meter" || by === "size" || row.isRest)
+    return undefined;
   if (by === "device") {
     const [kind = "", ...name] = row.key.split(" ");
     const device = isTotal ? {} : { [kind]: name.join(" ") };

@@ -10,9 +10,9 @@ export const reportPath = `${reportListUrl}/show/`;
 export const reportsByQuestion = {
   cost: ["costs", "comparison"],
   saved: ["savings", "environment"],
-  money: ["takings", "transactions", "statement"],
+  money: ["takings", "owed", "transactions", "statement"],
   who: ["departments", "groups", "users", "activities", "largest-users"],
-  where: ["printers", "formats", "sources", "rarely-used"],
+  where: ["printers", "sizes", "formats", "sources", "rarely-used"],
   devices: ["operations", "alerts", "meters"],
 } as const satisfies Readonly<Record<string, readonly ReportName[]>>;
 export type Question = keyof typeof reportsByQuestion;

@@ -48,7 +48,9 @@ const maxRows = 1_000;
 function emptyTextKeyOf(name: ReportName) {
   if (name === "alerts") return "report.alert.none";
   if (name === "meters") return "meter.none";
-  return name === "rarely-used" || name === "takings" ? (`report.${name}.none` as const) : "report.empty";
+  return name === "rarely-used" || name === "takings" || name === "owed"
+    ? (`report.${name}.none` as const)
+    : "report.empty";
 }
 
 export function ReportPage() {

@@ -14,6 +14,7 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
+import { printedPaper } from "#http/schemas/printed-paper.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   byName,
@@ -85,6 +86,12 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
+    papers: z
+      .array(printedPaper)
+      .exactOptional()
+      .describe(
+        "The pages of an ended job by paper size and colour. Absent if no paper came out, or its sizes are not known.",
+      ),
     colorEstimated,
     expected: z
       .int()

@@ -4,7 +4,7 @@ import { auditThings } from "#domain/reports/audit-acts.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { count, optionalFlag, time } from "#http/schemas/shapes.ts";
 
-export const auditFormats = ["csv", "xlsx"] as const;
+const auditFormats = ["csv", "xlsx"] as const;
 const name = z.string().trim().min(1).max(200);
 
 const filter = {

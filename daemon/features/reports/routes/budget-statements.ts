@@ -1,12 +1,12 @@
-// Closed months: a numbered statement for each budget, and one journal file.
+// Closed months: a numbered statement for each budget that was used, and one journal file.
 import { z } from "zod";
 import { budgetKinds } from "#domain/limits/purse.ts";
 import { monthPattern } from "#domain/money/closed-month.ts";
 import { reportFormats } from "#domain/reports/report.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { moneyOut, time } from "#http/schemas/shapes.ts";
+import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
 
-export const journalFormats = ["csv", "xlsx"] as const;
+const journalFormats = ["csv", "xlsx"] as const;
 
 const month = z.string().regex(monthPattern);
 
@@ -67,12 +67,17 @@ const file = {
 export const budgetStatementRoutes = defineRoutes("books", {
   "PUT /api/v1/closed-months/{month}": {
     summary: {
-      en: "Close a past month permanently, giving every budget a numbered statement. Repeating the request has no effect",
-      fr: "Clôturer un mois écoulé, définitivement : chaque budget reçoit un relevé numéroté. La même demande répétée ne change rien",
+      en: "Close a past month permanently, giving every budget that was used a numbered statement. Repeating the request has no effect",
+      fr: "Clôturer un mois écoulé, définitivement : chaque budget utilisé reçoit un relevé numéroté. La même demande répétée ne change rien",
     },
     permission: "prices.change",
     ...usualSafeguards,
     params: z.object({ month }),
+    query: z.strictObject({
+      unused: queryBoolean
+        .exactOptional()
+        .describe("Also gives a statement to the budgets in which nothing moved."),
+    }),
     answer: statementsView,
   },
   "GET /api/v1/closed-months/{month}/journal": {

@@ -130,7 +130,7 @@ export const reportView = z
     from: z.iso.date(),
     to: z.iso.date(),
     by: z
-      .enum([...reportKeys, "device", "alert", "meter", "transaction", "entry", "payment"])
+      .enum([...reportKeys, "device", "alert", "meter", "transaction", "entry", "payment", "size"])
       .describe("What each row stands for."),
     columns: z
       .array(column)

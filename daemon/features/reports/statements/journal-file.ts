@@ -1,39 +1,25 @@
 // Writes the journal of a closed month: for each sum of a statement one debit and one credit, by budget code.
-import { Readable } from "node:stream";
 import type { Core } from "#core.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
 import { type BudgetStatement, lastDayOfMonth } from "#domain/money/closed-month.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { FileAnswer } from "#http/handler.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
-import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { type Language, say } from "#words/index.ts";
-import { formatCsvHeader, formatCsvRows } from "../csv.ts";
-import { reportMediaTypes } from "../files.ts";
-import type { journalFormats } from "../routes/budget-statements.ts";
+import { type SheetChoice, streamSheet } from "../sheet-file.ts";
 import type { Sheet, SheetRow } from "../table.ts";
-import { XlsxFile } from "../xlsx.ts";
 import { findClosedMonth } from "./closed-months.ts";
 import { describeLine } from "./statement-file.ts";
-
-interface FileChoice {
-  readonly as: (typeof journalFormats)[number];
-  readonly language: Language;
-}
 
 export async function exportJournal(
   core: Core,
   month: string,
-  choice: FileChoice,
+  choice: SheetChoice,
 ): Promise<FileAnswer | Refusal> {
   const closed = await findClosedMonth(core, { month });
   if (isRefusal(closed)) return closed;
-  const chunks = renderChunks(closed.statements.toSorted(compareByCode), lastDayOfMonth(month), choice);
-  return {
-    name: `journal-${month}.${choice.as}`,
-    type: reportMediaTypes[choice.as],
-    body: Readable.from(chunks, { objectMode: false }),
-  };
+  const rows = listRows(closed.statements.toSorted(compareByCode), lastDayOfMonth(month), choice.language);
+  return streamSheet(`journal-${month}`, buildSheet(choice.language), rows, choice);
 }
 
 /** Budgets without a code come last. */
@@ -43,20 +29,12 @@ function compareByCode(a: BudgetStatement, b: BudgetStatement): number {
 }
 
 /** The file has no row of totals, so that an accounting program can import every row. */
-async function* renderChunks(
+function* listRows(
   statements: readonly BudgetStatement[],
   day: string,
-  { as, language }: FileChoice,
-): AsyncGenerator<Uint8Array> {
-  const sheet = buildSheet(language);
-  const xlsx = as === "xlsx" ? new XlsxFile(sheet) : undefined;
-  if (!xlsx) yield formatCsvHeader(sheet, language);
-  for (const statement of statements) {
-    const rows = toJournalRows(statement, parseTimestamp(day), language);
-    yield xlsx ? xlsx.add(rows) : formatCsvRows(sheet, rows, language);
-    await yieldToEventLoop();
-  }
-  if (xlsx) yield xlsx.end();
+  language: Language,
+): Generator<SheetRow> {
+  for (const statement of statements) yield* toJournalRows(statement, parseTimestamp(day), language);
 }
 
 const buildSheet = (language: Language): Sheet => ({

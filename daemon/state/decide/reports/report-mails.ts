@@ -2,7 +2,7 @@
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isDeviceReport, isJobReport } from "#domain/reports/report.ts";
+import { isDeviceReport, isJobReport, isNewReport } from "#domain/reports/report.ts";
 import {
   firstDayOfLastEndedSpan,
   isReportMailDue,
@@ -44,9 +44,16 @@ const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
  */
 function setReportMail(command: Command<"set-report-mail">, view: View): ReportMail | Refusal {
   const { report, printer } = command.mail;
-  if (printer !== undefined && report !== "costs" && !isJobReport(report) && !isDeviceReport(report))
+  if (
+    printer !== undefined &&
+    report !== "costs" &&
+    report !== "sizes" &&
+    !isJobReport(report) &&
+    !isDeviceReport(report)
+  )
     return refuse("bad-input", { field: "printer" });
-  if (isReportMailNarrowed(command.mail) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  if ((isNewReport(report) || isReportMailNarrowed(command.mail)) && !isEveryBoxUpdated(view))
+    return refuse("upgrade-under-way");
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
   const mails = listReportMails(view);
   const before = entryOf(mails, command.mail.id);

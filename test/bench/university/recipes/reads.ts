@@ -24,7 +24,7 @@ export const waitingJob: Recipe = async (campus) => ({ params: { job: (await lis
 /** Closes the first month, so that several remain for the case that closes one. */
 export const closeMonth = onceFor(async ({ owner }) => {
   const { closable = "", month = closable } = await owner.call("GET /budget-statements");
-  return owner.call("PUT /closed-months/{month}", { params: { month } });
+  return owner.call("PUT /closed-months/{month}", { params: { month }, query: { unused: "true" } });
 });
 
 const statement: Recipe = async (campus) => {
@@ -38,6 +38,8 @@ const entries: Recipe = async (campus) => {
 };
 
 const afterClosing: Recipe = (campus) => closeMonth(campus).then(() => ({}));
+
+const lastMonth = dayOf(31).slice(0, 7);
 
 /** Some filters belong to one report only. */
 const report: Recipe = (_, { choice }) => {
@@ -89,6 +91,11 @@ export const readRecipes: Recipes = {
   "GET /me/budget-statements": afterClosing,
   "GET /budget-statements/{number}/file": statement,
   "GET /me/budget-statements/{number}/file": statement,
+  "GET /activities/{name}/statement": () => ({ query: { month: lastMonth } }),
+  // A PDF has too few lines for all activities.
+  "GET /activity-statements/file": (_, { choice }) => ({
+    query: { month: lastMonth, ...(choice["as"] === "pdf" ? { activity: activityOf(0) } : {}) },
+  }),
   "GET /reports/{report}": report,
   "GET /reports/{report}/file": report,
   "GET /report-files/{file}": async (_, { caller }) => {

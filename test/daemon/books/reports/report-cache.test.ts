@@ -9,6 +9,7 @@ import { BooksFile } from "#books/ledger-database.ts";
 import { computePeriodSums, listBudgetLines } from "#books/reports/cost-queries.ts";
 import { ReportSumsFile } from "#books/reports/report-cache.ts";
 import { computeReport, computeTransactionsReport, toRowRange } from "#books/reports/report-queries.ts";
+import { listSizeLines } from "#books/reports/size-sums.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { reportKeys } from "#domain/reports/report.ts";
@@ -137,6 +138,8 @@ test("reports from cached totals equal reports from the whole ledger, for any pe
       { users: ["u1", "u2"] as UserId[], departments: ["d4"] },
     ]) {
       const periods = [period, { from, to: from + dayMs }];
+      const sizes = { ...period, ...more };
+      assert.deepEqual(kept.sizeSums(sizes), listSizeLines(books, sizes, toRowRange(sizes)));
       assert.deepEqual(kept.periodSums({ periods, ...more }), computePeriodSums(books, { periods, ...more }));
       assert.deepEqual(
         kept.report({ by, ...period, ...more }),

@@ -22,8 +22,18 @@ test("a budget's manager can read only that budget's statements, with or without
   await must(it.socket, "PUT /activities/theatre", { manager: "ann" });
   for (const name of ["department/Lettres", "activity/theatre"])
     await must(it.socket, `PATCH /budgets/${name}`, { code: "6064" });
+  await must(it.socket, "PUT /activities/idle", {});
+  await must(it.socket, "PATCH /budgets/activity/idle", { code: "6065" });
   const run = (...words: string[]) => runQuoinInProcess([...words, "--data", it.data]);
   const { closable: month } = await must(it.socket, "GET /budget-statements");
+  const { world } = it.box;
+  const today = world.now;
+  world.now = Date.parse(`${month}-15`);
+  for (const owner of [letters, { kind: "activity", name: "theatre" } as const]) {
+    const id = `term-${owner.kind}` as CommandId;
+    world.must({ name: "allocate-budget", by, id, owner, amount: money(10_000), reason: "term" });
+  }
+  world.now = today;
   assert.match((await run("month", "show")).stdout, /No month is closed yet\.\n.* can be closed\./);
   assert.equal((await ask(head, `PUT /closed-months/${month}`)).status, 403);
   assert.match((await run("month", "close", month)).stdout, /is closed\.[\s\S]*001 +theatre +6064/);

@@ -84,6 +84,8 @@ const peopleTrials: Trials = {
   "GET /departments/{name}": ({ department }) => ({ params: { name: department } }),
   "GET /groups/{name}": () => ({ params: { name: "pupils" } }),
   "GET /activities/{name}": () => ({ params: { name: "choir" } }),
+  "GET /activities/{name}/statement": () => ({ params: { name: "choir" } }),
+  "GET /activity-statements/file": () => ({ query: "as=csv&of=jobs" }),
 };
 
 const limitTrials: Trials = {

@@ -1,0 +1,196 @@
+// Writes the statements of activities, or their jobs, as a PDF, CSV or XLSX file. Clients read these files, so an
+// activity's part of one names no other activity.
+import type { Core } from "#core.ts";
+import { lastDayOfMonth } from "#domain/money/closed-month.ts";
+import type { ActivityDescription } from "#domain/people/activity.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { type StatementItem, sumItems } from "#domain/reports/activity-statement.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { dayAt } from "#runtime/days.ts";
+import { toFileName } from "#words/file-name.ts";
+import { type Key, type Language, say } from "#words/index.ts";
+import { nameSize } from "#words/printing/papers.ts";
+import { explainDeletedTitles } from "../deleted-titles.ts";
+import { maxPdfRows, reportMediaTypes, streamReportFile } from "../files.ts";
+import type { ReportSources } from "../report-sources.ts";
+import type { ActivityFileQuery } from "../routes/activity-statements.ts";
+import { streamSheet } from "../sheet-file.ts";
+import { describeMissingBoxes } from "../silent-boxes.ts";
+import { getReportSiteName } from "../site-name.ts";
+import type { PrintedStatement, ReportTableColumn, SheetRow } from "../table.ts";
+import {
+  type ActivityStatement,
+  describeEntry,
+  explainEntries,
+  findActivity,
+  labelItem,
+  planReading,
+  readEntries,
+  type StatementReading,
+  sumStatements,
+} from "./activity-statements.ts";
+
+const columns = {
+  code: { head: "statement.column.code", kind: "text", width: 12 },
+  activity: { head: "report.column.activity", kind: "text", width: 32 },
+  client: { head: "billing.column.client", kind: "text", width: 26 },
+  date: { head: "report.column.date", kind: "date", width: 12 },
+  document: { head: "billing.column.document", kind: "text", width: 36 },
+  person: { head: "report.column.user", kind: "text", width: 22 },
+  paper: { head: "admin.job.paper", kind: "text", width: 18 },
+  color: { head: "report.short.color", kind: "text", width: 10 },
+  pages: { head: "report.column.pages", kind: "count", width: 8 },
+  price: { head: "billing.column.price", kind: "money", isExact: true, width: 10 },
+  amount: { head: "report.column.amount", kind: "money", isExact: true, width: 12 },
+} as const satisfies Record<string, ReportTableColumn & { head: Key }>;
+
+const listColumns = (language: Language, ...names: readonly (keyof typeof columns)[]): ReportTableColumn[] =>
+  names.map((name) => ({ ...columns[name], head: say(language, columns[name].head) }));
+
+export async function exportActivityStatements(
+  context: ReportSources,
+  { as, of, ...query }: ActivityFileQuery,
+  language: Language,
+): Promise<FileAnswer | Refusal> {
+  const reading = planReading(context, query, language);
+  if (isRefusal(reading)) return reading;
+  const { month, activity } = reading;
+  const hasJobRows = of === "jobs" && as !== "pdf";
+  const statements = hasJobRows ? [] : await sumStatements(context, reading, as === "pdf" ? maxPdfRows : 0);
+  if (!hasJobRows && statements.length === 0 && (as === "pdf" || activity !== undefined))
+    return notFound("statement", month);
+  const subject = activity === undefined ? "" : findActivity(context, activity).code;
+  const title = say(
+    language,
+    hasJobRows ? "billing.file.jobs" : activity ? "billing.file.one" : "billing.file.all",
+  );
+  const name = `${toFileName(`${title} ${subject}`.trim())}-${month}`;
+  const notes = await describeMissingBoxes(context, reading.to, language);
+  if (as === "pdf") return exportPdf(context, reading, statements, { name, notes });
+  const ofJob = hasJobRows ? (["date", "person", "document"] as const) : [];
+  const sheet = {
+    columns: listColumns(
+      language,
+      "code",
+      "activity",
+      "client",
+      ...ofJob,
+      "paper",
+      "color",
+      "pages",
+      "price",
+      "amount",
+    ),
+    notes: [...notes, ...(hasJobRows ? explainDeletedTitles(context, language, reading.from) : [])],
+  };
+  const rows = hasJobRows
+    ? readJobRows(context, reading)
+    : statements.flatMap((each) => each.lines.map((line) => toSheetRow(language, each.activity, line)));
+  return streamSheet(name, sheet, rows, { as, language });
+}
+
+/** A spreadsheet has no row of totals, so that it can be filtered, summed and imported as it is. */
+const toSheetRow = (
+  language: Language,
+  { code, title, client = "" }: ActivityDescription,
+  item: StatementItem,
+  ofJob: SheetRow["values"] = [],
+): SheetRow => ({
+  name: code,
+  values: [
+    title,
+    client,
+    ...ofJob,
+    item.paper ? nameSize(language, item.paper) : labelItem(language, item),
+    item.paper ? say(language, item.paper.color ? "report.short.color" : "report.short.mono") : "",
+    ...listFigures(item),
+  ],
+});
+
+/** Pages whose price is not known have their amount on another line. */
+const listFigures = ({ paper, pages, price, amount }: StatementItem): (number | null)[] => [
+  pages || null,
+  price ?? null,
+  paper && price === undefined ? null : amount,
+];
+
+const toDay = ({ zone }: Core, at: number): number => parseTimestamp(dayAt(at, zone));
+
+async function* readJobRows(core: Core, reading: StatementReading): AsyncGenerator<SheetRow> {
+  let activity: ActivityDescription | undefined;
+  for await (const entry of readEntries(core, reading)) {
+    if (activity?.name !== entry.activity) activity = findActivity(core, entry.activity);
+    const { person = "", document } = describeEntry(core, reading, entry);
+    for (const item of entry.items)
+      yield toSheetRow(reading.language, activity, item, [toDay(core, entry.at), person, document]);
+  }
+}
+
+/** If the jobs are too many for a PDF, it has the statements alone, and says so. */
+async function exportPdf(
+  context: ReportSources,
+  reading: StatementReading,
+  statements: readonly ActivityStatement[],
+  { name, notes }: { readonly name: string; readonly notes: readonly string[] },
+): Promise<FileAnswer | Refusal> {
+  if (sumBy(statements, ({ lines }) => lines.length) > maxPdfRows)
+    return badInput("file", "report-too-long", { n: maxPdfRows });
+  const hasJobs = sumBy(statements, ({ count }) => count) <= maxPdfRows;
+  const { language } = reading;
+  const allNotes = hasJobs ? notes : [...notes, say(language, "billing.note.too-many-jobs")];
+  const body = await streamReportFile({
+    statements: statements.map((each) =>
+      layOutStatement(context, reading, each, { hasJobs, notes: allNotes }),
+    ),
+    title: name,
+    language,
+    site: await getReportSiteName(context),
+    letterhead: context.accounting.query({ name: "letterhead" }),
+  });
+  return { name: `${name}.pdf`, type: reportMediaTypes.pdf, body };
+}
+
+function layOutStatement(
+  core: Core,
+  reading: StatementReading,
+  { activity: { code, title, client }, lines, entries, jobs }: ActivityStatement,
+  { hasJobs, notes }: { readonly hasJobs: boolean; readonly notes: readonly string[] },
+): PrintedStatement {
+  const { language, month } = reading;
+  const { pages, amount } = sumItems(lines);
+  const name = say(language, "report.total");
+  const summary = {
+    heading: say(language, "billing.by-paper"),
+    columns: listColumns(language, "paper", "pages", "price", "amount"),
+    rows: lines.map((line) => ({ name: labelItem(language, line), values: listFigures(line) })),
+    total: { name, values: [pages, null, amount] },
+    notes,
+  };
+  const list = () => ({
+    heading: say(language, "billing.jobs", { n: jobs }),
+    columns: listColumns(language, "document", "date", "person", "paper", "pages", "price", "amount"),
+    rows: entries.flatMap((entry) => {
+      const { person = "", document } = describeEntry(core, reading, entry);
+      return entry.items.map((item, i) => ({
+        name: i === 0 ? document : "",
+        values: [
+          ...(i === 0 ? [toDay(core, entry.at), person] : [null, ""]),
+          labelItem(language, item),
+          ...listFigures(item),
+        ],
+      }));
+    }),
+    total: { name, values: [null, "", "", pages, null, amount] },
+    notes: explainEntries(core, language, entries),
+  });
+  return {
+    title: [say(language, "billing.file.one"), code === title ? title : `${code} ${title}`].join(" · "),
+    ...(client === undefined ? {} : { subtitle: say(language, "billing.of-client", { client }) }),
+    from: `${month}-01`,
+    to: lastDayOfMonth(month),
+    currency: core.currency,
+    sections: hasJobs ? [summary, list()] : [summary],
+  };
+}

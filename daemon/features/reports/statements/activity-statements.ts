@@ -1,0 +1,198 @@
+// Sums the monthly statements of activities from their entries, and names their parts for a reader.
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
+import { lastDayOfMonth } from "#domain/money/closed-month.ts";
+import { type ActivityDescription, describeActivity } from "#domain/people/activity.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import {
+  type ActivityEntry,
+  compareItems,
+  type StatementItem,
+  sumItems,
+} from "#domain/reports/activity-statement.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import { dayAt } from "#runtime/days.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { formatMonth } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { namePaper, toShownSize } from "#words/printing/papers.ts";
+import { explainDeletedTitles } from "../deleted-titles.ts";
+import type { ReportSources } from "../report-sources.ts";
+import type {
+  ActivityEntryView,
+  ActivityStatementView,
+  StatementItemView,
+} from "../routes/activity-statements.ts";
+import { describeMissingBoxes } from "../silent-boxes.ts";
+
+/** The month that is read, and for whom. Without `activity`, all activities are read. */
+export interface StatementReading {
+  readonly month: string;
+  readonly from: number;
+  readonly to: number;
+  readonly activity?: string;
+  readonly language: Language;
+}
+
+export interface ActivityStatement {
+  readonly activity: ActivityDescription;
+  readonly lines: readonly StatementItem[];
+  /** The latest entries, oldest first. `count` counts all of them, and `jobs` those that are no refund. */
+  readonly entries: readonly ActivityEntry[];
+  readonly count: number;
+  readonly jobs: number;
+}
+
+const entriesPerRead = 5_000;
+const entriesPerTurn = 500;
+const maxShownEntries = 500;
+
+export function planReading(
+  core: Core,
+  query: { readonly month?: string; readonly activity?: string },
+  language: Language,
+): StatementReading | Refusal {
+  const { month = dayAt(core.clock.now(), core.zone).slice(0, 7), activity: typed } = query;
+  if (month < "1971" || month > "9000") return refuse("bad-input", { field: "month" });
+  const activity = typed === undefined ? undefined : findActivity(core, typed).name;
+  const range = toTimeRange(core, { from: `${month}-01`, to: lastDayOfMonth(month) });
+  return { month, ...range, ...defined({ activity }), language };
+}
+
+/** An activity that was removed goes by its name. A name that holds an erased person's is not shown as a code. */
+export function findActivity({ accounting }: Core, name: string): ActivityDescription {
+  const unit = accounting.query({ name: "unit", kind: "activity", unit: name })?.unit;
+  const described = describeActivity(unit ?? { name });
+  return unit?.namesErased && unit.code === undefined ? { ...described, code: described.title } : described;
+}
+
+/** Yields a month's entries by activity and date. All pages cover the ledger up to the same row. */
+export async function* readEntries(
+  { books }: Core,
+  { from, to, activity }: StatementReading,
+): AsyncGenerator<ActivityEntry> {
+  const query = { from, to, only: defined({ activity }), maxLines: entriesPerRead };
+  let upTo: number | undefined;
+  for (let skip = 0; ; skip += entriesPerRead) {
+    const page = await books.activityEntries({ ...query, skip, ...defined({ upTo }) });
+    upTo = page.upTo;
+    for (const [i, entry] of page.entries.entries()) {
+      yield { ...entry, items: entry.items.map((item) => withShownSize(item, entry)) };
+      if ((i + 1) % entriesPerTurn === 0) await yieldToEventLoop();
+    }
+    if (page.entries.length < entriesPerRead) return;
+  }
+}
+
+const withShownSize = (item: StatementItem, { service }: ActivityEntry): StatementItem =>
+  item.paper ? { ...item, paper: { ...item.paper, size: toShownSize(item.paper.size, service) } } : item;
+
+/** Sums the statements of the activities that were used, in the order of their codes. Keeps `maxEntries` in all. */
+export async function sumStatements(
+  core: Core,
+  reading: StatementReading,
+  maxEntries: number,
+): Promise<ActivityStatement[]> {
+  const sums = new Map<string, { lines: Map<string, StatementItem>; count: number; jobs: number }>();
+  const latest: ActivityEntry[] = [];
+  for await (const entry of readEntries(core, reading)) {
+    const { lines = new Map<string, StatementItem>(), count = 0, jobs = 0 } = sums.get(entry.activity) ?? {};
+    sums.set(entry.activity, { lines, count: count + 1, jobs: jobs + Number(!entry.isRefund) });
+    for (const item of entry.items) {
+      const key = `${labelItem(reading.language, item)} ${item.price}`;
+      const before = lines.get(key);
+      lines.set(key, before ? { ...item, ...sumItems([before, item]) } : item);
+    }
+    if (latest.push(entry) > maxEntries) latest.shift();
+  }
+  const entries = Map.groupBy(latest, ({ activity }) => activity);
+  const { compare } = new Intl.Collator(reading.language, { numeric: true });
+  return [...sums]
+    .map(([name, { lines, ...counts }]) => ({
+      activity: findActivity(core, name),
+      lines: [...lines.values()]
+        .filter(({ pages, amount }) => pages !== 0 || amount !== 0)
+        .sort(compareItems),
+      entries: entries.get(name) ?? [],
+      ...counts,
+    }))
+    .sort((a, b) => compare(a.activity.code, b.activity.code));
+}
+
+export const labelItem = (language: Language, { kind, paper }: StatementItem): string =>
+  paper ? namePaper(language, paper) : say(language, `billing.item.${kind === "paper" ? "other" : kind}`);
+
+/** Names an entry's document and owner, as far as the reader may see them and the site still keeps them. */
+export function describeEntry(
+  { accounting, zone }: Core,
+  { from, language }: StatementReading,
+  { title, service, isRefund, endedAt, user, isNamed }: ActivityEntry,
+): Pick<ActivityEntryView, "document" | "person"> {
+  const owner = user && isNamed ? accounting.query({ name: "user", id: user }) : undefined;
+  const hasTitle = service === "print" && title !== "" && title !== hiddenTitle;
+  const document = hasTitle ? title : say(language, `billing.entry.${service}`);
+  const month = formatMonth(language, dayAt(endedAt, zone).slice(0, 7));
+  return {
+    document:
+      endedAt < from && !isRefund ? `${document} · ${say(language, "statement.late", { month })}` : document,
+    ...(owner && owner.erasedAt === undefined ? { person: owner.name || owner.login } : {}),
+  };
+}
+
+/** Says why titles are gone among these entries. */
+export const explainEntries = (
+  core: Core,
+  language: Language,
+  entries: readonly ActivityEntry[],
+): string[] => {
+  const untitled = entries.filter(({ title, service }) => title === "" && service === "print");
+  return explainDeletedTitles(core, language, Math.min(...untitled.map(({ endedAt }) => endedAt)));
+};
+
+export async function showActivityStatement(
+  context: ReportSources,
+  query: { readonly month?: string; readonly activity: string },
+  language: Language,
+): Promise<ActivityStatementView | Refusal> {
+  const reading = planReading(context, query, language);
+  if (isRefusal(reading)) return reading;
+  const [statement] = await sumStatements(context, reading, maxShownEntries);
+  if (!statement && !context.accounting.query({ name: "unit", kind: "activity", unit: query.activity }))
+    return notFound("activity", query.activity);
+  const { lines = [], entries = [], count = 0, jobs = 0 } = statement ?? {};
+  const toItemView = (item: StatementItem): StatementItemView => ({
+    label: labelItem(language, item),
+    pages: item.pages,
+    amount: item.amount,
+    ...defined({ price: item.price }),
+  });
+  const total = sumItems(lines);
+  const shown = sumItems(entries.flatMap(({ items }) => items));
+  const earlier = {
+    n: count - entries.length,
+    pages: total.pages - shown.pages,
+    amount: total.amount - shown.amount,
+  };
+  return {
+    month: reading.month,
+    lines: lines.map(toItemView),
+    total,
+    jobs,
+    entries: entries.toReversed().map((entry) => ({
+      isRefund: entry.isRefund,
+      at: entry.at,
+      ...describeEntry(context, reading, entry),
+      ...defined({
+        job: entry.job,
+        movedFrom: entry.movedFrom && findActivity(context, entry.movedFrom).code,
+      }),
+      items: entry.items.map(toItemView),
+    })),
+    ...(earlier.n > 0 ? { earlier } : {}),
+    notes: [
+      ...(await describeMissingBoxes(context, reading.to, language)),
+      ...explainEntries(context, language, entries),
+    ],
+  };
+}

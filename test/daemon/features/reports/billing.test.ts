@@ -1,0 +1,109 @@
+// Tests over the API what is billed on: the statements of activities, their files, and the amounts to invoice.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { User } from "#domain/people/user.ts";
+import type { ActivityStatementView } from "#features/reports/routes/activity-statements.ts";
+import type { ReportView } from "#features/reports/routes/reports.ts";
+import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, type Caller, must } from "#test/daemon/http/safeguards-fixture.ts";
+
+/** Prints two black pages of A4, and returns the job's id. */
+async function printPages(it: ServedBox, login: string, title: string, activity?: string): Promise<string> {
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login }) as User;
+  const job = it.box.hold(title, id, activity === undefined ? {} : { activity }).id;
+  await must(it.socket, `POST /jobs/${job}/release`, { printer: "hall" });
+  await new Promise(setImmediate);
+  return job;
+}
+
+async function startFirm(): Promise<ServedBox> {
+  const it = await startFurnishedApi();
+  await must(it.socket, "PUT /activities/mill", { code: "2417", title: "Mill Lane", client: "=Habitat" });
+  for (const name of ["gym", "idle"]) await must(it.socket, `PUT /activities/${name}`, {});
+  await must(it.socket, "PATCH /users/ann", { activities: ["mill", "gym"] });
+  return it;
+}
+
+const readCsv = async (caller: Caller, query: string): Promise<string[]> =>
+  (await ask(caller, `GET /activity-statements/file?as=csv&${query}`)).text.trim().split("\r\n").slice(1);
+
+test("two prices make two lines of a statement and refunds one, and its files name no other activity", async () => {
+  await using it = await startFirm();
+  const jobs = [await printPages(it, "ann", "Plans", "mill"), await printPages(it, "ann", "Sections", "gym")];
+  assert.deepEqual((await must(it.socket, `GET /jobs/${jobs[0]}`)).papers, [
+    { size: "a4", color: false, pages: 2 },
+  ]);
+  await must(it.socket, `PUT /jobs/${jobs[1]}/payer`, { activity: "mill" });
+  await must(it.socket, "PUT /prices/default", { mono: 700, color: 2_000 });
+  await printPages(it, "ann", "Letter", "mill");
+  for (const job of jobs)
+    await must(it.socket, `PUT /jobs/${job}/refund`, { amount: 100, reason: "not for gym" });
+
+  const statement: ActivityStatementView = await must(it.socket, "GET /activities/mill/statement");
+  assert.deepEqual(statement.lines, [
+    { label: "A4 black", pages: 4, price: 500, amount: 2_000 },
+    { label: "A4 black", pages: 2, price: 700, amount: 1_400 },
+    { label: "Refunds", pages: 0, amount: -200 },
+  ]);
+  assert.partialDeepStrictEqual(statement, { total: { pages: 6, amount: 3_200 }, jobs: 3 });
+  assert.partialDeepStrictEqual(statement.entries, [
+    { document: "Sections", person: "Ann Martin", movedFrom: "gym" },
+  ]);
+  assert.deepEqual(await readCsv(it.socket, "of=statements"), [
+    "2417,Mill Lane,'=Habitat,A4,Black,4,0.05,0.20",
+    "2417,Mill Lane,'=Habitat,A4,Black,2,0.07,0.14",
+    "2417,Mill Lane,'=Habitat,Refunds,,,,-0.02",
+  ]);
+  const rows = await readCsv(it.socket, "of=jobs&activity=mill");
+  assert.match(rows[0] ?? "", /^2417,Mill Lane,'=Habitat,[\d-]{10},Ann Martin,Plans,A4,Black,2,0.05,0.10$/);
+  assert.deepEqual([rows.length, rows.filter((row) => row.includes("gym"))], [5, []]);
+  assert.match((await ask(it.socket, "GET /activity-statements/file?as=pdf")).text, /^%PDF/);
+
+  for (const unused of ["gym", "idle"]) {
+    assert.deepEqual((await must(it.socket, `GET /activities/${unused}/statement`)).lines, []);
+    assert.equal(
+      (await ask(it.socket, `GET /activity-statements/file?as=pdf&activity=${unused}`)).status,
+      404,
+    );
+  }
+  assert.equal((await ask(it.socket, "GET /activities/mill/statement?month=9999-12")).status, 400);
+});
+
+test("a statement shows no title to a director, and no job of another department to a head", async () => {
+  await using it = await startFirm();
+  await printPages(it, "ann", "Plans", "mill");
+  const director = await signInBrowser(it, "dora", ["director"]);
+  const { entries } = await must(director, "GET /activities/mill/statement");
+  assert.partialDeepStrictEqual(entries, [{ document: "Print", person: "Ann Martin" }]);
+  assert.match((await readCsv(director, "of=jobs")).join(), /Ann Martin,Print,A4/);
+  const head = await signInBrowser(it, "head", ["department-head"]);
+  await must(it.socket, "PUT /departments/Arts", { manager: "head" });
+  assert.deepEqual((await must(head, "GET /activities/mill/statement")).entries, []);
+  assert.deepEqual(await readCsv(head, "of=jobs"), []);
+});
+
+test("the amounts to invoice are what credit did not cover, less refunds, with and without VAT", async () => {
+  await using it = await startFurnishedApi();
+  await must(it.socket, "PUT /prices/default", { mono: 60_000, color: 60_000, vat: 200 });
+  await must(it.socket, "PATCH /users/ann", { limited: false });
+  const readOwed = async () =>
+    ((await must(it.socket, "GET /reports/owed")) as ReportView).rows.map(({ key, values }) => [
+      key,
+      ...values,
+    ]);
+  assert.deepEqual(await readOwed(), []);
+  await printPages(it, "ann", "Plans");
+  const job = await printPages(it, "ann", "Sections");
+  // Her 5.00 of credit paid for some of the 24.00.
+  assert.deepEqual(await readOwed(), [["ann", 158_300, 31_700, 190_000]]);
+  await must(it.socket, `PUT /jobs/${job}/refund`, { amount: 10_000, reason: "streaks" });
+  await must(it.socket, "POST /users/ann/top-ups", { amount: 180_000, reason: "invoice" });
+  assert.deepEqual(await readOwed(), [["ann", 150_000, 30_000, 180_000]]);
+  it.box.world.must({
+    name: "set-vat",
+    by: { kind: "operator", name: "cli" },
+    vat: { due: "payment", permille: 100 },
+  });
+  await printPages(it, "ann", "Details");
+  assert.deepEqual(await readOwed(), [["ann", 259_100, 40_900, 300_000]]);
+});
