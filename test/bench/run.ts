@@ -6,6 +6,7 @@ import { parseArgs } from "node:util";
 import { prepareBundledBoxes } from "#test/e2e/support/bundled-boxes.ts";
 import { checkDebianPackages } from "#test/setup/debian.ts";
 import { installEtcd } from "#test/setup/etcd.ts";
+import { runBenchmarks as activities } from "./activities.ts";
 import { runBenchmarks } from "./cluster.ts";
 import { runBenchmarks as convert } from "./convert.ts";
 import { runBenchmarks as copier } from "./copier.ts";
@@ -63,6 +64,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   morning,
   office,
   overview,
+  activities,
   people: async () => [...(await people()), ...(await directories())],
   "five-years": fiveYears,
   import: importing,

@@ -19,6 +19,7 @@ export const notEveryday: Reasons = {
   "they test a first run, which a box has before it joins a cluster": [
     "money/free-office.test.ts",
     "product/faculty-first-run.test.ts",
+    "product/firm-first-run.test.ts",
     "product/first-run.test.ts",
     "product/place-kind.test.ts",
   ],

@@ -78,10 +78,8 @@ test("two jobs sent with lp are both held, then released by card and charged", {
   skip: needs("lp"),
 }, async (t) => {
   const { box, printer } = await startHall(t);
-  await box.client.call("PATCH /api/v1/users/{login}", {
-    params: { login: "amelie" },
-    body: { activities: ["P-2026"] },
-  });
+  await box.quoin("activity", "set", "Library", "--code", "P-2026", "--client", "Town hall");
+  await box.quoin("activity", "offer", "--to", "*", "--needed");
   const cwd = await generateFixtures(["document-a4.pdf", "color.jpg"]);
   const port = new URL(box.ready.ipp.replace("ipp:", "http:")).port;
   for (const [file, title] of [
@@ -109,7 +107,10 @@ test("two jobs sent with lp are both held, then released by card and charged", {
     ["Minutes", 8, "completed"],
     ["Picture", 2, "completed"],
   ]);
-  assert.equal(printer.paper.length, 10);
+  assert.deepEqual(
+    [printer.paper.length, ...rows.map(({ activity }) => activity)],
+    [10, "Library", "Library"],
+  );
   assert.equal((await fetchUser(box)).balance, 50_000 - price);
 });
 

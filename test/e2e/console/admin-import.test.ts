@@ -206,7 +206,7 @@ test("PaperCut's shared accounts are imported as billing codes with a budget, in
   const { box } = await shared();
   await box.quoin("user", "add", "malik");
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/activities");
-  await page.getByRole("button", { name: "Importer des comptes partagés" }).click();
+  await page.getByRole("button", { name: "Importer la liste" }).click();
   const list = [
     "Compte\tSous-compte\tActif\tSolde\tLimité\tUtilisateurs",
     "Physique\t\toui\t120,00\toui\tamelie, malik",

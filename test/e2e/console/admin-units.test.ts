@@ -74,7 +74,10 @@ test("putting a user in a new group creates a console page for that group, which
   ] as const) {
     await moveTo(page, `/admin/${kind}`);
     await page.getByRole("button", { name: button }).click();
-    await page.getByLabel("Nom court").fill("A-7");
+    await page
+      .getByRole("dialog")
+      .getByLabel(kind === "activities" ? "Code" : "Nom court")
+      .fill("A-7");
     await page.getByRole("dialog").getByRole("button", { name: button }).click();
     await page.getByRole("heading", { name: "A-7", level: 1 }).waitFor();
     if (kind === "activities") {

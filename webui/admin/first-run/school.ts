@@ -155,7 +155,7 @@ export async function savePayingPlan(
   if (bansClasses) await saveNoColorClasses(school, school.pupils.departments, plan.noColorClasses);
 }
 
-/** The establishment pays only for a group. So everybody of an office becomes its staff. Returns that group. */
+/** The establishment pays only for a group. So the people of an office, as if a list had brought them, become its staff. */
 async function gatherStaff({ staff: { group } }: School): Promise<string> {
   await saveUnit("group", group, { audience: "staff" });
   const limit = maxItemsOf("POST /api/v1/users/acts", "users");
@@ -164,7 +164,7 @@ async function gatherStaff({ staff: { group } }: School): Promise<string> {
   );
   for (const { users } of pages) {
     const body = {
-      users: users.flatMap(({ id, guest }) => (guest ? [] : id)),
+      users: users.flatMap(({ id, guest, roles }) => (guest || roles.length > 0 ? [] : id)),
       what: { act: "join", kind: "group", unit: group } as const,
     };
     if (body.users.length > 0) await callApi("POST /api/v1/users/acts", { body, key: newIdempotencyKey() });

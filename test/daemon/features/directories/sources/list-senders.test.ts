@@ -10,10 +10,13 @@ import type { Actor } from "#domain/access/actor.ts";
 import type { BoxId, SourceName, UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { AccountImporter } from "#features/lists/accounts/account-importer.ts";
 import { ImportedPins } from "#features/lists/imported-pins.ts";
+import { ImportRecords } from "#features/lists/undo-records.ts";
 import { Privacy } from "#features/privacy/privacy.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom as random } from "#runtime/random.ts";
 import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
 import { testHttpClient } from "#test/fakes/http-client.ts";
 
@@ -44,6 +47,13 @@ async function setUp(t: TestContext) {
     ...parts,
     ...site,
     pins,
+    accountImporter: new AccountImporter({
+      ...parts,
+      ...site,
+      language: "en",
+      random,
+      records: new ImportRecords(data),
+    }),
     folder,
     findBooking: () => undefined,
     mayRead: true,
@@ -89,6 +99,37 @@ async function setUp(t: TestContext) {
   });
   return { accounting, data, folder, runs, pins, hashing, send, readLater, user };
 }
+
+test("a file of activities is read at each change, with the rights of its sender, and gives no money", async (t) => {
+  const { accounting, folder, runs } = await setUp(t);
+  const [name, file] = ["projects" as SourceName, "projects.csv"];
+  const source = { name, kind: "list", options: { file, holds: "activities" } } as const;
+  await accounting.execute({ name: "set-source", by: owner, source });
+  const read = async (at: number): Promise<unknown[]> => {
+    await utimes(join(folder, file), at, at);
+    await runs.runDue(name);
+    return accounting.query({ name: "units", kind: "activity" }).map(({ unit }) => [unit.title, unit.closed]);
+  };
+  await writeFile(join(folder, file), "Code,Name,Status,Budget\n2421,Library,open,500\n2430,Surgery,open,\n");
+  assert.deepEqual(await read(1), [
+    ["Library", undefined],
+    ["Surgery", undefined],
+  ]);
+  await runs.keepFile(file, Buffer.from("Code,Name,Status\n2421,Museum,closed\n"), key);
+  assert.deepEqual(await read(2), [
+    ["Library", undefined],
+    ["Surgery", undefined],
+  ]);
+  await runs.keepFile(file, Buffer.from("Code,Name,Status\n2421,Museum,closed\n"), owner);
+  assert.deepEqual(await read(3), [
+    ["Museum", true],
+    ["Surgery", undefined],
+  ]);
+  await writeFile(join(folder, file), "Name,Status\nSurgery,closed\n");
+  await read(4);
+  assert.equal(accounting.query({ name: "run", source: name })?.problem, "list-no-code");
+  assert.deepEqual(accounting.query({ name: "budgets" }), []);
+});
 
 test("a user list uploaded by API key cannot change administrators or grant credit, even if read later", async (t) => {
   const { accounting, folder, runs, send, readLater, user } = await setUp(t);
