@@ -28,10 +28,11 @@ function withoutErased(unit: Unit, erased: ErasedPeople, undatedAt: number): Uni
   const cut = (text: string): string =>
     wasHead ? erased.cutOutOf(text, 0, "own-label") : erased.cutOutOf(text, undatedAt, "label");
   const isNamedAfter = !unit.namesErased && cut(unit.name) !== unit.name;
-  if (!wasHead && !isNamedAfter) return unit;
+  const client = unit.client && cut(unit.client);
+  if (!wasHead && !isNamedAfter && client === unit.client) return unit;
   return {
     ...(wasHead ? headless : unit),
-    ...defined({ title: unit.title && cut(unit.title) }),
+    ...defined({ title: unit.title && cut(unit.title), client, code: unit.code && cut(unit.code) }),
     ...(isNamedAfter ? { title: cut(unit.title ?? unit.name), namesErased: true } : {}),
     version: (unit.version ?? 0) + 1,
   };
