@@ -22,7 +22,7 @@ import {
   verifyLedger,
   verifyLedgerInSlices,
 } from "./ledger-verification.ts";
-import { hasPrintedSince } from "./personal-data/person-rows.ts";
+import { hasPrintedSince, listActivitiesUsedSince } from "./personal-data/person-rows.ts";
 import {
   type AccountSum,
   type ArchiveRow,
@@ -143,6 +143,7 @@ export interface Books {
   /** Returns the box's highest IPP job-id within the last `recentJobs` job rows, or 0 if there is none. */
   highestNumber(box: BoxId, recentJobs: number): number;
   hasPrintedSince(user: UserId, since: number): boolean;
+  listActivitiesUsedSince(since: number): readonly string[];
   findJob(id: JobId): JobRow | undefined;
   /** Charges of a job, oldest first. */
   chargesOfJob(id: JobId): readonly MoneyRow[];
@@ -208,6 +209,7 @@ export function openBooks(path: string, options: OpenOptions = {}): Books {
     highestNumber: (box, recentJobs) => findHighestJobNumber(file, box, recentJobs),
     chargesOfJob: (id) => listJobCharges(file, id),
     hasPrintedSince: (user, since) => hasPrintedSince(file, user, since),
+    listActivitiesUsedSince: (since) => listActivitiesUsedSince(file, since),
     findJob: (id) => findJob(file, id),
     printEndsAt: (printer, since) => readPrintEnds(file, printer, since),
     jobByWatermark: (number) => findJobByWatermark(file, number),

@@ -290,7 +290,7 @@ export class PeopleImporter {
     const { accounting, caughtUp } = this.#deps;
     await caughtUp();
     const selected = only === undefined ? whole : filterRecordByUser(whole, (user) => user === only);
-    const { record, printed } = await spareWhoPrinted(this.#deps, selected, uuidTimeOf(id));
+    const { record, printed, used } = await spareWhoPrinted(this.#deps, selected, uuidTimeOf(id));
     for (const user of printed) retained.add(user);
     const count = (user: string, isUndone: boolean | undefined): void => {
       if (isUndone !== undefined) (isUndone ? undone : retained).add(user);
@@ -313,7 +313,10 @@ export class PeopleImporter {
     );
     await forEachConcurrently(record.added, async (user) => count(user, await this.#remove(user, by)));
     await forEachConcurrently(record.units ?? [], async (step) =>
-      count(`${step.kind} ${step.name}`, await undoUnitStep(accounting, step, by, id)),
+      count(
+        `${step.kind} ${step.name}`,
+        step.isNew && used.has(step.name) ? false : await undoUnitStep(accounting, step, by, id),
+      ),
     );
     if (only === undefined) await this.#deps.records.delete(id);
     else

@@ -53,6 +53,7 @@ export function start(core: StartupCore, { ledger, clustered, network }: ListsNe
     findBooking: (id: CommandId) => toBooking(ledger.books.findCommand(id)),
     listRowIds: ledger.books.listRowIds,
     hasPrintedSince: ledger.books.hasPrintedSince,
+    listActivitiesUsedSince: ledger.books.listActivitiesUsedSince,
     caughtUp: () => ledger.keeper.caughtUp(),
   };
   const importer = new PeopleImporter(parts);

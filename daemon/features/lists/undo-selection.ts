@@ -10,6 +10,7 @@ import type { ImportRecord } from "./undo-records.ts";
 export interface PrintHistory {
   /** Says whether a user has printed at or after a time, in ms since 1970. */
   readonly hasPrintedSince: (user: UserId, since: number) => boolean;
+  readonly listActivitiesUsedSince: (since: number) => readonly string[];
 }
 
 /** People who are looked up in the ledger before yielding to the event loop. */
@@ -20,10 +21,15 @@ const lookupsPerSlice = 200;
  * Their balance does not show a print that a budget, the establishment or a quota paid.
  */
 export async function spareWhoPrinted(
-  { hasPrintedSince }: PrintHistory,
+  { hasPrintedSince, listActivitiesUsedSince }: PrintHistory,
   whole: ImportRecord,
   since: number,
-): Promise<{ readonly record: ImportRecord; readonly printed: ReadonlySet<UserId> }> {
+): Promise<{
+  readonly record: ImportRecord;
+  readonly printed: ReadonlySet<UserId>;
+  /** The activities that somebody has printed for. Those that the import added stay. */
+  readonly used: ReadonlySet<string>;
+}> {
   const { added, credits = [], changed, units } = whole;
   const members = units ? changed : [];
   const people = new Set([...added, ...[...credits, ...members].map(({ user }) => user)]);
@@ -38,7 +44,8 @@ export async function spareWhoPrinted(
     credits: credits.filter(({ user }) => !printed.has(user)),
     changed: units ? changed.filter(({ user }) => !printed.has(user)) : changed,
   };
-  return { record, printed };
+  const addsActivity = units?.some(({ kind, isNew }) => kind === "activity" && isNew);
+  return { record, printed, used: new Set(addsActivity ? listActivitiesUsedSince(since) : []) };
 }
 
 /** Lists the people whom an undo left unchanged. Leaves out shared accounts, and people outside the caller's scope. */

@@ -47,6 +47,7 @@ export function createDirectoryServices({
   const ledger = {
     ...fakeBookedCredit(() => world.rows),
     hasPrintedSince: () => false,
+    listActivitiesUsedSince: () => [],
   };
   const imports = {
     accounting,

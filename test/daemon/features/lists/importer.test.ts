@@ -45,6 +45,7 @@ async function setUp(t: TestContext) {
   const booked = {
     ...fakeBookedCredit(() => accounting.rows(Number.POSITIVE_INFINITY).map(({ row }) => row)),
     hasPrintedSince: () => false,
+    listActivitiesUsedSince: () => [],
   };
   t.after(async () => {
     await stop();

@@ -93,6 +93,7 @@ async function setUp(t: TestContext) {
       zone: "UTC",
       ...fakeBookedCredit(() => []),
       hasPrintedSince: () => false,
+      listActivitiesUsedSince: () => ["2703"],
     }),
     of: (login: string) => accounting.query({ name: "user-by-login", login }),
     budgets: () =>
@@ -323,7 +324,7 @@ const firstWeek = [
   "2431;Cabinet;Rives;",
 ];
 
-test("a list of activities adds, renames, closes and reopens them by their codes, and is undone", async (t) => {
+test("a list of activities adds, renames, closes and reopens them by their codes, and is undone except where somebody printed", async (t) => {
   const { bring, stored, people } = await setUpFirm(t);
   await bring(firstWeek);
   const before = stored();
@@ -336,10 +337,11 @@ test("a list of activities adds, renames, closes and reopens them by their codes
     "2702,Crèche,Ville,",
     "2702,Gare,Ville,",
     ",Villa,Ville,",
+    "2703,Port,Ville,",
   ]);
   assert.deepEqual(
     [added, changed, unchanged, ...refused.map(({ why }) => why)],
-    [1, 3, 1, "code-twice", "no-code"],
+    [2, 3, 1, "code-twice", "no-code"],
   );
   assert.deepEqual(stored(), [
     "0042|0042|Frais",
@@ -347,9 +349,10 @@ test("a list of activities adds, renames, closes and reopens them by their codes
     "2430|2430|Cabinet|Tan",
     "2431|2431|Cabinet|Rives|closed",
     "2702|2702|Crèche|Ville",
+    "2703|2703|Port|Ville",
   ]);
-  assert.deepEqual(await people.undo(id, by), { undone: 4, kept: 0 });
-  assert.deepEqual(stored(), before);
+  assert.deepEqual(await people.undo(id, by), { undone: 4, kept: 1 });
+  assert.deepEqual(stored(), [...before, "2703|2703|Port|Ville"]);
 });
 
 test("an activity that a list lacks stays open until the operator closes it, and a refused row keeps its own", async (t) => {
