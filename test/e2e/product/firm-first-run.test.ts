@@ -114,6 +114,7 @@ async function bringNextList(window: Window): Promise<void> {
   await press(page, "Les fermer");
   await press(page, "Importer 5 changements");
   await page.getByRole("link", { name: "Médiathèque" }).waitFor();
+  await page.getByRole("row", { name: /^Total 3 (?!0,00)/ }).waitFor();
   await show(window, "activities");
 }
 

@@ -57,7 +57,7 @@ export function ActivitiesPage() {
   const sumUp = (found: readonly Row[]) => ({
     code: say("activities.total"),
     pages: words.count(found.reduce((sum, { pages }) => sum + pages, 0)),
-    amount: <Amount amount={found.reduce((sum, { amount }) => sum + amount, 0)} share={0} />,
+    amount: words.money(found.reduce((sum, { amount }) => sum + amount, 0)),
   });
   return (
     <>
@@ -142,7 +142,14 @@ function buildColumns({ say }: Words, month: string, largest: number | undefined
       key: "amount",
       head: say("activities.amount"),
       amount: ({ amount }) => amount,
-      show: ({ amount }) => <Amount amount={amount} share={amount / (largest || 1)} />,
+      strong: true,
+      ifCharging: true,
+    },
+    {
+      key: "bar",
+      head: say("activities.share"),
+      act: true,
+      show: ({ amount }) => <ShareBar share={amount / (largest || 1)} />,
       ifCharging: true,
     },
   ];
@@ -173,16 +180,11 @@ function buildColumns({ say }: Words, month: string, largest: number | undefined
   ];
 }
 
-function Amount({ amount, share }: Readonly<Record<"amount" | "share", number>>) {
-  return (
-    <Group gap="xs" justify="flex-end" wrap="nowrap">
-      <b>{useWords().money(amount)}</b>
-      <Progress.Root w={80} size="sm" bg="transparent" visibleFrom="md" aria-hidden>
-        <Progress.Section value={100 * share} color="gray" withAria={false} />
-      </Progress.Root>
-    </Group>
-  );
-}
+const ShareBar = ({ share }: { readonly share: number }) => (
+  <Progress.Root w={100} size="sm" bg="transparent" visibleFrom="md" aria-hidden>
+    <Progress.Section value={100 * share} color="gray" withAria={false} />
+  </Progress.Root>
+);
 
 /** The code becomes the activity's key. Until every box is updated, it is only that. */
 function AddActivityForm() {

@@ -119,7 +119,7 @@ export const imports: Translation<typeof english> = {
   "import.activities.missing.keep": "Les garder ouvertes",
   "import.activities.columns": "Voir les colonnes",
   "import.activities.other": "Changer de fichier",
-  "import.activities.done": "Ajouts : {added}. Modifications : {changed}.",
+  "import.activities.done": "{added} en plus, {changed} à jour.",
   "cli.import.missing": {
     one: "{n} activité manque dans la liste, et reste ouverte : {names}. --close-missing la ferme.",
     other: "{n} activités manquent dans la liste, et restent ouvertes : {names}. --close-missing les ferme.",

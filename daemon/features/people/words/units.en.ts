@@ -43,6 +43,7 @@ export const units = {
   "activities.closed": "Closed",
   "activities.pages": "Pages",
   "activities.amount": "Amount",
+  "activities.share": "Share",
   "activities.total": "Total",
   "activity.code.hint": "People type it in a print dialog. Lists follow it.",
   "cli.option.activity.code": "The code that people type",

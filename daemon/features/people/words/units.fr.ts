@@ -47,6 +47,7 @@ export const units: Translation<typeof english> = {
   "activities.closed": "Fermée",
   "activities.pages": "Pages",
   "activities.amount": "Montant",
+  "activities.share": "Part",
   "activities.total": "Total",
   "activity.code.hint": "On le tape dans la fenêtre d'impression. Les listes le suivent.",
   "cli.option.activity.code": "Le code que l'on tape",
