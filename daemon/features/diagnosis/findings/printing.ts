@@ -216,7 +216,9 @@ export function* checkQueues(core: Core): Iterable<FindingFacts> {
       };
   }
   const queued = new Set(allQueues.flatMap(({ printers }) => printers));
-  for (const { name, uri } of allQueues.length === 0 ? [] : allPrinters) {
+  // A print room uses its press without a queue.
+  if (allQueues.length === 0 || core.accounting.query({ name: "print-room" })?.open) return;
+  for (const { name, uri } of allPrinters) {
     // The box sends nothing to a printer that it knows only from a print log, so that printer needs no queue.
     if (!uri.startsWith("counted:") && !queued.has(name))
       yield { level: "advice", code: "printer-without-queue", subject: name, facts: { name } };

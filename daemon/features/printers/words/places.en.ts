@@ -33,6 +33,7 @@ export const places = {
   "queue.release.automatic": "print everything",
   "cli.option.queue-release":
     "When a card is shown: manual shows the list, automatic prints what needs no confirmation (see --trust)",
+  "queue.none": "In no queue",
   "queue.own": "A queue of its own",
 
   "detail.network": "an address like 10.2.0.12, or a network like 10.2.0.0/16",

@@ -37,6 +37,7 @@ export const places: Translation<typeof english> = {
   "queue.release.automatic": "tout imprimer",
   "cli.option.queue-release":
     "Avec la carte : manual affiche la liste, automatic imprime ce qui n'est pas à confirmer (voir --trust)",
+  "queue.none": "Dans aucune file",
   "queue.own": "Une file pour elle seule",
 
   "detail.network": "une adresse comme 10.2.0.12, ou un réseau comme 10.2.0.0/16",

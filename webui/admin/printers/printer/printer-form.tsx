@@ -178,7 +178,7 @@ export function InstallPrinterButton({ found }: { readonly found: FoundPrinter }
 }
 
 /**
- * Chooses the queue that a new printer joins, because a printer is unusable without one. This is the default
+ * Chooses the queue that a new printer joins, because only the print room can use a printer without one. This is the default
  * pull queue (a queue whose jobs wait until their owner releases them). If there are no queues yet, it is a
  * new queue for this printer alone.
  */
@@ -209,20 +209,22 @@ function useQueueToJoin(chosen: string | null | undefined, setQueue: (queue: str
  * because none has an empty name.
  */
 const ownQueue = "";
+/** Likewise for a printer that joins no queue, such as the print room's press. */
+const noQueue = " ";
 
 function QueueSelect({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin>, "may">) {
   const { say, labelled } = useWords();
   return (
     <Select
       {...labelled("admin.printer.queue")}
-      value={value}
+      value={value ?? noQueue}
       onChange={setQueue}
       data={[
         ...pull.map(({ name, title = name }) => ({ value: name, label: title })),
         { value: ownQueue, label: say("queue.own") },
+        { value: noQueue, label: say("queue.none") },
       ]}
-      clearable
-      clearButtonProps={{ "aria-label": say("admin.clear") }}
+      allowDeselect={false}
     />
   );
 }
