@@ -51,6 +51,7 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
     "shared-jobs": (jobs) => jobs.map(hideJob),
     "ended-job": (ended) => ended && { ...ended, job: hideJob(ended.job) },
     "ended-jobs": (all) => all.map((ended) => ({ ...ended, job: hideJob(ended.job) })),
+    order: (order) => order && createHider(hidesTitlesOf)(order),
     orders: (orders) => orders.map(createHider(hidesTitlesOf)),
     messages: (messages, { user }) => (hidesTitlesOf(user) ? messages.map(withHiddenTitle) : messages),
   };

@@ -394,6 +394,11 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     return { row: { job: (await findWaitingJob(walk, as)).id } };
   }),
   "PUT /orders/{order}/quote": order("GET /orders", "asked", "quoted"),
+  "GET /orders/{order}/file": async (walk, as) => ({
+    ...(await order("GET /orders", "asked", "quoted", "accepted")(walk, as)),
+    as: "print-room",
+  }),
+  "GET /me/orders/{order}/file": order("GET /me/orders", "asked", "quoted", "accepted"),
   "PUT /me/orders/{order}": acceptQuote,
   "PUT /orders/{order}/state": order("GET /orders", "accepted", "printed"),
   "PUT /refund-requests/{reservation}": fromList(

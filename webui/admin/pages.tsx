@@ -42,7 +42,7 @@ import {
   unitPages,
   visitorPages,
 } from "./people/pages.tsx";
-import { printRoomPages } from "./print-room/pages.tsx";
+import { orderRecords, printRoomPages } from "./print-room/pages.tsx";
 import { printServerSlots } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
@@ -140,6 +140,7 @@ const listPagesOf = ({ segments, linked = [] }: MenuTab): ConsolePage[] => [...s
 export const consolePages: readonly ConsolePage[] = menu.flatMap((head) => head.tabs).flatMap(listPagesOf);
 
 export const recordPages: readonly RecordPage[] = [
+  ...orderRecords,
   ...peopleRecords,
   ...budgetRecords,
   ...printerRecords,

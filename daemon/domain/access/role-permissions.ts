@@ -5,7 +5,15 @@ import type { KeyScope } from "./api-key.ts";
 
 /** Permission → roles that have it. Administrators have all. */
 const rolesByPermission = {
-  "console.open": ["operator", "cashier", "department-head", "technician", "auditor", "director"],
+  "console.open": [
+    "operator",
+    "cashier",
+    "department-head",
+    "technician",
+    "auditor",
+    "director",
+    "print-room",
+  ],
   "people.see": ["operator", "department-head", "auditor", "director"],
   /** The list of visits without an account, which names nobody. */
   "visits.see": ["operator", "cashier", "department-head", "auditor", "director"],
@@ -22,13 +30,13 @@ const rolesByPermission = {
   "money.correct": [],
   /** Tills with their receipts, lines and closings. */
   "tills.see": ["cashier", "auditor", "director"],
-  "jobs.see": ["operator", "department-head", "technician", "auditor", "director"],
+  "jobs.see": ["operator", "department-head", "technician", "auditor", "director", "print-room"],
   /** Titles of documents and names of scans, wherever they appear. No route asks for it: titles are hidden. */
-  "titles.see": ["operator", "department-head", "auditor"],
-  "jobs.release": ["operator"],
+  "titles.see": ["operator", "department-head", "auditor", "print-room"],
+  "jobs.release": ["operator", "print-room"],
   /** Deleting, stopping, moving and reassigning jobs. */
-  "jobs.change": ["operator"],
-  "printers.see": ["operator", "technician"],
+  "jobs.change": ["operator", "print-room"],
+  "printers.see": ["operator", "technician", "print-room"],
   "printers.change": ["technician"],
   /** Queues, terminals and copiers. Of the limited roles, only a site's administrator has it, for that site's own. */
   "equipment.change": ["technician"],
@@ -39,11 +47,11 @@ const rolesByPermission = {
    * suggestions of a cheaper printer that those computers make.
    */
   "prints.count": ["technician"],
-  "prices.see": ["operator", "technician", "auditor", "director"],
+  "prices.see": ["operator", "technician", "auditor", "director", "print-room"],
   "prices.change": [],
   "reports.see": ["department-head", "auditor", "director"],
   /** Faults of printers and boxes. */
-  "reports.devices": ["operator", "technician", "auditor", "director"],
+  "reports.devices": ["operator", "technician", "auditor", "director", "print-room"],
   "ledger.see": ["department-head", "auditor", "director"],
   /** The whole ledger with its checks, and VAT. */
   "ledger.verify": ["auditor"],

@@ -1,13 +1,17 @@
 // Print-room orders, which are requested, quoted, accepted, printed and collected. The user never pays more
 // than the accepted quote.
+import { isWithinReach } from "../access/role-permissions.ts";
 import type { JobId, OrderId, UserId } from "../ids.ts";
 import { payingAccount } from "../limits/purse.ts";
 import type { PrintUse } from "../limits/quota.ts";
 import { type Attribution, mapUse, noUse, type QuotaUse, quotaUseOf } from "../limits/quota-usage.ts";
 import { type Money, money, zero } from "../money/money.ts";
+import type { User } from "../people/user.ts";
+import { totalAmount } from "../sum.ts";
 import type { Quote } from "./charges/price.ts";
 import type { Hold, QuotaHold, Reservation } from "./charges/reservation.ts";
 import { isHeld, type Job } from "./job.ts";
+import type { OrderTicket } from "./order-ticket.ts";
 
 /** An order is `refused` by the print room and `canceled` by the user. */
 export const orderStates = [
@@ -34,6 +38,9 @@ export interface PrintRoom {
   readonly open: boolean;
   readonly papers: readonly PrintRoomOption[];
   readonly bindings: readonly PrintRoomOption[];
+  /** Where and when orders are collected, as typed. */
+  readonly place?: string;
+  readonly hours?: string;
   readonly version?: number;
 }
 
@@ -56,6 +63,10 @@ export interface OrderRequest {
 
 export interface PrintRoomOrder extends OrderRequest {
   readonly id: OrderId;
+  /** What its owner says at the counter. Absent, like `ticket`, in orders placed by older versions. */
+  readonly number?: number;
+  /** How it was ordered, which outlasts its job. */
+  readonly ticket?: OrderTicket;
   readonly user: UserId;
   /** The job with the order's document. It stays held while the order is open. After a stop it is the rest. */
   readonly job: JobId;
@@ -151,19 +162,40 @@ export function holdsOfOrder(order: PrintRoomOrder): Required<Pick<Reservation, 
 export const isOpenOrder = ({ state }: Pick<PrintRoomOrder, "state">): boolean =>
   state === "asked" || state === "quoted" || state === "accepted";
 
+/**
+ * Says whether somebody may see an order's pages and fetch its file. No permission gives this, so that
+ * administrators, API keys and the box's token, which have them all, open no document.
+ */
+export function mayReadOrder(reader: User, order: PrintRoomOrder, owner: User): boolean {
+  if (!isOpenOrder(order)) return false;
+  if (reader.id === order.user) return true;
+  const reach = reader.scope ? { sites: [], departments: [], ...reader.scope } : "everywhere";
+  return (reader.roles?.includes("print-room") ?? false) && isWithinReach(reach, owner);
+}
+
 /** Says whether a print of the order stopped half-way, and its rest is not being printed. */
 export const isStoppedOrder = ({ state, charged }: PrintRoomOrder, job: Job | undefined): boolean =>
   state === "accepted" && (!job || (charged !== undefined && isHeld(job)));
 
+/** What the print room adds to the price of a print, for its paper or its binding. */
+export interface OrderSurcharge {
+  readonly name: string;
+  readonly count: number;
+  readonly unitPrice: Money;
+  readonly amount: Money;
+}
+
 /** Estimates an order's price from the price lists: printing, plus paper per sheet, plus binding per copy. */
 export function estimateOrderPrice(
   { total, sheets }: Pick<Quote, "total" | "sheets">,
-  request: OrderRequest,
+  { paper, binding, copies }: OrderRequest,
   { papers, bindings }: PrintRoom,
-): Money {
-  const priceOf = (options: readonly PrintRoomOption[], name: string | undefined): number =>
-    options.find((option) => option.name === name)?.price ?? 0;
-  return money(
-    total + sheets * priceOf(papers, request.paper) + request.copies * priceOf(bindings, request.binding),
-  );
+): { readonly total: Money; readonly surcharges: OrderSurcharge[] } {
+  const charge = (options: readonly PrintRoomOption[], chosen: string | undefined, count: number) =>
+    options
+      .filter(({ name }) => name === chosen)
+      .slice(0, 1)
+      .map(({ name, price }) => ({ name, count, unitPrice: price, amount: money(count * price) }));
+  const surcharges = [...charge(papers, paper, sheets), ...charge(bindings, binding, copies)];
+  return { total: money(total + totalAmount(surcharges)), surcharges };
 }

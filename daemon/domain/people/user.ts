@@ -14,6 +14,7 @@ export const roles = [
   "technician",
   "auditor",
   "director",
+  "print-room",
 ] as const;
 export type Role = (typeof roles)[number];
 

@@ -148,6 +148,7 @@ export const auditActs = {
   "print room set": { thing: "jobs" },
   "order quoted": { thing: "jobs", person: "subject" },
   "order refused": { thing: "jobs", person: "subject" },
+  "order downloaded": { thing: "jobs", person: "subject" },
   "order printed": { thing: "jobs", person: "subject" },
   "order collected": { thing: "jobs", person: "subject" },
   "scan assigned": { thing: "jobs" },

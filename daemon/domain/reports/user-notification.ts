@@ -61,6 +61,12 @@ export const approvalStepOf = ({
 }: Pick<Message, "facts">): "asked" | "approved" | "declined" | undefined =>
   (["asked", "approved", "declined"] as const).find((step) => step === facts?.["approval"]);
 
+/** Returns which step of a print-room order a message reports, if any. Such a message has the event `printed`. */
+export const orderStepOf = ({
+  facts,
+}: Pick<Message, "facts">): "quoted" | "refused" | "printed" | undefined =>
+  (["quoted", "refused", "printed"] as const).find((step) => step === facts?.["order"]);
+
 /** Maximum messages kept per user; enough to catch up after a month away. */
 const maxMessages = 20;
 /** Maximum `info` messages kept per user. Few, because they are read at once or never. */

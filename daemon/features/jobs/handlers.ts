@@ -28,9 +28,9 @@ import { actOnJobs, previewActOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
 import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
 import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
+import { readJobPicture } from "./job-contents.ts";
 import { describeJob } from "./job-details.ts";
 import { listJobs } from "./job-list.ts";
-import { readJobPicture } from "./job-pictures.ts";
 import { quoteJobs } from "./job-quotes.ts";
 import {
   refuseJobRef,
@@ -373,12 +373,8 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, browser, signal }) =>
     withOwnJob(context, me, params.job, async (job) => {
-      const body = await readJobPicture(
-        context,
-        job,
-        { page, shown: browser.shown("session") ?? "" },
-        signal,
-      );
+      const reader = { user: me.id, shown: browser.shown("session") ?? "", signal };
+      const body = await readJobPicture(context, job, { page }, reader);
       const name = page === 1 ? "first-page.png" : `page-${page}.png`;
       return body ? { name, type: "image/png", body } : unknownJob(params.job);
     }),

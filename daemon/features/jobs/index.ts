@@ -10,7 +10,7 @@ import type { Printing } from "#printing/start.ts";
 import type { Addresses } from "#runtime/network/addresses.ts";
 import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { Clouds } from "./clouds/clouds.ts";
-import { serveJobPictures } from "./job-pictures.ts";
+import { serveJobContents } from "./job-contents.ts";
 import { createJobListeners } from "./listeners/ipp-listeners.ts";
 import { receiveMail } from "./listeners/mail-listener.ts";
 import { createUploader } from "./listeners/uploads.ts";
@@ -19,6 +19,13 @@ import type { JobsService } from "./service.ts";
 
 export { mayReleaseWithoutCode } from "./api-release-checks.ts";
 export { handlers } from "./handlers.ts";
+export {
+  type ContentReader,
+  describePictures,
+  mayReadOrderedJob,
+  openOrderedFile,
+  readJobPicture,
+} from "./job-contents.ts";
 export { printersForJob } from "./job-printers.ts";
 export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
 export { isToBeDeleted } from "./job-stop.ts";
@@ -73,6 +80,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     isDocumentLost: printing.isDocumentLost,
     locks: printing.locks,
     pictures: printing.spool.pictures,
+    documents: printing.spool,
     pagePictures: printing.pagePictures,
     documentBoxes: needs.documentBoxes,
     deletions: printing.deletions,
@@ -86,7 +94,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
       addressOf: (kind) => config.clouds[kind],
     }),
   };
-  serveJobPictures({ ...core, ...service });
+  serveJobContents({ ...core, ...service });
   await receiveMail({ ...core, ...service }, tls);
   return service;
 }

@@ -1,23 +1,50 @@
-// Shows a person the pages of their waiting document, at whichever box took it.
+// Gives a person the pages of a waiting document, and the file of an ordered one, from whichever box took it.
 
 import type { ClusterAccess } from "#boxes/engine.ts";
-import type { JobId } from "#domain/ids.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { hasRenderablePages } from "#printing/jobs/page-pictures.ts";
-import { PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
+import { asStaff, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 
+/** Who asks: the job's owner, or the print room. */
+export interface ContentReader {
+  readonly user: UserId;
+  /** The token of their browser session. */
+  readonly shown: string;
+  readonly signal: AbortSignal;
+}
+
 interface PictureRequest {
   readonly page: number;
-  /** The token of the owner's browser session. */
-  readonly shown: string;
+  /** Renders the first page like the others, instead of reading its smaller thumbnail. */
+  readonly isLarge?: boolean;
 }
 
 /** Pages are rendered one at a time, hence the long wait. */
-const route: PersonalRoute = { path: "job-picture", timeoutMs: 30_000 };
+const pictureRoute: PersonalRoute = { path: "job-picture", timeoutMs: 30_000 };
+const fileRoute: PersonalRoute = { path: "order-file", timeoutMs: 10_000 };
+
+/** Says whether a job belongs to an order whose pages and file this person may read. */
+export function mayReadOrderedJob({ accounting }: Core, user: UserId, job: Job): boolean {
+  const [reader, owner] = [user, job.sender.user].map((id) => id && accounting.query({ name: "user", id }));
+  const order = job.order && accounting.query({ name: "order", order: job.order });
+  return Boolean(reader && owner && order && mayReadOrder(reader, order, owner));
+}
+
+const toQuestion = (job: Job, { user, signal }: ContentReader, body: object) => ({
+  user,
+  query: { job: job.id, ...(user !== job.sender.user && asStaff) },
+  body,
+  signal,
+});
 
 /** Says which pictures of a job can be asked for. For another box's document, its format tells. */
 export function describePictures(
@@ -45,15 +72,13 @@ const findOtherBoxes = ({ box, documentBoxes }: JobsContext, job: Job): ClusterA
 export async function readJobPicture(
   context: JobsContext,
   job: Job,
-  { page, shown }: PictureRequest,
-  signal: AbortSignal,
+  request: PictureRequest,
+  reader: ContentReader,
 ): Promise<Uint8Array | undefined> {
   const others = findOtherBoxes(context, job);
-  if (!others) return readOwnPicture(context, job, page, signal);
-  const { user } = job.sender;
-  if (user === undefined) return undefined;
+  if (!others) return readOwnPicture(context, job, request, reader.signal);
   return new PersonalCalls(context, others)
-    .call(job.spoolBox, route, { user, query: { job: job.id }, body: { page }, signal }, shown)
+    .call(job.spoolBox, pictureRoute, toQuestion(job, reader, request), reader.shown)
     .then(async (answer) => JSON.parse(await readBodyText(answer)) as { png?: string })
     .then(({ png }) => (png === undefined ? undefined : Buffer.from(png, "base64")))
     .catch(() => undefined);
@@ -62,19 +87,64 @@ export async function readJobPicture(
 async function readOwnPicture(
   { locks, pictures, pagePictures }: JobsContext,
   job: Job,
-  page: number,
+  { page, isLarge }: PictureRequest,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   if (locks.of(job)) return undefined;
-  return page === 1 ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
+  const isThumbnail = page === 1 && !(isLarge && pagePictures.canRender(job));
+  return isThumbnail ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
 }
 
-export function serveJobPictures(context: JobsContext): void {
+/** Opens the file that an order prints, here or at a box that has it. It passes through, and is stored nowhere. */
+export async function openOrderedFile(
+  context: JobsContext,
+  job: Job,
+  reader: ContentReader,
+): Promise<AsyncIterable<Uint8Array> | Refusal> {
+  const { box, documentBoxes: others, accounting } = context;
+  const own = openOwnFile(context, job);
+  if (own) return own;
+  if (!others || job.spoolBox === box || context.isDocumentLost?.(job)) return refuse("document-lost");
+  for (const holder of [job.spoolBox, job.copy]) {
+    if (holder === undefined || holder === box || others.neighbours.of(holder)?.silent) continue;
+    const file = await new PersonalCalls(context, others)
+      .call(holder, fileRoute, toQuestion(job, reader, {}), reader.shown)
+      .catch(() => undefined);
+    if (file) return file;
+  }
+  return refuse(
+    "order-file-away",
+    defined({ box: accounting.query({ name: "box", id: job.spoolBox })?.name }),
+  );
+}
+
+/** A box that only prints another's document may still be receiving it, so it does not serve that. */
+function openOwnFile({ box, documents }: JobsContext, job: Job): AsyncIterable<Uint8Array> | undefined {
+  const id = firstPartOf(job.id);
+  const isHere = (job.spoolBox === box || job.copy === box) && documents.has(id);
+  return isHere ? documents.read(id, job.document?.pdf) : undefined;
+}
+
+export function serveJobContents(context: JobsContext): void {
   const calls = context.documentBoxes && new PersonalCalls(context, context.documentBoxes);
-  calls?.serve<{ readonly page: number }>(route, async ({ user, query, body, signal }) => {
+  const findJob = (user: UserId, query: Readonly<Record<string, string>>): Job | undefined => {
     const job = context.accounting.query({ name: "job", id: query["job"] as JobId });
-    if (!job || !user || job.sender.user !== user || lockOf(job)) return { body: {} };
-    const png = await readOwnPicture(context, job, body.page, signal);
+    if (!job || !user || lockOf(job)) return undefined;
+    const isStaff = query["as"] === asStaff.as && mayReadOrderedJob(context, user, job);
+    return job.sender.user === user || isStaff ? job : undefined;
+  };
+  calls?.serve<PictureRequest>(pictureRoute, async ({ user, query, body, signal }) => {
+    const job = findJob(user, query);
+    const png = job && (await readOwnPicture(context, job, body, signal));
     return { body: { png: png && Buffer.from(png).toString("base64") } };
+  });
+  calls?.serve(fileRoute, async ({ user, query }) => {
+    const job = findJob(user, query);
+    const body = job && mayReadOrderedJob(context, user, job) ? openOwnFile(context, job) : undefined;
+    if (body) return { headers: { "content-type": "application/octet-stream" }, body };
+    return {
+      status: 404,
+      body: { code: "no-document", problem: "this box has no such file for that person" },
+    };
   });
 }

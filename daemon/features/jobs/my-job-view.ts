@@ -20,7 +20,7 @@ import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { describePictures } from "./job-pictures.ts";
+import { describePictures } from "./job-contents.ts";
 import { printersForJob } from "./job-printers.ts";
 import { buildJobView, countImpressions, describeLoss, toJobFieldView } from "./job-view.ts";
 import { listJobOptions } from "./print-options-view.ts";

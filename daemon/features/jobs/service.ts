@@ -21,6 +21,7 @@ import type { Stops } from "#printing/jobs/stop-printing.ts";
 import type { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
 import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { Pictures } from "#printing/spool/side-files.ts";
+import type { Spool } from "#printing/spool/spool.ts";
 import type { AwayBox } from "#words/away.ts";
 import type { Clouds } from "./clouds/clouds.ts";
 import type { Upload } from "./listeners/uploads.ts";
@@ -61,7 +62,8 @@ export interface JobsService
   /** Previews of the first page of the documents in this box's spool. */
   readonly pictures: Pick<Pictures, "has" | "read">;
   readonly pagePictures: PagePictures;
-  /** The way to the pictures of other boxes' documents. Absent if this box works alone. */
+  readonly documents: Pick<Spool, "has" | "read">;
+  /** The way to the pictures and files of other boxes' documents. Absent if this box works alone. */
   readonly documentBoxes?: ClusterAccess | undefined;
   /** Deletions that are delayed for a few seconds, so that they can be undone. */
   readonly deletions: Pick<PendingJobDeletions, "begin" | "has" | "canUndo" | "undo">;

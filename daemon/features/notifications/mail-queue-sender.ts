@@ -14,6 +14,7 @@ import {
   isAboutBudget,
   isAboutNewCard,
   type Message,
+  orderStepOf,
 } from "#domain/reports/user-notification.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { boxOrigin } from "#features/network/index.ts";
@@ -150,6 +151,8 @@ function pageOf(message: Message): string {
 function subjectOf(language: Language, message: Message): string {
   const step = approvalStepOf(message);
   if (step) return say(language, `mail.approval.${step}`);
+  const orderStep = orderStepOf(message);
+  if (orderStep) return say(language, `mail.order.${orderStep}`);
   if (isAboutNewCard(message)) return say(language, "mail.card-added.subject");
   if (asksForAnswer(message.problem)) return say(language, "message.waits.subject");
   return isAboutBudget(message)
@@ -160,6 +163,7 @@ function subjectOf(language: Language, message: Message): string {
 /** Says why the recipient gets a mail. */
 function footerOf(language: Language, message: Message): string {
   if (approvalStepOf(message)) return say(language, "mail.approval.why");
+  if (orderStepOf(message)) return say(language, "mail.order.why");
   if (isAboutNewCard(message)) return say(language, "mail.card-added.why");
   return say(language, isAboutBudget(message) ? "mail.budget-low.why" : "mail.message.why");
 }
@@ -186,8 +190,8 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
   if (!to) return [];
   const language = chooseLanguage(context, user);
   const text = formatMessage(context, language, order.message);
-  // An approver has to answer on a page, so a link that works only on the site is better than none.
-  const isAsked = approvalStepOf(order.message) === "asked";
+  // An approval or a quote is answered on a page, so a link that works only on the site is better than none.
+  const isAsked = approvalStepOf(order.message) === "asked" || orderStepOf(order.message) === "quoted";
   const origin = boxOrigin(context, "outside") ?? (isAsked ? boxOrigin(context, "site") : "");
   return [
     {
@@ -196,11 +200,25 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
       subject: subjectOf(language, order.message),
       text: [
         text,
+        ...describeOrder(context, language, order.message),
         ...(origin ? [new URL(pageOf(order.message), origin).href] : []),
         footerOf(language, order.message),
       ].join("\n\n"),
     },
   ];
+}
+
+/** Gives an order's number, with the print room's word on its quote, or where and when to collect it. */
+function describeOrder({ accounting }: Core, language: Language, message: Message): string[] {
+  const step = orderStepOf(message);
+  if (!step) return [];
+  const { number, answer } = message.facts ?? {};
+  const { place, hours } = accounting.query({ name: "print-room" }) ?? {};
+  const lines = [
+    number !== undefined && say(language, "mail.order.number", { number: String(number) }),
+    ...{ quoted: [answer], refused: [], printed: [place, hours] }[step],
+  ].filter(Boolean);
+  return lines.length > 0 ? [lines.join("\n")] : [];
 }
 
 /** Every administrator is notified, whoever else the settings name. */

@@ -316,6 +316,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
       const { version, ...fields } = body;
+      if (fields.roles?.includes("print-room") && !context.accounting.query({ name: "every-box-updated" }))
+        return refuse("upgrade-under-way");
       const expectedVersion = defined({ version });
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return toViewOrRefusal(

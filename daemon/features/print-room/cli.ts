@@ -11,6 +11,7 @@ import {
   texts,
   usageError,
 } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import type { OrderState } from "#domain/jobs/print-room-order.ts";
 import { orderStateKeyOf } from "#words/printing/order-state.ts";
 
@@ -42,12 +43,15 @@ export const orderCommands = noun("order", [
       state: onOrOff.as("open"),
       papers: texts("cli.option.papers"),
       bindings: texts("cli.option.bindings"),
+      place: text("orders.place"),
+      hours: text("orders.hours"),
     },
     route: "PUT /api/v1/print-room",
-    async input({ open, papers, bindings }, { client }) {
+    async input({ open, papers, bindings, place, hours }, { client }) {
       const before = await client.call("GET /api/v1/print-room");
       return {
         open,
+        ...defined({ place, hours }),
         papers: papers?.map(parsePricedOption) ?? before.papers,
         bindings: bindings?.map(parsePricedOption) ?? before.bindings,
       };

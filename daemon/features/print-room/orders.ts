@@ -16,13 +16,13 @@ export const listOrders = ({ accounting }: Core): PrintRoomOrder[] =>
 
 /** Finds an order. An order of a user whom the operator may not see is reported as unknown. */
 export function findOrder({ accounting }: Core, id: OrderId): PrintRoomOrder | Refusal {
-  const order = accounting.query({ name: "orders" }).find((each) => each.id === id);
+  const order = accounting.query({ name: "order", order: id });
   return order && accounting.query({ name: "user", id: order.user }) ? order : notFound("order", id);
 }
 
 type OrderRequest = Call<(typeof routes)["POST /api/v1/me/orders"]>["body"];
 
-export type PrintRoomContext = Core & Pick<JobsService, "locks" | "isDocumentLost">;
+export type PrintRoomContext = Core & JobsService;
 
 /** Places an order for one of the user's own jobs. */
 export async function placeOrder(

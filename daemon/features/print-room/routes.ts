@@ -1,20 +1,33 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
 import type { OrderId } from "#domain/ids.ts";
+import { layouts } from "#domain/jobs/document.ts";
+import { optionNames } from "#domain/jobs/options/option-choices.ts";
 import { orderStates } from "#domain/jobs/print-room-order.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
-import { amount, jobRef, moneyOut, purse, text, time, version } from "#http/schemas/shapes.ts";
+import { priceLine } from "#http/schemas/price-line.ts";
+import { amount, jobRef, moneyOut, optionalFlag, purse, text, time, version } from "#http/schemas/shapes.ts";
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
 const optionView = z.object({ name: z.string(), price: moneyOut });
-const room = { open: z.boolean(), papers: z.array(option).max(40), bindings: z.array(option).max(40) };
+const counter = {
+  place: z.string().trim().max(120).exactOptional().describe("Where orders are collected."),
+  hours: z.string().trim().max(120).exactOptional().describe("When orders are collected."),
+};
+const room = {
+  open: z.boolean(),
+  papers: z.array(option).max(40),
+  bindings: z.array(option).max(40),
+  ...counter,
+};
 const roomView = z
   .object({
     open: z.boolean(),
     papers: z.array(optionView),
     bindings: z.array(optionView),
+    ...counter,
     version,
   })
   .meta({ id: "PrintRoom" });
@@ -30,9 +43,24 @@ const orderFields = {
   note: z.string().trim().max(1_000).exactOptional(),
 };
 
+const ticketView = z
+  .object({
+    pages: z.int().describe("The printed sides of one copy."),
+    colorPages: z.int(),
+    sheets: z.int().describe("The sheets of all copies."),
+    sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
+    layout: z.enum(layouts),
+    sizes: z.array(z.string()).readonly(),
+    ranges: z.string(),
+    options: z.array(z.object({ name: z.enum(optionNames), value: z.string() })).readonly(),
+  })
+  .meta({ id: "OrderTicket" });
+
 const myOrderView = z
   .object({
     id: z.string(),
+    number: z.int().exactOptional(),
+    ticket: ticketView.exactOptional(),
     job: z.string(),
     title: z.string(),
     ...orderFields,
@@ -40,6 +68,15 @@ const myOrderView = z
     price: moneyOut
       .exactOptional()
       .describe("The quoted price. It is the final charge, less the value of what is `offered`."),
+    breakdown: z
+      .object({
+        lines: z.array(priceLine).readonly(),
+        surcharges: z.array(
+          z.object({ name: z.string(), count: z.int(), unitPrice: moneyOut, amount: moneyOut }),
+        ),
+      })
+      .exactOptional()
+      .describe("In the owner's list, for a quote that follows the price lists: what it is made of."),
     offer: offerView
       .exactOptional()
       .describe("In the owner's list, for a quoted order: what quotas would offer of it."),
@@ -60,6 +97,7 @@ const myOrderView = z
       .describe(
         "The budget that pays an accepted order, or the establishment. Absent if it is the user's credit.",
       ),
+    purseTitle: z.string().exactOptional(),
     part: z
       .object({ impressions: z.number().int(), charged: moneyOut })
       .exactOptional()
@@ -78,6 +116,24 @@ const orderView = myOrderView
       .exactOptional()
       .describe("Set if its print stopped half-way. Refusing the order then cancels the rest."),
     printing: z.boolean().exactOptional().describe("Set while a printer has the order, even a jammed one."),
+    printer: z.string().exactOptional().describe("The printer that has the order, or at which it stopped."),
+    copiesDone: z.int().exactOptional().describe("The copies that have come out, if this box knows."),
+    mailed: optionalFlag.describe("Set for a printed order whose owner gets mails."),
+    file: z
+      .object({
+        name: z.string(),
+        bytes: z.int(),
+        pages: z.int(),
+        picture: optionalFlag,
+        pagePictures: optionalFlag,
+        confidential: optionalFlag,
+      })
+      .exactOptional()
+      .describe("Only for the role `print-room` and for the owner, while the order is open."),
+    away: z
+      .object({ box: z.string(), seenAt: time.exactOptional() })
+      .exactOptional()
+      .describe("The box that stores the document, if it does not answer."),
     login: z.string(),
     name: z.string(),
     estimate: moneyOut
@@ -93,6 +149,9 @@ const orderView = myOrderView
     notes: z
       .array(z.string())
       .describe("What each of them would change in the print, or why no printer can make it."),
+    warnings: z
+      .array(z.object({ printer: z.string().exactOptional(), sentence: z.string() }))
+      .describe("The same notes, each with the printer of `printers` that it concerns, if any."),
     resizedAt: z
       .array(z.object({ printer: z.string(), effect: z.string() }))
       .exactOptional()
@@ -132,6 +191,30 @@ export const routes = defineRoutes("jobs", {
     permission: "jobs.see",
     answer: z.object({ orders: z.array(orderView) }),
   },
+  "GET /api/v1/orders/{order}/picture": {
+    summary: {
+      en: "A PNG picture of a page of an open order. Only for a person with the role `print-room`",
+      fr: "L'image PNG d'une page d'une commande en cours. Réservé aux personnes ayant le rôle `print-room`",
+    },
+    permission: "jobs.see",
+    params,
+    query: z.strictObject({
+      page: z.coerce.number().int().min(1).max(100_000).default(1),
+      size: z.enum(["small", "large"]).default("small"),
+    }),
+    answer: z.any(),
+    file: true,
+  },
+  "GET /api/v1/orders/{order}/file": {
+    summary: {
+      en: "Download the file of an open order, which is audited. Only for a person with the role `print-room`",
+      fr: "Télécharger le fichier d'une commande en cours, avec une trace. Réservé aux personnes ayant le rôle `print-room`",
+    },
+    permission: "jobs.see",
+    params,
+    answer: z.any(),
+    file: true,
+  },
   "PUT /api/v1/orders/{order}/quote": {
     summary: {
       en: "Quote a price for an order, or reject it by giving none. `answer`: a message for the customer",
@@ -166,8 +249,19 @@ export const routes = defineRoutes("jobs", {
     who: "person",
     answer: z.object({
       orders: z.array(myOrderView),
-      room: z.object({ open: z.boolean(), papers: z.array(text), bindings: z.array(text) }),
+      room: z.object({ open: z.boolean(), papers: z.array(text), bindings: z.array(text), ...counter }),
     }),
+  },
+  "GET /api/v1/me/orders/{order}/file": {
+    summary: {
+      en: "Download the file of one of my open orders, which is audited",
+      fr: "Télécharger le fichier d'une de mes commandes en cours, avec une trace",
+    },
+    subject: "me",
+    who: "person",
+    params,
+    answer: z.any(),
+    file: true,
   },
   "GET /api/v1/me/order-trial": {
     summary: {
@@ -176,8 +270,16 @@ export const routes = defineRoutes("jobs", {
     },
     subject: "me",
     who: "person",
-    query: z.strictObject({ job: jobRef, copies: z.coerce.number().pipe(orderFields.copies) }),
-    answer: z.object({ refusal: z.object({ code: z.string(), sentence: z.string() }).exactOptional() }),
+    query: z.strictObject({
+      job: jobRef,
+      copies: z.coerce.number().pipe(orderFields.copies),
+      paper: orderFields.paper,
+      binding: orderFields.binding,
+    }),
+    answer: z.object({
+      refusal: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
+      estimate: moneyOut.exactOptional().describe("The price by the price lists. The quote may differ."),
+    }),
   },
   "POST /api/v1/me/orders": {
     summary: {

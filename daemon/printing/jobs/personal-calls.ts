@@ -1,7 +1,7 @@
 // Lets a box ask another for what is a person's, such as their scans or a picture of their document. An observer
 // must prove that person's session, and shows its token only to a voter, since another observer may be stolen.
 import type { Accounting } from "#accounting.ts";
-import { isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import { isSessionExpired, isSessionOfCurrentStay, userOfSession } from "#domain/access/session-lifetime.ts";
 import type { BoxId, UserId } from "#domain/ids.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import type { Clock } from "#runtime/clock.ts";
@@ -36,6 +36,9 @@ interface Question<Body> {
   readonly body: Body;
   readonly signal?: AbortSignal;
 }
+
+/** In a question's query, says that the person asks by their role. An observer's session must then open their roles. */
+export const asStaff = { as: "staff" } as const;
 
 const relayPathOf = (path: string): string => `pass-on-${path}`;
 const unanswered = { status: 404, body: { code: "not-passed-on", problem: "the other box gave nothing" } };
@@ -97,7 +100,9 @@ export class PersonalCalls {
   async #readQuestion<Body>(call: Parameters<PeerHandler>[0]): Promise<Required<Question<Body>>> {
     const { shown, ...body } = JSON.parse(await readBodyText(call.body)) as { readonly shown: string };
     const { user = "", ...query } = Object.fromEntries(call.query);
-    const isProven = !this.#isObserver(call.node as BoxId) || this.#isSessionOf(user as UserId, shown);
+    const isProven =
+      !this.#isObserver(call.node as BoxId) ||
+      this.#isSessionOf(user as UserId, shown, query["as"] === asStaff.as);
     return { user: (isProven ? user : "") as UserId, query, body: body as Body, signal: call.signal };
   }
 
@@ -106,17 +111,19 @@ export class PersonalCalls {
   }
 
   /** Only a session that a voter opened counts. */
-  #isSessionOf(user: UserId, token: string): boolean {
+  #isSessionOf(user: UserId, token: string, needsRoles: boolean): boolean {
     const { accounting, clock } = this.#parts;
     const person = accounting.query({ name: "user", id: user });
     const session = accounting.query({ name: "session", id: tokenHash(token) });
+    const provider = accounting.query({ name: "providers" }).find(({ name }) => name === session?.provider);
     return (
       person !== undefined &&
       session?.user === user &&
       session.onlyAt === undefined &&
       !isSessionExpired(session, clock.now()) &&
       isUserActive(person, clock.now()) &&
-      isSessionOfCurrentStay(session, person)
+      isSessionOfCurrentStay(session, person) &&
+      (!needsRoles || Boolean(userOfSession(session, person, provider)?.roles?.length))
     );
   }
 }

@@ -98,6 +98,8 @@ export const printRoomFields = {
   open: { audit: "switch", label: "orders.open" },
   papers: pricedOptions("orders.papers.price"),
   bindings: pricedOptions("orders.bindings.price"),
+  place: { audit: "text", label: "orders.place", isNew: true },
+  hours: { audit: "text", label: "orders.hours", isNew: true },
   version: "internal",
 } as const satisfies FieldTable<PrintRoom>;
 

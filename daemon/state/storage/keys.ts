@@ -290,6 +290,8 @@ export const keys = {
   taxedCredit: (user: UserId) => `/q/taxed-credit/${user}` as const,
   voucherBatch: (id: string) => `/q/voucher-batch/${id}` as const,
   printRoom: "/q/print-room",
+  /** The number of the latest order. */
+  orderCount: "/q/count/order",
   scanning: "/q/scanning",
   scanPreferences: (user: UserId) => `/q/scan-preferences/${user}` as const,
   order: (id: OrderId) => `/q/order/${id}` as const,
@@ -467,6 +469,7 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/voucher-batch/": VoucherBatch;
   "/q/voucher/": Voucher;
   "/q/print-room": PrintRoom;
+  "/q/count/order": number;
   "/q/scanning": Scanning;
   "/q/scan-preferences/": ScanPreferences;
   "/q/order/": PrintRoomOrder;

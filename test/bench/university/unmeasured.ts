@@ -26,6 +26,10 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "POST /me/visit/copier",
     "POST /visits/receipt",
   ],
+  "it needs the role of the print room, and reads one document as its owner's routes do": [
+    "GET /orders/{order}/picture",
+    "GET /orders/{order}/file",
+  ],
   "it reads only one visitor's account": [
     "GET /me/visit/receipt",
     "POST /visits/receipt/voucher",

@@ -95,6 +95,9 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/print-room": "mlohnuts",
   "PUT /api/v1/print-room": "mts",
   "GET /api/v1/orders": "mlohnuts",
+  // Of those who are admitted, only a person with the role of the print room gets a document.
+  "GET /api/v1/orders/{order}/picture": "mlohnuts",
+  "GET /api/v1/orders/{order}/file": "mlohnuts",
   "PUT /api/v1/orders/{order}/quote": "mlotsJ",
   "PUT /api/v1/orders/{order}/state": "mlotsJ",
   "GET /api/v1/scanning": "mlonts",

@@ -14,6 +14,7 @@ export const myRouteCallers = {
   "PUT /api/v1/me/scanning/cloud": "pm",
   "DELETE /api/v1/me/scanning/cloud": "pm",
   "GET /api/v1/me/orders": "pm",
+  "GET /api/v1/me/orders/{order}/file": "pm",
   "GET /api/v1/me/order-trial": "pm",
   "POST /api/v1/me/orders": "pm",
   "PUT /api/v1/me/orders/{order}": "pm",

@@ -242,6 +242,11 @@ export const samples: Samples<CommandName> = {
     };
   },
   "finish-order": (_, n) => ({ by, user: amelie, order: firstOrder, state: n % 2 ? "printed" : "collected" }),
+  "log-order-download": (world) => ({
+    by: asAmelie,
+    user: amelie,
+    order: last(world, "/q/order/") as OrderId,
+  }),
   "set-right-at-printers": (_, n) => ({ by, group: "staff", ticks: { fax: n % 2 > 0 }, printers: [hall] }),
   "set-right": (_, n) => ({
     by,

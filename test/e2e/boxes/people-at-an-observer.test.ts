@@ -94,7 +94,7 @@ async function rehearseActs(): Promise<void> {
   const amelie = await signIn(observer.box, "amelie");
   await printJob(observer.box.ready.ipp, buildCalibrationPdf("Exam"));
   const [{ id: job } = assert.fail()] = await waitForPricedJobs(observer.box, 1);
-  assert.deepEqual(await amelie("GET", `me/order-trial?job=${job}&copies=5`), {});
+  assert.deepEqual(await amelie("GET", `me/order-trial?job=${job}&copies=5`), { estimate: 15_000 });
   await odile("POST", "users", { login: "leaver", name: "Leaver" });
   assert.equal((await odile("GET", "users/leaver?erasure=true")).refusal, undefined);
 }

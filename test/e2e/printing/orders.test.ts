@@ -1,100 +1,287 @@
-// Tests a print room order with a real box and two browsers: the request, the quote, the print, and charging
-// the quoted price.
+// Tests the print room with real boxes and browsers: a morning with orders from two buildings, and a jam.
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { addDays, dateAt } from "#domain/calendar.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
-import { fill, say } from "#words/index.ts";
-import { printJob, until, waitForPricedJob } from "../support/box-process.ts";
+import { fill, type Key, say } from "#words/index.ts";
+import { addPerson, furnishBox, printJob, type TestBox, until } from "../support/box-process.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
-import { browserTestMs as timeout } from "../support/browser/browser.ts";
+import {
+  openBrowser,
+  openWindow,
+  password,
+  readDownloadText,
+  signInDirectly,
+  browserTestMs as timeout,
+  type Window,
+} from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
+import { cookiesOf, createSender } from "../support/erased-person.ts";
 import { sendThesis } from "../support/finish-fixture.ts";
-import { fetchUser, startHall, waitForEndedJobs } from "../support/hall.ts";
+import { fetchHeldJobs, fetchUser, startHall, waitForEndedJobs } from "../support/hall.ts";
 
-test("a print-room order is placed on a phone, quoted, accepted, printed and charged as quoted", {
-  skip: needs("window"),
-  timeout,
-}, async (t) => {
-  const { box, printer } = await startHall(t);
-  const desk = await openConsole(t, box, {}, "/admin/orders");
-  await desk.page.getByText(say("fr", "orders.none")).waitFor();
-  await desk.page.getByRole("button", { name: say("fr", "orders.offer") }).click();
-  const offer = desk.page.getByRole("dialog");
+const button = ({ page }: Pick<Window, "page">, key: Key, values = {}) =>
+  page.getByRole("button", { name: fill("fr", key, values) });
+
+async function openSession({ ready: { http: url } }: TestBox, login: string) {
+  const opened = await requestApi({ url }, "POST", "/api/v1/session", { body: { login, password } });
+  return { url, headers: { cookie: cookiesOf(opened), "quoin-csrf": opened.json.csrf } };
+}
+
+async function signIn(box: TestBox, login: string) {
+  const { url, headers } = await openSession(box, login);
+  return createSender((...request) => requestApi({ url }, ...request), headers);
+}
+
+async function look(window: Window, name: string): Promise<void> {
+  await window.picture(name);
+  await window.assertAccessible();
+}
+
+/** The main box is in the print room's building, and an ordinary box in another. */
+async function startCampus(t: TestContext) {
+  const stack = new AsyncDisposableStack();
+  t.after(() => stack.disposeAsync());
+  const mail = stack.use(await startSmtpServer());
+  const hall = stack.adopt(await startFakePrinter(), (each) => each.close());
+  const press = stack.adopt(await startFakePrinter(), (each) => each.close());
+  const server = `server: 127.0.0.1, port: ${mail.port}, encryption: none, sender: print@school.example`;
+  const config = `version: 1\nlanguage: fr\nmail: { ${server}, anomalies: [] }`;
+  const boxes = stack.use(await startBoxes(2, [config, config]));
+  const main = boxes.at(0);
+  const { client } = main;
+  await furnishBox(main, hall.uri);
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "presse" },
+    body: { uri: press.uri },
+  });
+  await addPerson(main, { login: "theo", name: "Théo Garnier", card: "C0FFEF" });
+  await client.call("POST /api/v1/users", { body: { login: "remi", name: "Rémi Castel" } });
+  for (const login of ["amelie", "theo", "remi"])
+    await client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
+  await client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "remi" },
+    body: { roles: ["print-room"] },
+  });
+  await client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "amelie" },
+    body: { email: "amelie@school.example" },
+  });
+  await formCluster(boxes, 1);
+  const open = async (
+    box: TestBox,
+    login: string,
+    path: string,
+    size: "phone" | { width: number; height: number },
+  ) => {
+    const window = await openWindow(t, await openBrowser(t), { size });
+    await signInDirectly(window, box, login);
+    await window.page.goto(new URL(path, box.ready.http).href);
+    return window;
+  };
+  return { boxes, main, mail, press, open };
+}
+
+type Campus = Awaited<ReturnType<typeof startCampus>>;
+
+/** An administrator opens the print room. Returns her window. */
+async function openPrintRoom(t: TestContext, { main }: Campus): Promise<Window> {
+  const office = await openConsole(t, main, {}, "/admin/orders");
+  await office.page.getByRole("link", { name: say("fr", "orders.offer") }).click();
+  const offer = office.page.getByRole("dialog");
   await offer.getByRole("switch", { name: say("fr", "orders.open") }).check();
-  await offer
-    .getByRole("button", { name: say("fr", "orders.add-option") })
-    .last()
-    .click();
+  await offer.getByLabel(say("fr", "orders.place")).fill("Reprographie, salle 012");
+  await offer.getByLabel(say("fr", "orders.hours")).fill("Du lundi au vendredi, de 8 h à 17 h");
+  await button(office, "orders.add-option").last().click();
   await offer.getByLabel(say("fr", "admin.name"), { exact: true }).fill("Spirale");
   await offer.getByLabel(say("fr", "orders.bindings.price")).fill("1,20");
-  await desk.picture("print-room-offer");
-  await desk.assertAccessible();
-  await offer.getByRole("button", { name: say("fr", "page.save") }).click();
+  await look(office, "print-room-offer");
+  await button(office, "page.save").click();
   await offer.waitFor({ state: "detached" });
+  return office;
+}
 
-  await printJob(box.ready.ipp, buildCalibrationPdf("Livret"), "amelie", "Livret");
-  await waitForPricedJob(box);
-  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
-  await page.getByRole("button", { name: say("fr", "portal.change") }).click();
-  await page.getByRole("button", { name: say("fr", "order.to-print-room") }).click();
-  const orderForm = page.locator("form").filter({ hasText: say("fr", "order.place") });
-  await orderForm.getByLabel(say("fr", "portal.copies")).fill("2");
-  await orderForm.getByLabel(say("fr", "orders.binding")).selectOption("Spirale");
-  await orderForm.getByLabel(say("fr", "orders.note")).fill("Spirale à gauche");
-  await picture("order-wish");
-  await accessible();
-  await orderForm.getByRole("button", { name: say("fr", "order.place") }).click();
+/** Théo orders at the main box. The print room has quoted two of his orders, and he has accepted one. */
+async function placeOtherOrders({ main }: Campus): Promise<void> {
+  const theo = await signIn(main, "theo");
+  const today = dateAt(systemClock.now(), "UTC");
+  for (const [title, days, steps] of [
+    ["Annales", 9, 0],
+    ["Sujet secret", 4, 0],
+    ["Guide de terrain", 6, 1],
+    ["Cartes du littoral", 1, 2],
+  ] as const) {
+    await printJob(main.ready.ipp, buildCalibrationPdf(title), "theo", title);
+    const job = await until(
+      "its price",
+      async () =>
+        (await fetchHeldJobs(main)).find((each) => each.title === title && each.price !== undefined)?.id,
+    );
+    if (title === "Sujet secret") await theo("PATCH", `me/jobs/${job}`, { confidential: true });
+    const { id: order } = await theo("POST", "me/orders", { job, copies: 3, due: addDays(today, days) });
+    if (steps > 0)
+      await main.client.call("PUT /api/v1/orders/{order}/quote", {
+        params: { order },
+        body: { price: 9_000 },
+      });
+    if (steps > 1) await theo("PUT", `me/orders/${order}`, { price: 9_000 });
+  }
+}
+
+async function orderOnPhone(phone: Window): Promise<void> {
+  const { page } = phone;
+  for (const key of ["portal.change", "order.to-print-room"] as const) await button(phone, key).click();
+  await page.getByRole("heading", { name: say("fr", "order.to-print-room") }).waitFor();
+  await page.getByLabel(say("fr", "portal.copies")).fill("2");
+  await page.getByText("Recto verso", { exact: true }).click();
+  await page.getByLabel(say("fr", "order.finishing")).selectOption("Spirale");
+  await page.getByLabel(say("fr", "orders.due")).fill(addDays(dateAt(systemClock.now(), "UTC"), 3));
+  await page.getByLabel(say("fr", "orders.note")).fill("Spirale à gauche");
+  // Twice four pages at 0.05, and two spirals at 1.20.
+  await waitForAmount(button(phone, "order.place").getByText(/2,80/));
+  await look(phone, "order-wish");
+  await button(phone, "order.place").click();
   await page.getByText(say("fr", "order.mine.asked")).waitFor();
+}
 
-  await desk.page.getByRole("link", { name: "Livret" }).click();
-  const order = desk.page.getByRole("dialog");
-  // The proposed quote for two copies is 3.00: twice 0.30 plus twice 1.20.
-  await waitForAmount(order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }));
-  await desk.picture("order-quote");
-  await desk.assertAccessible();
-  await order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }).click();
-  await waitForAmount(page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }));
-  await picture("order-quoted");
-  await accessible();
-  // While a quota is too small for the order, the reason is shown and the button is off.
-  const setQuota = (pages: string) =>
-    runQuoinInProcess([
-      "quota",
-      "set",
-      "user:amelie",
-      "--pages",
-      pages,
-      "--period",
-      "year",
-      "--data",
-      box.data,
+async function readBoardAndFiles(desk: Window): Promise<void> {
+  const { page } = desk;
+  const toQuote = page.getByRole("region", { name: say("fr", "orders.column.asked") });
+  await toQuote
+    .getByRole("link", { name: /Thesis/ })
+    .locator("img")
+    .waitFor();
+  assert.deepEqual(await toQuote.getByRole("heading", { level: 3 }).allTextContents(), [
+    "Thesis",
+    "Sujet secret",
+    "Annales",
+    "Guide de terrain",
+  ]);
+  assert.equal(
+    await toQuote
+      .getByRole("link", { name: /Sujet secret/ })
+      .locator("img")
+      .count(),
+    0,
+  );
+  await waitForPictures(desk);
+  await look(desk, "print-room-board");
+  for (const [search, title] of [
+    ["theo annales", "Annales"],
+    ["5", "Thesis"],
+  ] as const) {
+    await page
+      .getByRole("link", { name: say("fr", "menu.orders") })
+      .first()
+      .click();
+    await page.getByRole("searchbox", { name: say("fr", "orders.search") }).fill(search);
+    await page.getByRole("link", { name: /Sujet secret/ }).waitFor({ state: "detached" });
+    await page.getByRole("link", { name: new RegExp(title) }).click();
+    const [file] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("link", { name: say("fr", "order.download") }).click(),
     ]);
+    assert.equal(file.suggestedFilename(), `${title}.pdf`);
+    assert.match(await readDownloadText(file), /^%PDF.*%%EOF\s*$/s);
+  }
+  for (const choice of ["Noir", "Recto verso, bord long", "Spirale", "Spirale à gauche"])
+    await page.getByText(choice).first().waitFor();
+  await button(desk, "portal.pages.one", { page: 4 }).click();
+  await waitForPictures(desk);
+}
+
+/** In the other building too, the print room gets a file, and an administrator does not. */
+async function fetchAtOrdinaryBox({ boxes, main }: Campus): Promise<void> {
+  const { orders } = await main.client.call("GET /api/v1/orders", {});
+  const path = `/api/v1/orders/${orders.find(({ title }) => title === "Annales")?.id}/file`;
+  const fetchAs = async (login: string) => requestApi(await openSession(boxes.at(1), login), "GET", path);
+  assert.match((await fetchAs("remi")).text, /^%PDF.*%%EOF\s*$/s);
+  assert.equal((await fetchAs("odile")).status, 403);
+}
+
+const waitForPictures = ({ page }: Window) =>
+  page.waitForFunction("[...document.querySelectorAll('main img')].every((each) => each.naturalWidth > 0)");
+
+/** While a quota is too small for the order, the reason is shown and the button is off. */
+async function acceptOverQuota(phone: Window, { data }: TestBox): Promise<void> {
+  const accept = phone.page.getByRole("button", { name: /^Accepter le devis de 2,80/ });
+  await waitForAmount(accept);
+  await look(phone, "order-quoted");
+  const setQuota = (pages: string) =>
+    runQuoinInProcess(["quota", "set", "user:amelie", "--pages", pages, "--period", "year", "--data", data]);
   await setQuota("5");
-  await page.reload();
-  await page
+  await phone.page.reload();
+  await phone.page
     .getByRole("note")
     .filter({ hasText: /Il vous reste 5 pages/ })
     .waitFor();
-  assert.equal(
-    await page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }).isDisabled(),
-    true,
-  );
-  await picture("order-over-quota");
+  assert.equal(await accept.isDisabled(), true);
   // The open page notices by itself that the obstacle is gone.
-  await setQuota("6");
-  await page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }).click();
-  await order.getByRole("button", { name: fill("fr", "orders.print", { printer: "hall" }) }).click();
-  const [row] = await waitForEndedJobs(box);
-  assert.deepEqual([row?.charged, row?.impressions, printer.paper.length], [30_000, 6, 6]);
-  assert.equal((await fetchUser(box)).balance, 20_000);
-  await order.getByRole("button", { name: say("fr", "orders.mark.collected") }).click();
-  await desk.page.getByText(say("fr", "order.state.collected")).first().waitFor();
-  await desk.picture("orders");
-  assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+  await setQuota("8");
+  await accept.click();
+}
+
+test("a print room's morning: orders from two buildings are seen, fetched, quoted, printed and handed over", {
+  skip: needs("window", "etcd"),
+  timeout: 480_000,
+}, async (t) => {
+  const campus = await startCampus(t);
+  const { boxes, main, mail, press, open } = campus;
+  const office = await openPrintRoom(t, campus);
+  await placeOtherOrders(campus);
+  await office.page.getByRole("link", { name: /Annales/ }).click();
+  await office.page.getByText(say("fr", "orders.no-pages.role")).waitFor();
+  await office.page.close();
+
+  await sendThesis(boxes.at(1), 4);
+  const phone = await open(boxes.at(1), "amelie", "/", "phone");
+  await orderOnPhone(phone);
+  const desk = await open(main, "remi", "/admin/orders", { width: 1280, height: 770 });
+  await readBoardAndFiles(desk);
+  await fetchAtOrdinaryBox(campus);
+  await look(desk, "order-quote");
+  await button(desk, "orders.quote").click();
+  await mail.mail(({ text }) => text.includes("Subject: Votre devis"));
+  await acceptOverQuota(phone, main);
+  await desk.page.getByLabel(say("fr", "orders.on"), { exact: true }).selectOption("presse");
+  await look(desk, "order-to-print");
+  await button(desk, "orders.print", { n: 2 }).click();
+  const [row] = await waitForEndedJobs(main);
+  assert.deepEqual([row?.charged, row?.impressions, press.paper.length], [28_000, 8, 8]);
+  await phone.page.getByText("Reprographie, salle 012").waitFor();
+  await look(phone, "order-ready");
+  await mail.mail(({ text }) => /Commande n.+ 5\s+Reprographie, salle 012\s+Du lundi/.test(text));
+  await look(desk, "order-to-hand-over");
+  await button(desk, "orders.mark.collected").click();
+  await phone.page.getByText("Reprographie, salle 012").waitFor({ state: "detached" });
+
+  const amelie = await signIn(boxes.at(1), "amelie");
+  const { id } = await amelie("POST", "me/orders", { job: await sendThesis(boxes.at(1), 1), copies: 1 });
+  await phone.page.close();
+  await boxes.cutPower(1);
+  await desk.page.setViewportSize({ width: 390, height: 844 });
+  await desk.page.goto(new URL(`/admin/orders/${id}`, main.ready.http).href);
+  await desk.page.getByRole("link", { name: say("fr", "order.download") }).click();
+  await desk.page
+    .getByRole("alert")
+    .getByText(/qui ne répond pas/)
+    .waitFor();
+  await desk.picture("order-away", true);
+  await desk.page
+    .getByRole("link", { name: say("fr", "menu.orders") })
+    .first()
+    .click();
+  await desk.page.getByRole("link", { name: /Annales/ }).waitFor();
+  await desk.picture("print-room-board-phone", true);
 });
 
 /** Amélie orders four pages for 4.00, and the print is stopped at a jam after the first. */
@@ -121,12 +308,8 @@ async function jamOrder(t: TestContext) {
   });
   await until("the first page", async () => printer.paper[0]);
   const desk = await openConsole(t, box, {}, "/admin/orders");
-  await desk.page
-    .getByRole("row")
-    .filter({ hasText: say("fr", "job.printing") })
-    .getByRole("link")
-    .click();
-  const record = desk.page.getByRole("dialog");
+  await desk.page.getByRole("link", { name: /Thesis/ }).click();
+  const record = desk.page.getByRole("main");
   await record.getByText(/bourrage|coincé/).waitFor();
   assert.equal(await record.getByRole("button", { name: say("fr", "orders.mark.printed") }).count(), 0);
   await desk.picture("order-jammed");
@@ -142,14 +325,15 @@ test("the print room prints the rest of a jammed order, and its owner pays the q
 }, async (t) => {
   const { box, printer, desk } = await jamOrder(t);
   printer.resume();
-  const order = desk.page.getByRole("dialog");
+  const order = desk.page.getByRole("main");
   await order.getByText(fill("fr", "rest.from", { page: 2 })).waitFor();
   await desk.picture("order-rest");
   await desk.assertAccessible();
+  await button(desk, "orders.rest.change").click();
   await order.getByLabel(say("fr", "rest.page")).fill("3");
   await order.getByRole("button", { name: say("fr", "rest.confirm") }).click();
   await order.getByText(fill("fr", "rest.from", { page: 3 })).waitFor();
-  await order.getByRole("button", { name: fill("fr", "orders.print", { printer: "hall" }) }).click();
+  await button(desk, "orders.print.rest", { n: 1 }).click();
   await order.getByRole("button", { name: say("fr", "orders.mark.collected") }).waitFor();
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 10_000]);
 });

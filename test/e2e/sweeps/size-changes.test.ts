@@ -102,12 +102,12 @@ test("both the owner and the print room see the change before an order prints", 
     await portal.page.getByRole("button", { name: say("fr", label) }).click();
   const desk = await openConsole(t, box, {}, "/admin/orders");
   await desk.page.getByRole("link", { name: "Affiche" }).click();
-  const order = desk.page.getByRole("dialog");
-  await order.getByRole("button", { name: /0,05/ }).click();
+  const order = desk.page.getByRole("main");
+  await order.getByRole("button", { name: say("fr", "orders.quote") }).click();
   await portal.page.getByText(say("fr", "order.mine.quoted")).waitFor();
   await showsChange(portal, "order");
   await portal.page.getByRole("button", { name: /^Accepter/ }).click();
   await showsChange(desk, "print-room");
-  await order.getByRole("button", { name: say("fr", "orders.print", { printer: "hall" }) }).click();
+  await order.getByRole("button", { name: say("fr", "orders.print", { n: 1 }) }).click();
   assert.equal((await waitForEndedJobs(box))[0]?.impressions, 1);
 });

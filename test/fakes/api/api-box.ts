@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Config } from "#config/index.ts";
@@ -369,6 +370,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     deletions: new PendingJobDeletions(clock),
     kept: { list: () => [], hold: () => undefined },
     pictures: { has: () => false, read: async () => undefined },
+    documents: { has: () => true, read: (id) => Readable.from([Buffer.from(`document ${id}`)]) },
     pagePictures: { canRender: () => false, render: async () => undefined },
     inspect: async () => refuse("document-unreadable"),
     signedInPeople,

@@ -21,6 +21,7 @@ const offeredRoles = {
   technician: true,
   auditor: true,
   director: true,
+  "print-room": true,
 } satisfies Record<Role, true>;
 const roles = Object.keys(offeredRoles) as readonly Role[];
 const maxUnits = maxItemsOf("PATCH /api/v1/users/{login}", "scope.sites");

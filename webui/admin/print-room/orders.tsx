@@ -1,51 +1,65 @@
-// Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
-// the papers and bindings that the print room offers.
-import { Button, Group, Stack, Text } from "@mantine/core";
+// The print room's board: the orders to price, to print and to hand over, the most urgent first.
+import { Menu } from "@mantine/core";
+import { Link } from "wouter";
 import type { OrderView } from "#features/print-room/routes.ts";
-import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
-import { ActionButton, ActionRow } from "#shared/buttons.tsx";
-import { useFields } from "#shared/forms/fields.ts";
-import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useAddressParams } from "#shared/address.ts";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
-import type { Tone } from "#shared/layout/theme.ts";
-import { maxLengthOf } from "#shared/limits.ts";
-import { RestNotice } from "#shared/money/rest-notice.tsx";
+import { EmptyState } from "#shared/layout/empty.tsx";
+import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { orderStateKeyOf } from "#words/printing/order-state.ts";
-import { StopJobButton } from "../jobs/job-drawer.tsx";
-import { Facts } from "../parts/facts.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { nameOrderChoices } from "#words/printing/order-ticket.ts";
+import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
-import { TextareaField } from "../parts/inputs/textarea-field.tsx";
+import { Count } from "../parts/marks.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { MoreMenu } from "../parts/record.tsx";
+import { DueBadge, OrderedPage, type OrderProps, orderUrl, useOrders, useRecent } from "./order-parts.tsx";
+import classes from "./print-room.module.css";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
 export function OrdersPage() {
   const { say } = useWords();
   const aside = useAside();
-  const { data, error } = useApi("GET /api/v1/orders");
-  const selected = data?.orders.find(({ id }) => id === aside.open);
+  const search = useAddressParams().bind("q");
+  const { data, error } = useOrders();
+  const { data: room } = useApi("GET /api/v1/print-room");
+  const found = data?.orders.filter((order) => matches(order, search.value));
+  const isUnused = data?.orders.length === 0 && room?.open === false;
   return (
     <>
-      <PageHead hint={say("orders.hint")}>
-        <Allowed to="prices.change">
-          <Button variant="default" onClick={aside.add}>
-            {say("orders.offer")}
-          </Button>
-        </Allowed>
+      <PageHead>
+        <SearchField className={classes.search} placeholder={say("orders.search")} {...search} />
+        <MoreMenu>
+          <Allowed to="prices.change">
+            <Menu.Item onClick={aside.add}>{say("orders.offer")}</Menu.Item>
+          </Allowed>
+          <Menu.Item onClick={() => aside.show("past")}>{say("orders.past")}</Menu.Item>
+        </MoreMenu>
       </PageHead>
-      <DataTable
-        columns={buildColumns}
-        rows={data?.orders}
-        error={error}
-        keyOf={({ id }) => id}
-        empty="orders.none"
-      />
-      <Aside title={selected?.title ?? ""} close={aside.close}>
-        {selected && <OrderDetails key={`${selected.id} ${selected.state}`} order={selected} />}
+      {!found && <PendingPage error={error} />}
+      {isUnused && (
+        <EmptyState title={say("orders.none")}>
+          {say("orders.none.hint")}{" "}
+          <Allowed to="prices.change">
+            <PageLink href="/admin/orders?add=1" underline="always">
+              {say("orders.offer")}
+            </PageLink>
+          </Allowed>
+        </EmptyState>
+      )}
+      {found && !isUnused && <Board orders={found} />}
+      <Aside title={say("orders.past")} opened={aside.open === "past"} close={aside.close} size={860}>
+        <DataTable
+          columns={buildPastColumns}
+          rows={data?.orders.filter(({ state }) => ["collected", "refused", "canceled"].includes(state))}
+          error={error}
+          keyOf={({ id }) => id}
+          empty="orders.past.none"
+        />
       </Aside>
       <Aside title={say("orders.offer")} opened={aside.adding} close={aside.close}>
         <PrintRoomForm done={aside.close} />
@@ -54,183 +68,105 @@ export function OrdersPage() {
   );
 }
 
-const tones: Readonly<Record<OrderView["state"], Tone>> = {
-  asked: "needs",
-  quoted: "waiting",
-  accepted: "needs",
-  printed: "ready",
-  collected: "unknown",
-  refused: "unknown",
-  canceled: "unknown",
-};
+const fold = (text: string): string => text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
 
-const buildColumns = ({ say, calendarDay }: Words): Column<OrderView>[] => [
+function matches({ title, name, login, number = "" }: OrderView, search: string): boolean {
+  const text = fold(`${title} ${name} ${login} ${number}`);
+  return fold(search)
+    .split(/\s+/)
+    .every((word) => text.includes(word));
+}
+
+/** A print that has begun comes first, then the day on which an order is needed, then its age. */
+const byUrgency = (a: OrderView, b: OrderView): number =>
+  Number(hasBegun(b)) - Number(hasBegun(a)) || (a.due ?? "9").localeCompare(b.due ?? "9") || a.at - b.at;
+
+const hasBegun = ({ printing, stopped }: OrderView): boolean => Boolean(printing ?? stopped);
+
+function Board({ orders }: { readonly orders: readonly OrderView[] }) {
+  const { say } = useWords();
+  const inState = (wanted: OrderView["state"]) =>
+    orders.filter(({ state }) => state === wanted).sort(byUrgency);
+  const quoted = inState("quoted");
+  return (
+    <div className={classes.board}>
+      {(["asked", "accepted", "printed"] as const).map((state) => {
+        const listed = inState(state);
+        return (
+          <section key={state} aria-label={say(`orders.column.${state}`)}>
+            <h2>
+              {say(`orders.column.${state}`)} <Count value={listed.length} />
+            </h2>
+            {listed.map((order) => (
+              <OrderCard key={order.id} order={order} />
+            ))}
+            {state === "asked" && quoted.length > 0 && (
+              <p className={classes.quiet}>{say("orders.column.quoted")}</p>
+            )}
+            {state === "asked" && quoted.map((order) => <OrderCard key={order.id} order={order} />)}
+          </section>
+        );
+      })}
+    </div>
+  );
+}
+
+function OrderCard({ order }: OrderProps) {
+  const { say, language, priceText } = useWords();
+  const { title, name, number, copies, price, file } = order;
+  const { size, color, paper, finishing } = nameOrderChoices(language, order);
+  const choices = [
+    say("orders.copies.short", { n: copies }),
+    `${size} ${color.toLowerCase()}`.trim(),
+    paper,
+    finishing,
+  ];
+  return (
+    <Link href={orderUrl(order)} className={classes.card} data-state={order.state}>
+      <OrderedPage order={order} page={file?.confidential ? undefined : 1} />
+      <div>
+        <h3 dir="auto">{title || say("portal.untitled")}</h3>
+        <p>{number === undefined ? name : `${name} · ${say("order.number", { number: String(number) })}`}</p>
+        <p>{choices.filter(Boolean).join(" · ")}</p>
+        <div className={classes.standing}>
+          <Standing order={order} />
+          {price !== undefined && <b className="figures">{priceText(price)}</b>}
+        </div>
+      </div>
+    </Link>
+  );
+}
+
+function Standing({ order }: OrderProps) {
+  const { say } = useWords();
+  const when = useRecent()(order.changedAt);
+  const { state, printing, stopped, away, copiesDone: done, copies: n } = order;
+  if (state === "printed")
+    return <StatusBadge tone="ready">{say("orders.ready-since", { when })}</StatusBadge>;
+  if (state === "quoted") return <StatusBadge tone="held">{say("orders.sent", { when })}</StatusBadge>;
+  if (printing || stopped)
+    return (
+      <StatusBadge tone={stopped ? "needs" : "held"}>
+        {done === undefined ? say(orderStateKeyOf(order)) : say("orders.done", { done, n })}
+      </StatusBadge>
+    );
+  return away ? (
+    <StatusBadge tone="cutoff">{say("orders.away.short")}</StatusBadge>
+  ) : (
+    <DueBadge order={order} />
+  );
+}
+
+const buildPastColumns = ({ say }: Words): Column<OrderView>[] => [
   {
     key: "title",
     head: say("orders.document"),
     text: ({ title }) => title || say("portal.untitled"),
-    link: ({ id }) => drawerUrl(id),
+    link: orderUrl,
   },
+  { key: "number", head: say("orders.number"), text: ({ number = "" }) => String(number) },
   { key: "name", head: say("payments.person") },
-  { key: "copies", head: say("portal.copies"), quantity: ({ copies }) => copies },
-  {
-    key: "due",
-    head: say("orders.due"),
-    text: ({ due }) => (due ? calendarDay(due) : ""),
-    sort: ({ due = "" }) => due,
-    cell: ({ due = "" }) => due,
-  },
-  { key: "at", head: say("payments.at"), time: ({ at }) => at },
-  {
-    key: "state",
-    head: say("payments.state"),
-    text: (order) => say(orderStateKeyOf(order)),
-    tone: ({ state }) => tones[state],
-  },
+  { key: "at", head: say("payments.at"), time: ({ changedAt }) => changedAt },
+  { key: "state", head: say("payments.state"), text: (order) => say(orderStateKeyOf(order)) },
   { key: "price", head: say("payments.amount"), amount: ({ price }) => price, ifCharging: true },
 ];
-
-function OrderDetails({ order }: { readonly order: OrderView }) {
-  const { say, money, charges, calendarDay } = useWords();
-  const { name, copies, paper, binding, due, note, impressions, estimate, price, answer, state, part } =
-    order;
-  return (
-    <Stack>
-      <Facts
-        facts={[
-          [say("payments.person"), name],
-          [say("portal.copies"), String(copies)],
-          [say("orders.sides"), impressions === undefined ? undefined : String(impressions)],
-          [say("orders.paper"), paper],
-          [say("orders.binding"), binding],
-          [say("orders.due"), due && calendarDay(due)],
-          [say("orders.note"), note],
-          [
-            say("orders.estimate"),
-            estimate === undefined || !charges || state === "accepted" ? undefined : money(estimate),
-          ],
-          [say("portal.color"), order.colorEstimated && say("job.color-estimated")],
-          [say("orders.price"), price === undefined || !charges ? undefined : money(price)],
-          [
-            say("orders.part"),
-            part && say("orders.part.charged", { n: part.impressions, amount: money(part.charged) }),
-          ],
-          [say("orders.answer"), answer],
-          [say("payments.state"), say(orderStateKeyOf(order))],
-        ]}
-      />
-      {order.notes.map((text) => (
-        <Text key={text} size="sm" fw={600}>
-          {text}
-        </Text>
-      ))}
-      <Allowed to="jobs.change">
-        {(state === "asked" || state === "quoted") && <QuoteForm order={order} />}
-        {state === "accepted" &&
-          (order.printing ? <RunningPrint order={order} /> : <PrintButtons order={order} />)}
-        {state === "printed" && <AdvanceOrderButton order={order} to="collected" />}
-      </Allowed>
-    </Stack>
-  );
-}
-
-function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderView }) {
-  const { say, money, charges } = useWords();
-  const form = useFields({ amount: price ?? estimate ?? (charges ? undefined : 0), answer: "" });
-  const { amount, answer } = form.values;
-  const { mutate, error, isPending } = useApiAction(
-    "PUT /api/v1/orders/{order}/quote",
-    (quote: { readonly price?: number }) => ({
-      params: { order: id },
-      body: { ...quote, ...(answer === "" ? {} : { answer }) },
-    }),
-  );
-  return (
-    <>
-      {charges && <MoneyInput label={say("orders.price")} first={amount} onAmount={form.set("amount")} />}
-      <TextareaField
-        label={say("orders.answer")}
-        {...form.bind("answer")}
-        maxLength={maxLengthOf("PUT /api/v1/orders/{order}/quote", "answer")}
-        autosize
-      />
-      <ProblemNotice error={error} />
-      <Group>
-        <Button
-          className="figures"
-          loading={isPending}
-          disabled={amount === undefined}
-          onClick={() => amount !== undefined && mutate({ price: amount })}
-        >
-          {say("orders.quote", { amount: money(amount ?? 0) })}
-        </Button>
-        <Button variant="default" disabled={isPending} onClick={() => mutate({})}>
-          {say("orders.refuse")}
-        </Button>
-      </Group>
-    </>
-  );
-}
-
-function RunningPrint({ order }: { readonly order: OrderView }) {
-  const { data: job } = useApi("GET /api/v1/jobs/{job}", { params: { job: order.job } });
-  if (!job) return null;
-  return (
-    <>
-      {job.sentence && <Text fw={600}>{job.sentence}</Text>}
-      <StopJobButton job={job} />
-    </>
-  );
-}
-
-function PrintButtons({ order }: { readonly order: OrderView }) {
-  const { say, printerName } = useWords();
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/jobs/{job}/release", (printer: string) => ({
-    params: { job: order.job },
-    body: { printer, ...order.resizedAt?.find((each) => each.printer === printer) },
-  }));
-  const endRest = useApiAction("PUT /api/v1/orders/{order}/quote", { params: { order: order.id }, body: {} });
-  const params = { job: order.job };
-  const rest = useApi("GET /api/v1/jobs/{job}", { params, enabled: order.stopped === true }).data?.rest;
-  return (
-    <>
-      {order.stopped && rest && (
-        <RestNotice
-          rest={rest}
-          isEditing
-          choose={(body) => callApi("POST /api/v1/jobs/{job}/rest", { params, body })}
-        />
-      )}
-      <Group>
-        {order.printers.map((printer) => (
-          <Button key={printer} loading={isPending} onClick={() => mutate(printer)}>
-            {say("orders.print", { printer: printerName(printer) })}
-          </Button>
-        ))}
-        {order.stopped && <ActionButton action={endRest}>{say("orders.end-rest")}</ActionButton>}
-      </Group>
-      <ProblemNotice error={error ?? endRest.error} />
-      <Hint>{say("orders.elsewhere")}</Hint>
-      <AdvanceOrderButton order={order} to="printed" />
-    </>
-  );
-}
-
-function AdvanceOrderButton({
-  order: { id },
-  to,
-}: {
-  readonly order: OrderView;
-  readonly to: "printed" | "collected";
-}) {
-  const { say } = useWords();
-  const save = useApiAction("PUT /api/v1/orders/{order}/state", {
-    params: { order: id },
-    body: { state: to },
-  });
-  return (
-    <ActionRow action={save} variant={to === "printed" ? "default" : "filled"}>
-      {say(`orders.mark.${to}`)}
-    </ActionRow>
-  );
-}

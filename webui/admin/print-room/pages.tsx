@@ -1,6 +1,6 @@
 // Console pages for the print room.
 import { lazySection } from "#shared/layout/lazy-section.tsx";
-import type { ConsolePage } from "../parts/frame/console-page.ts";
+import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 
 export const printRoomPages: readonly ConsolePage[] = [
   {
@@ -11,5 +11,14 @@ export const printRoomPages: readonly ConsolePage[] = [
     permissions: ["jobs.see"],
     help: "print-room",
     Page: lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage)),
+  },
+];
+
+export const orderRecords: readonly RecordPage[] = [
+  {
+    at: "/admin/orders/:order",
+    permissions: ["jobs.see"],
+    help: "print-room",
+    Page: lazySection(() => import("./order-page.tsx").then((file) => file.OrderPage)),
   },
 ];

@@ -1,5 +1,5 @@
-// Form for the print room's settings: whether it accepts orders, and its papers and bindings with their
-// prices.
+// Form for the print room's settings: whether it accepts orders, where and when they are collected, and its papers
+// and bindings with their prices.
 import { useApiAction } from "#shared/actions.ts";
 import type { Answer } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
@@ -19,21 +19,37 @@ export function PrintRoomForm({ done }: { readonly done: () => void }) {
 }
 
 function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done: () => void }) {
-  const { say, charges } = useWords();
-  const form = useFields({ open: room.open, papers: [...room.papers], bindings: [...room.bindings] });
-  const { open, papers, bindings } = form.values;
+  const { say, labelled, charges } = useWords();
+  const saved = { place: room.place ?? "", hours: room.hours ?? "" };
+  const form = useFields({
+    ...saved,
+    open: room.open,
+    papers: [...room.papers],
+    bindings: [...room.bindings],
+  });
+  const { open, place, hours, papers, bindings } = form.values;
+  // They are refused during an upgrade, so they are sent only if they were changed.
+  const counter = { ...(place !== saved.place && { place }), ...(hours !== saved.hours && { hours }) };
   const omitUnnamed = (options: readonly Option[]): Option[] =>
     options.filter(({ name }) => name.trim() !== "");
   const save = useApiAction(
     "PUT /api/v1/print-room",
     () => ({
-      body: { open, papers: omitUnnamed(papers), bindings: omitUnnamed(bindings), version: room.version },
+      body: {
+        ...counter,
+        open,
+        papers: omitUnnamed(papers),
+        bindings: omitUnnamed(bindings),
+        version: room.version,
+      },
     }),
     done,
   );
   return (
     <Form action={save}>
       <SwitchField label={say("orders.open")} {...form.bind("open")} />
+      <TextField {...labelled("orders.place")} {...form.bind("place")} />
+      <TextField label={say("orders.hours")} {...form.bind("hours")} />
       {(["papers", "bindings"] as const).map((list) => (
         <RowList
           key={list}

@@ -1,27 +1,73 @@
-// The user's print room orders that stopped half-way. The price of their rest is still reserved.
+// The user's print room orders that have no waiting document: those to collect, and those that stopped half-way.
 import { Card, Stack, Text } from "@mantine/core";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import type { MyOrderView } from "#features/print-room/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { sanitizeName } from "#shared/names.ts";
 import { useApi } from "#shared/queries.ts";
+import { paidBySentence } from "#words/money/purses.ts";
+import classes from "./order.module.css";
 
-/** Lists those whose rest is not among `jobs`. */
-export function StoppedOrders({ jobs }: { readonly jobs: readonly MyJobView[] }) {
+export function JoblessOrders({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const { say } = useWords();
   const { data } = useApi("GET /api/v1/me/orders");
+  const isStopped = ({ id, state, part }: MyOrderView): boolean =>
+    state === "accepted" && part !== undefined && !jobs.some(({ order }) => order === id);
   return data?.orders
-    .filter(({ id, state, part }) => state === "accepted" && part && !jobs.some(({ order }) => order === id))
-    .map((order) => (
-      <Card key={order.id} p="sm" withBorder component="article">
-        <Text fw={550} mb="xs" dir="auto" truncate>
-          {order.title || say("portal.untitled")}
-        </Text>
-        <StoppedOrder order={order} />
-      </Card>
-    ));
+    .filter((order) => order.state === "printed" || isStopped(order))
+    .map((order) => {
+      const title = sanitizeName(order.title) || say("portal.untitled");
+      return (
+        <Card key={order.id} shadow="sm" component="article" aria-label={title}>
+          <Text fw={600} lineClamp={2} className="wraps" dir="auto">
+            {title}
+          </Text>
+          {order.state === "printed" ? (
+            <ReadyOrder order={order} room={data.room} />
+          ) : (
+            <StoppedOrder order={order} />
+          )}
+        </Card>
+      );
+    });
+}
+
+interface ReadyOrderProps {
+  readonly order: MyOrderView;
+  readonly room: Answer<"GET /api/v1/me/orders">["room"];
+}
+
+function ReadyOrder({ order, room: { place, hours } }: ReadyOrderProps) {
+  const { say, language, money, moment, charges } = useWords();
+  const { number, copies, ticket, purse = "credit", purseTitle, price = 0, offered } = order;
+  const volume = [
+    say("portal.copies-of", { n: copies }),
+    ticket ? say("portal.pages", { n: ticket.pages }) : [],
+  ];
+  return (
+    <Stack gap="xs">
+      <div>
+        <Hint className="figures">{volume.flat().join(" · ")}</Hint>
+        <StatusBadge tone="ready">{say("order.ready-since", { when: moment(order.changedAt) })}</StatusBadge>
+      </div>
+      <div className={classes.counter}>
+        <p>{say(number === undefined ? "order.mine.printed" : "order.yours")}</p>
+        {number !== undefined && <strong>{say("order.number", { number: String(number) })}</strong>}
+        {place && <p dir="auto">{place}</p>}
+        {hours && <p dir="auto">{hours}</p>}
+      </div>
+      {charges && (
+        <div className={classes.line}>
+          <span>{paidBySentence(language, purse, purseTitle)}</span>
+          <span>{money(price - (offered?.amount ?? 0))}</span>
+        </div>
+      )}
+    </Stack>
+  );
 }
 
 export function StoppedOrder({ order: { id, part } }: { readonly order: MyOrderView }) {

@@ -1,23 +1,26 @@
-// Print room order for one waiting job: the request form, the quote and the order's state.
-import { Anchor, Button, Group, NativeSelect, NumberInput, Stack, Text, Textarea } from "@mantine/core";
+// Print room order for one waiting job: the link to its form, the quote and the order's state.
+import { Anchor, Button, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { useLocation } from "wouter";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import type { MyOrderView } from "#features/print-room/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { apiUrl } from "#shared/api.ts";
+import { useFileLinks } from "#shared/file-links.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
-import { maximumOf, maxLengthOf } from "#shared/limits.ts";
 import { OfferNotice } from "#shared/money/offer-notice.tsx";
-import { apiQuery, refreshMs, useApi } from "#shared/queries.ts";
+import { PriceLines } from "#shared/money/price-lines.tsx";
+import { apiQuery, refreshMs } from "#shared/queries.ts";
 import { isWhollyOffered } from "#words/money/offered-pages.ts";
 import { payerLabel } from "#words/money/purses.ts";
+import { formatDueDay, nameOrderChoices } from "#words/printing/order-ticket.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
+import { StoppedOrder } from "./jobless-orders.tsx";
+import classes from "./order.module.css";
 import { PayAnywayButton } from "./pay-anyway.tsx";
 import { PayerSelect, type Purse } from "./payer-select.tsx";
-import { StoppedOrder } from "./stopped-orders.tsx";
 
 const ordersQuery = apiQuery("GET /api/v1/me/orders", {
   refetchInterval: ({ state }) => state.data?.orders.some(({ refusals }) => refusals?.length) && refreshMs,
@@ -27,101 +30,19 @@ const ordersQuery = apiQuery("GET /api/v1/me/orders", {
 export function PrintRoomLink({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   const { data } = useQuery(ordersQuery);
-  const [isOpen, setOpen] = useState(false);
+  const [, navigate] = useLocation();
   if (!data?.room.open) return null;
-  if (isOpen)
-    return (
-      <OrderForm
-        job={job}
-        papers={data.room.papers}
-        bindings={data.room.bindings}
-        cancel={() => setOpen(false)}
-      />
-    );
   return (
-    <Anchor component="button" type="button" size="sm" mih={32} onClick={() => setOpen(true)}>
+    <Anchor
+      component="button"
+      type="button"
+      size="sm"
+      mih={32}
+      onClick={() => navigate(`/my/order/${job.id}`)}
+    >
       {say("order.to-print-room")}
     </Anchor>
   );
-}
-
-interface OrderFormProps {
-  readonly job: MyJobView;
-  readonly papers: readonly string[];
-  readonly bindings: readonly string[];
-  readonly cancel: () => void;
-}
-
-function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
-  const { say } = useWords();
-  const form = useFields({
-    copies: (job.copies ?? 1) as number | string,
-    paper: "",
-    binding: "",
-    due: "",
-    note: "",
-  });
-  const { copies, paper, binding, due, note } = form.values;
-  const filledFields = Object.fromEntries(
-    Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
-  );
-  const placeOrder = useApiAction("POST /api/v1/me/orders", {
-    body: { job: job.id, copies: Number(copies), ...filledFields },
-  });
-  const refusal = useOrderRefusal(job, Number(copies));
-  const mayAsk = refusal?.code === "rule-approval-needed";
-  return (
-    <Form action={placeOrder} isReady={Number(copies) >= 1 && (!refusal || mayAsk)} gap="xs">
-      <Group grow align="flex-end">
-        <NumberInput
-          label={say("portal.copies")}
-          {...form.getInputProps("copies")}
-          min={1}
-          max={maximumOf("POST /api/v1/me/orders", "copies")}
-          allowDecimal={false}
-        />
-        <TextField type="date" label={say("orders.due")} {...form.bind("due")} />
-      </Group>
-      {papers.length > 0 && (
-        <NativeSelect
-          label={say("orders.paper")}
-          {...form.getInputProps("paper")}
-          data={[{ value: "", label: say("order.paper.usual") }, ...papers]}
-        />
-      )}
-      {bindings.length > 0 && (
-        <NativeSelect
-          label={say("orders.binding")}
-          {...form.getInputProps("binding")}
-          data={[{ value: "", label: say("order.binding.none") }, ...bindings]}
-        />
-      )}
-      <Textarea
-        size="md"
-        label={say("orders.note")}
-        {...form.getInputProps("note")}
-        maxLength={maxLengthOf("POST /api/v1/me/orders", "note")}
-        autosize
-      />
-      {refusal ? <ErrorAlert>{refusal.sentence}</ErrorAlert> : <ProblemNotice error={placeOrder.error} />}
-      <Group>
-        <SubmitButton>{say(mayAsk ? "print-approval.ask" : "order.place")}</SubmitButton>
-        <Button variant="subtle" onClick={cancel}>
-          {say("page.close")}
-        </Button>
-      </Group>
-    </Form>
-  );
-}
-
-/** Asks why an order of so many copies would be refused. */
-function useOrderRefusal({ id, color }: MyJobView, copies: number) {
-  const { data } = useApi("GET /api/v1/me/order-trial", {
-    query: { job: id, copies },
-    dependsOn: color,
-    enabled: copies >= 1,
-  });
-  return data?.refusal;
 }
 
 /** Shows a job's print room order in place of its print button. */
@@ -155,13 +76,15 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
   );
   return (
     <Stack gap="xs">
-      <StatusBadge tone={state === "quoted" ? "needs" : "waiting"}>{say(`order.mine.${state}`)}</StatusBadge>
+      <StatusBadge tone={state === "quoted" ? "waiting" : "held"}>{say(`order.mine.${state}`)}</StatusBadge>
+      <OrderSummary order={order} />
       {answer !== undefined && <Text size="sm">{answer}</Text>}
       {places.every(({ asksSize }) => asksSize) && places[0] && (
         <Text size="sm" fw={600}>
           {places[0].otherwise?.join(" ")}
         </Text>
       )}
+      {words.charges && <Quote order={order} />}
       <OfferNotice job={due} />
       <ProblemNotice error={error} />
       {price !== undefined && <PayAnywayButton error={error} pay={(shown) => mutate({ price, shown })} />}
@@ -186,9 +109,57 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
             : say("order.accept", { amount: words.money(due.price) })}
         </Button>
       )}
-      <Button variant="default" disabled={isPending} onClick={() => mutate({})}>
+      <Button variant="subtle" disabled={isPending} onClick={() => mutate({})}>
         {say("order.cancel")}
       </Button>
     </Stack>
+  );
+}
+
+/** Says what was ordered and for when, with a link to the file that the print room gets. */
+function OrderSummary({ order }: { readonly order: MyOrderView }) {
+  const { say, language } = useWords();
+  const { linkTo, error } = useFileLinks();
+  const { ticket, due, number } = order;
+  const { size, color, paper, finishing } = nameOrderChoices(language, order);
+  const sides = ticket && say(ticket.sides === "one-sided" ? "portal.one-sided" : "portal.two-sided");
+  const numbered = number !== undefined && say("order.number", { number: String(number) });
+  return (
+    <div className={classes.summary}>
+      <p>{[numbered, size, paper, color, sides, finishing].filter(Boolean).join(" · ")}</p>
+      {due && <p>{say("order.for", { day: formatDueDay(language, due) })}</p>}
+      <Anchor inherit {...linkTo(apiUrl("GET /api/v1/me/orders/{order}/file", { order: order.id }))}>
+        {say("order.download")}
+      </Anchor>
+      <ProblemNotice error={error} />
+    </div>
+  );
+}
+
+function Quote({ order: { price, breakdown } }: { readonly order: MyOrderView }) {
+  const { say, money, count } = useWords();
+  if (price === undefined) return null;
+  return (
+    <>
+      {breakdown && (
+        <div className={classes.part}>
+          <PriceLines lines={breakdown.lines} refunded={undefined} />
+          {breakdown.surcharges.map(({ name, count: n, unitPrice, amount }) => (
+            <Text key={`${name} ${n}`} size="sm" className="figures">
+              {say("order.surcharge", {
+                name,
+                count: count(n),
+                price: money(unitPrice),
+                amount: money(amount),
+              })}
+            </Text>
+          ))}
+        </div>
+      )}
+      <div className={`${classes.part} ${classes.line}`}>
+        <span>{say("order.total")}</span>
+        <strong>{money(price)}</strong>
+      </div>
+    </>
   );
 }

@@ -34,7 +34,7 @@ const DeviceOffer = lazySection(
 const CloudFiles = lazySection(() => import("../upload/cloud-files.tsx").then((file) => file.CloudFiles), 0);
 
 const ApprovalsLink = lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsLink), 0);
-const StoppedOrders = lazySection(() => import("./stopped-orders.tsx").then((file) => file.StoppedOrders), 0);
+const JoblessOrders = lazySection(() => import("./jobless-orders.tsx").then((file) => file.JoblessOrders), 0);
 const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => file.SharedJobs), 0);
 
 /** A print's progress changes no record, so the box does not announce it. */
@@ -90,6 +90,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       {(uploads.refused > 0 || uploads.all.some(({ state }) => state.is !== "done")) && <UploadCards />}
       <UnclaimedJobs />
       {!data && <Skeleton h={118} />}
+      {data && <JoblessOrders jobs={data.jobs} />}
       {data && <PrinterChoice jobs={data.jobs} />}
       <JobSearch list={data} pages={pages} />
       {isEmpty && <EmptyJobList me={me} choice={picker} />}
@@ -114,7 +115,6 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       ))}
       <MoreJobs list={data} pages={pages} />
       {data && <DeviceAdvice jobs={data.jobs} />}
-      {data && <StoppedOrders jobs={data.jobs} />}
       <SharedJobs alone={data?.jobs.length === 0} />
       <MyScansSection />
       <CloudFiles />

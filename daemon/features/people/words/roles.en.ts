@@ -52,6 +52,8 @@ export const roles = {
   "roles.technician.hint": "Looks after printers, terminals and the box.",
   "roles.auditor": "Auditor",
   "roles.auditor.hint": "Sees people, documents and accounts, and changes nothing.",
+  "roles.print-room": "Print room",
+  "roles.print-room.hint": "Prints documents, and alone sees the pages and files of orders.",
   "roles.director": "Director",
   "roles.director.hint": "Reads all reports and budgets, and changes nothing.",
   "roles.sites": "Only at these sites",

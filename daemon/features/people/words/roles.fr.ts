@@ -59,6 +59,8 @@ export const roles: Translation<typeof english> = {
   "roles.technician.hint": "S'occupe des imprimantes, des terminaux et du boîtier.",
   "roles.auditor": "Auditeur",
   "roles.auditor.hint": "Voit les personnes, les documents et les comptes, sans rien modifier.",
+  "roles.print-room": "Reprographie",
+  "roles.print-room.hint": "Imprime les documents. Seul rôle à voir les pages et fichiers des commandes.",
   "roles.director": "Direction",
   "roles.director.hint": "Lit tous les rapports et les budgets, sans rien modifier.",
   "roles.sites": "Seulement sur ces sites",

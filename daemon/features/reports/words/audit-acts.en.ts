@@ -113,6 +113,7 @@ export const auditActs = {
   "audit.act.overrun cleared": "{by} cleared the excess pages of {subject}.",
   "audit.act.print room set": "{by} changed the print room's offer.",
   "audit.act.order quoted": "{by} priced a print room order of {subject}.",
+  "audit.act.order downloaded": "{by} downloaded the file of order {detail} of {subject}.",
   "audit.act.order refused": "{by} refused a print room order of {subject}.",
   "audit.act.order printed": "{by} marked an order of {subject} as printed.",
   "audit.act.order collected": "{by} marked an order of {subject} as collected.",

@@ -114,6 +114,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.overrun cleared": "{by} a classé le dépassement de pages de {subject}.",
   "audit.act.print room set": "{by} a modifié l'offre de la reprographie.",
   "audit.act.order quoted": "{by} a chiffré une commande de reprographie de {subject}.",
+  "audit.act.order downloaded": "{by} a téléchargé le fichier de la commande {detail} de {subject}.",
   "audit.act.order refused": "{by} a refusé une commande de reprographie de {subject}.",
   "audit.act.order printed": "{by} a marqué comme imprimée une commande de {subject}.",
   "audit.act.order collected": "{by} a marqué comme retirée une commande de {subject}.",

@@ -164,6 +164,7 @@ const effectReaders: {
   "/q/taxed-credit/": "none",
   "/q/voucher-batch/": "none",
   "/q/print-room": "none",
+  "/q/count/order": "none",
   "/q/scanning": "none",
   "/q/scan-preferences/": "none",
   "/q/order/": "none",

@@ -23,6 +23,7 @@ import type { PrintUse } from "#domain/limits/quota.ts";
 import type { Attribution, CountedUse } from "#domain/limits/quota-usage.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { totalAmount } from "#domain/sum.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -30,6 +31,7 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { buildAttribution, countUnreservedQuotaUse } from "../limits/quota-counts.ts";
 import { bookCharge, type ChargeOptions, type PaidPages } from "../money/charge.ts";
 import { freeHolds } from "../money/holds.ts";
+import { enqueueMail } from "../reports/mail-queue.ts";
 import { notifyUserAlways } from "../reports/notifications.ts";
 
 /** The other states result from the owner's own actions. */
@@ -51,11 +53,18 @@ function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "sto
     state === "printed" ? toPaidByFacts(view, order.attribution?.purse, order.offered) : undefined;
   const partly = state === "refused" && order.charged ? { partly: 1 } : {};
   const facts = { order: state, ...(answer === "" ? {} : { answer }), ...partly, ...paidBy };
-  notifyUserAlways(view, user, "printed", {
-    id: `order ${id} ${state}`,
-    title,
-    facts,
-    ...defined({ amount }),
+  const message = { id: `order ${id} ${state}`, title, facts, ...defined({ amount }) };
+  // An order waits for its owner, who is therefore mailed whatever their preferences.
+  const isMailed = state !== "stopped" && user.email !== undefined && isEveryBoxUpdated(view);
+  notifyUserAlways(view, isMailed ? { ...user, mailed: [] } : user, "printed", message);
+  if (!isMailed) return;
+  const numbered = { ...message, facts: { ...facts, ...defined({ number: order.number }) } };
+  enqueueMail(view, {
+    // A changed quote is mailed again.
+    id: `${user.id} ${message.id} ${order.price ?? ""}`.trim(),
+    kind: "message",
+    user: user.id,
+    message: { ...numbered, event: "printed", notice: "info", at: view.at },
   });
 }
 

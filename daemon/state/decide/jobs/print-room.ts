@@ -6,10 +6,12 @@ import { quoteDocument } from "#domain/jobs/charges/price.ts";
 import { isHeld, type Job, toHeldJob } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
+import { describeOrderTicket } from "#domain/jobs/order-ticket.ts";
 import {
   isOpenOrder,
   isStoppedOrder,
   maxPrintRoomOptions,
+  mayReadOrder,
   noPrintRoom,
   type OrderRequest,
   type PrintRoom,
@@ -29,15 +31,19 @@ import {
   type RefusalCode,
   refuse,
 } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { printRoomFields } from "#state/fields/establishment.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { waitsForActivity } from "#state/money/offered-activities.ts";
 import { checkActivityChosen } from "#state/money/purse-choice.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import { evenPrices, priceOrder } from "#state/prices/order-pricing.ts";
 import { findPricesOfQueue } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import type { AfterRecall } from "../limits/offered-pages.ts";
 import { checkApproved } from "../limits/print-approvals.ts";
 import { checkOrderNotForbidden } from "../limits/rights.ts";
@@ -81,6 +87,8 @@ export interface PrintRoomCommands {
     input: { user: UserId; order: OrderId; state: "printed" | "collected" };
     answer: PrintRoomOrder;
   };
+  /** Records that the print room or the owner fetches an order's file. Nobody gets the file without this. */
+  "log-order-download": { input: { user: UserId; order: OrderId }; answer: Done };
 }
 
 export const printRoomCommands: CommandTable<PrintRoomCommands> = {
@@ -89,6 +97,7 @@ export const printRoomCommands: CommandTable<PrintRoomCommands> = {
   "quote-order": { decide: quoteOrder, ...usualRules.operator("jobs.change") },
   "answer-order": { decide: answerOrder, ...usualRules.person("administrator") },
   "finish-order": { decide: finishOrder, ...usualRules.operator("jobs.change") },
+  "log-order-download": { decide: logOrderDownload, ...usualRules.person("jobs.see"), isNew: true },
 };
 
 type Command<N extends keyof PrintRoomCommands> = CommandOf<PrintRoomCommands, N>;
@@ -97,6 +106,7 @@ function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom
   const before = view.get(keys.printRoom);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { room } = command;
+  if (namesNewField(printRoomFields, room) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   if (Math.max(room.papers.length, room.bindings.length) > maxPrintRoomOptions)
     return badInput("papers", "too-many", { n: maxPrintRoomOptions });
   const after: PrintRoom = { ...before, ...room, version: nextVersion(before) };
@@ -136,6 +146,8 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   view.put(keys.job(job.id), ordered);
   const order: PrintRoomOrder = {
     ...wish,
+    ...(isEveryBoxUpdated(view) &&
+      defined({ number: takeOrderNumber(view), ticket: describeOrderTicket(ordered) })),
     id,
     user,
     job: job.id,
@@ -146,6 +158,26 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   };
   view.put(keys.order(id), order);
   return order;
+}
+
+function takeOrderNumber(view: View): number {
+  const number = (view.get(keys.orderCount) ?? 0) + 1;
+  view.put(keys.orderCount, number);
+  return number;
+}
+
+function logOrderDownload(
+  { user, order: id, by }: Command<"log-order-download">,
+  view: View,
+): Done | Refusal {
+  const order = view.get(keys.order(id));
+  const owner = view.get(keys.user(user));
+  if (order?.user !== user || !owner) return notFound("order", id);
+  if (!isOpenOrder(order)) return notPossible;
+  const reader = findActingUser(view, by);
+  if (!reader || !mayReadOrder(reader, order, owner)) return refuse("account-authorization-failed");
+  appendAuditRow(view, { by }, "order downloaded", owner.login, String(order.number ?? id));
+  return done;
 }
 
 /** The refusals that are not about a machine. For the others, the print room may have one outside Quoin. */

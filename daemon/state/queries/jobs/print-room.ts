@@ -27,6 +27,7 @@ export interface PrintRoomQueries {
   "print-room": { input: object; answer: PrintRoom | undefined };
   /** Print-room orders, newest first. Finished orders are kept for some weeks. */
   orders: { input: { user?: UserId }; answer: readonly PrintRoomOrder[] };
+  order: { input: { order: OrderId }; answer: PrintRoomOrder | undefined };
   /** What quotas would offer of a quoted order, if its owner accepted it now. */
   "order-offer": { input: { order: OrderId; purse?: Purse }; answer: Offer | undefined };
   /** The purses of its owner with which a quoted order would be refused. */
@@ -41,6 +42,10 @@ export const printRoomQueries: QueryTable<PrintRoomQueries> = {
         .filter(({ user }) => query.user === undefined || user === query.user)
         .sort((a, b) => b.at - a.at),
     scope: recordsInScope,
+  },
+  order: {
+    answer: (state, query) => state.get(keys.order(query.order)),
+    scope: { filter: (order, scope) => (scope.includesUser(order?.user) ? order : undefined) },
   },
   "order-refusals": {
     answer: listOrderRefusals,

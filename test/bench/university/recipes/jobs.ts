@@ -208,6 +208,7 @@ export const jobRecipes: Recipes = {
     await openPrintRoom(campus);
     return { body: { job: await sendJob(campus) } };
   },
+  "GET /me/orders/{order}/file": placeOrder,
   "PUT /orders/{order}/quote": quote,
   "PUT /me/orders/{order}": acceptQuote,
   "PUT /orders/{order}/state": async (campus, trial) => ({

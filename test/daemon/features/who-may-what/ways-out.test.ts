@@ -37,7 +37,7 @@ test("a print-room order shows in advance why placing or accepting it would be r
     (await requestApi(endpoint, "GET", `/api/v1/me/order-trial?job=${job}&copies=2`)).json;
   assert.equal((await tryOrder()).refusal.code, "orders-off");
   world.must({ name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } });
-  assert.deepEqual(await tryOrder(), {});
+  assert.deepEqual(Object.keys(await tryOrder()), ["estimate"]);
   assert.equal((await tryOrder(await signInBrowser(it, "ann"))).code, "no-such-thing");
 
   const order: OrderId = (await requestApi(ben, "POST", "/api/v1/me/orders", { body: { job, copies: 2 } }))

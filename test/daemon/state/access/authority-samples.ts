@@ -135,6 +135,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "quote-order": ["an administrator", { ...person, order, price: money(100) }],
   "answer-order": ["the person", { ...person, order }],
   "finish-order": ["an administrator", { ...person, order, state: "printed" }],
+  "log-order-download": ["the person", { ...person, order }],
   "set-unit": ["an administrator", { unit: { kind: "group", name: "staff" } }],
   "remove-unit": ["an administrator", { kind: "group", unit: "staff" }],
   "set-quota": ["an administrator", { quota: { owner, limits: { pages: 10 }, span: "month", zone: "UTC" } }],

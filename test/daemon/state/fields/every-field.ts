@@ -394,7 +394,13 @@ const establishmentSteps: readonly Step[] = [
   [
     "set-print-room",
     {
-      room: { open: true, papers: [{ name: "Card", price: 500 }], bindings: [{ name: "Spiral", price: 0 }] },
+      room: {
+        open: true,
+        papers: [{ name: "Card", price: 500 }],
+        bindings: [{ name: "Spiral", price: 0 }],
+        place: "Room 12",
+        hours: "8 to 5",
+      },
     },
   ],
   ["set-cut-plan", { each: 10_000 }],

@@ -1,0 +1,100 @@
+// Tests who gets the file of an order, what the audit log says of it, and which mails its owner gets.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { keys } from "#state/storage/keys.ts";
+import {
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+
+type Api = Awaited<ReturnType<typeof startFurnishedApi>>;
+const room = { open: true, papers: [], bindings: [{ name: "Spiral", price: 1_000 }] };
+
+async function placeOrder(it: Api, ben: Endpoint, title = "Exam") {
+  await must(it.socket, "PUT /print-room", room);
+  const user = it.box.deps.accounting.query({ name: "user-by-login", login: "ben" })?.id;
+  return must(ben, "POST /me/orders", { job: it.box.hold(title, user).id, copies: 2, binding: "Spiral" });
+}
+
+test("only the print room and the owner get an order's file, while it is open, and each download is audited", async () => {
+  await using it = await startFurnishedApi();
+  const ben = await signInBrowser(it, "ben");
+  const { id, job } = await placeOrder(it, ben, "../Exam.exe");
+  const remi = await signInBrowser(it, "remi", ["print-room"]);
+  const get = (caller: Endpoint, path: string) => requestApi(caller, "GET", `/api/v1/${path}`);
+  const others = [
+    await signInBrowser(it, "odile", ["administrator"]),
+    await signInBrowser(it, "olga", ["operator"]),
+    await signInBrowser(it, "lydia", ["print-room"], { sites: ["lyon"] }),
+    await signInBrowser(it, "ann"),
+    it.web,
+    it.socket,
+  ];
+  for (const caller of others) {
+    for (const path of [`orders/${id}/file`, `orders/${id}/picture`, `me/orders/${id}/file`])
+      assert.match(String((await get(caller, path)).status), /^40[134]$/, path);
+    assert.equal((await get(caller, "orders")).json.orders?.[0]?.file, undefined);
+  }
+  assert.equal((await get(remi, `me/orders/${id}/file`)).status, 404);
+  assert.equal((await must(remi, "GET /orders")).orders[0].file.name, "..-Exam.pdf");
+  assert.equal((await get(remi, `orders/${id}/file`)).text, `document ${job}`);
+  assert.equal((await get(ben, `me/orders/${id}/file`)).text, `document ${job}`);
+  await must(remi, `PUT /orders/${id}/quote`, {});
+  assert.equal((await get(remi, `orders/${id}/file`)).json.code, "order-state");
+  assert.equal((await get(ben, `me/orders/${id}/file`)).json.code, "order-state");
+  const downloads = it.box.world.rows.flatMap((row) =>
+    row.kind === "audit" && row.act === "order downloaded" ? [[row.by.name, row.subject, row.detail]] : [],
+  );
+  assert.deepEqual(downloads, [
+    ["remi", "ben", "1"],
+    ["ben", "ben", "1"],
+  ]);
+});
+
+test("an order keeps its number and ticket, and its owner is mailed each quote, a refusal, and when it is ready", async () => {
+  await using it = await startFurnishedApi();
+  const ben = await signInBrowser(it, "ben");
+  await must(it.socket, "PATCH /users/ben", { email: "ben@school.example" });
+  const [first, second] = [await placeOrder(it, ben), await placeOrder(it, ben, "Poster")];
+  const { estimate } = (await must(it.socket, "GET /orders")).orders[0];
+  const findFirst = async () =>
+    (await must(ben, "GET /me/orders")).orders.find(({ id }: typeof first) => id === first.id);
+  await must(it.socket, `PUT /orders/${first.id}/quote`, { price: estimate });
+  assert.deepEqual((await findFirst()).breakdown.surcharges, [
+    { name: "Spiral", count: 2, unitPrice: 1_000, amount: 2_000 },
+  ]);
+  await must(it.socket, `PUT /orders/${first.id}/quote`, { price: 0 });
+  assert.equal((await findFirst()).breakdown, undefined);
+  await must(ben, `PUT /me/orders/${first.id}`, { price: 0 });
+  await must(it.socket, `PUT /orders/${first.id}/state`, { state: "printed" });
+  await must(it.socket, `PUT /orders/${second.id}/quote`, { answer: "Too large" });
+  assert.deepEqual([(await findFirst()).ticket, first.ticket.sides], [first.ticket, "one-sided"]);
+  const mails = it.box.deps.accounting
+    .query({ name: "mail-orders", ways: ["mail"] })
+    .flatMap((mail) =>
+      mail.kind === "message" ? `${mail.message.facts?.["number"]} ${mail.message.facts?.["order"]}` : [],
+    );
+  assert.deepEqual(mails.toSorted(), ["1 printed", "1 quoted", "1 quoted", "2 refused"]);
+});
+
+test("beside the previous release, an order is stored as before, and the role, place and file wait", async () => {
+  await using it = await startFurnishedApi();
+  const ben = await signInBrowser(it, "ben");
+  const { world } = it.box;
+  world.records.set(keys.meta, { value: { ...world.get(keys.meta), level: 5 }, revision: 1 });
+  const { id } = await placeOrder(it, ben);
+  assert.deepEqual(
+    Object.keys(world.get(keys.order(id)) ?? {}).filter((field) => /number|ticket/.test(field)),
+    [],
+  );
+  assert.equal((await must(ben, "GET /me/orders")).orders[0].ticket.sides, "one-sided");
+  for (const answer of [
+    await ask(it.socket, "PATCH /users/ben", { roles: ["print-room"] }),
+    await ask(it.socket, "PUT /print-room", { ...room, place: "Room 12" }),
+    await ask(ben, `GET /me/orders/${id}/file`),
+  ])
+    assert.equal(answer.json.code, "upgrade-under-way");
+});
