@@ -30,14 +30,15 @@ import {
   type UserSession,
 } from "./job-selection.ts";
 import { reprintKeyOf } from "./list-keys.ts";
-import { payerKey, payerKeyInOptions } from "./payer-choice.ts";
+import { activityKey, payerKey, payerKeyInOptions } from "./payer-choice.ts";
 import { priceAtPrinter } from "./print-order.ts";
 import type { Header, Options, OrderView, RowView, ScreenOf } from "./screen.ts";
 import { readingMs, type TerminalSession } from "./states-and-timeouts.ts";
 import { sanitizeText } from "./text/cell-text.ts";
+import { mayChangeActivity } from "./transitions/activity-transitions.ts";
 import { chosenOptions, listOptionChoices } from "./transitions/finishing-transitions.ts";
 import { confirmsByCard } from "./transitions/job-list-transitions.ts";
-import { payerOfCopies, payerOfRows, sharedPayerOf } from "./transitions/payer-transitions.ts";
+import { payerOfCopies, payerOfRows, sharedPayerOf, toPayerState } from "./transitions/payer-transitions.ts";
 import {
   hasColor,
   hasSeveralPages,
@@ -94,7 +95,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     ...(price && leavesOut && leavesOut.length > 0 ? { leavesOut } : {}),
     ...(offer?.away ? { away: offer.away } : {}),
     ...(ruled.length > 0 ? { ruled } : {}),
-    ...defined({ ruledActivity: priceOf(row)?.ruled?.activity }),
+    ...defined({ activity: row.job.activityLabel, ruledActivity: priceOf(row)?.ruled?.activity }),
     ...(nearest ? { nearest } : {}),
     ...(isSentTwice(row.job) ? { sentTwice: true } : {}),
     ...(isUnverifiedMail(row.job) ? { unverified: true } : {}),
@@ -126,6 +127,11 @@ export function listView(visit: UserSession, header: Header): ScreenOf<"list"> {
   };
 }
 
+function findActivityKeys(visit: UserSession, row: Row): string | undefined {
+  if (!mayChangeActivity(row)) return undefined;
+  return listOptionChoices(row).length > 0 || toPayerState(visit, [row]) ? payerKey + activityKey : payerKey;
+}
+
 export function jobView(
   session: TerminalSession,
   visit: UserSession,
@@ -139,6 +145,7 @@ export function jobView(
   return {
     row: rowView(visit)(row),
     ...payerOfRows(visit, [row], listOptionChoices(row).length > 0 ? payerKey + payerKeyInOptions : payerKey),
+    ...defined({ activityKeys: findActivityKeys(visit, row) }),
     options: {
       copies: ticket.copies,
       otherPrinter: session.printers.length > 1,

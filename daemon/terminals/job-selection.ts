@@ -96,8 +96,11 @@ export interface JobOwner {
   readonly limit?: Money;
 }
 
-/** A job as a terminal lists it. `owner` is set if it is not the user's own. */
-export type ListedJob = Job & { readonly owner?: JobOwner };
+/**
+ * A job as a terminal lists it. `owner` is set if it is not the user's own. `activityLabel` names the activity of an
+ * own job, if the user could choose another.
+ */
+export type ListedJob = Job & { readonly owner?: JobOwner; readonly activityLabel?: string };
 
 export interface Row {
   readonly job: ListedJob;

@@ -33,5 +33,8 @@ export const payerKey = "9";
 /** Where `payerKey` opens a job's print options, this key leads on from there. */
 export const payerKeyInOptions = "5";
 
+/** Where `payerKey` opens a job's print options or its payers, this key leads on to its activities. */
+export const activityKey = "6";
+
 /** As many as fit on the smallest screen. */
 export const payersOnPage = 4;

@@ -109,6 +109,8 @@ export interface RowView {
   readonly away?: AwayBox;
   /** Changes that the site's rules make to the job. */
   readonly ruled?: readonly RuledChange[];
+  /** The label of the activity that the job counts for, if its owner has a choice. */
+  readonly activity?: string;
   /** The activity (an organisational unit) that a print rule charges the job to. */
   readonly ruledActivity?: string;
   /** The nearest printer that could print the job instead; its `here` is set if it is at this terminal. */
@@ -249,6 +251,8 @@ export type Screen =
       readonly row: RowView;
       readonly options: Options;
       readonly payer?: PayerView;
+      /** The keys that print the job for another activity. */
+      readonly activityKeys?: string;
       /** Set if there are further options that do not fit on the screen. */
       readonly more?: true;
       /** The changes after which the job would print, if it is refused or lacks credit. */

@@ -13,6 +13,7 @@
 //                  8 pages per side · 0 more options · # releasing, or secret if locked · * list
 //   basket         4, 5, # and * as in job
 //   payer          after 9 in job or basket, or in list for copies: 1-4 choose who pays · 0 more · * back
+//                  6, or 9 in job if there is no other payer: question, to print for another activity
 //   paying         after # without enough credit, if bank cards pay here; then releasing
 //   copying        from idle by #, a coin or a phone, without an account: 1-3 bank card · * receipt
 //   releasing      result, or first one of the next three

@@ -364,7 +364,17 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   // Most jobs of a life have been refunded or moved before.
   "PUT /jobs/{job}/payer": async (walk, as) => {
     if (walk.chance.is(0.5)) await walk.request("POST /jobs/{job}/release");
-    return printedJob(walk, as);
+    const body = walk.chance.is(0.5)
+      ? { activity: walk.name("activity", 0.9), purse: undefined, login: undefined }
+      : { activity: undefined };
+    return { ...(await printedJob(walk, as)), body };
+  },
+  "POST /jobs/{job}/activity": async (walk, as) => {
+    const { id: job = noJob, login = "nobody" } = await findWaitingJob(walk, as);
+    const activity = walk.name("activity", 0.9);
+    if (walk.chance.is(0.7))
+      await walk.send("PATCH /users/{login}", { params: { login }, body: { activities: [activity] } });
+    return { params: { job }, body: { activity } };
   },
   ...forRoutes(
     "POST /jobs/{job}/stop, POST /me/jobs/{job}/stop, POST /jobs/{job}/rest, POST /me/jobs/{job}/rest",

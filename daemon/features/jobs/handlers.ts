@@ -233,6 +233,17 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       return isRefusal(outcome) ? outcome : buildJobView(context, outcome, language);
     }),
 
+  "POST /api/v1/jobs/{job}/activity": (context, { params, body: { activity }, by, language }) =>
+    withJob(context, params.job, async ({ id, sender: { user } }) => {
+      const { accounting } = context;
+      if (!user || accounting.query({ name: "named-activity", user, named: { activity } }) !== activity)
+        return refuse("purse-not-allowed", {
+          name: accounting.query({ name: "unit-title", kind: "activity", unit: activity }),
+        });
+      const outcome = await accounting.execute({ name: "change-job", by, job: id, activity });
+      return isRefusal(outcome) ? outcome : buildJobView(context, outcome, language);
+    }),
+
   "POST /api/v1/jobs/{job}/queue": (context, { params, body, by, language }) =>
     withJob(context, params.job, async (job) => {
       const queue = body.queue ?? chooseQueue(context, job, body.printer);

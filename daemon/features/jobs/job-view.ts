@@ -80,6 +80,7 @@ export function buildJobView(
     ...(isOwnerOnly(job) ? { confidential: true as const } : {}),
     ...defined({ waitReason: refusal ? undefined : explainWait(context, job, language) }),
     ...countImpressions(job),
+    ...(held ? describeActivityChoice(context, job) : {}),
     ...defined({ rest: toRestView(job), approver: held ? findAwaitedApprover(context, job) : undefined }),
     ...(away ? { away } : {}),
     ...(quote && !isRefusal(quote)
@@ -97,6 +98,17 @@ export function buildJobView(
     ...describeDelay(context, job, language),
     ...(away && isReleased(job) ? { sentence: say(language, "job.away.released", { box: away.box }) } : {}),
   };
+}
+
+function describeActivityChoice(
+  { accounting }: Core,
+  job: Job,
+): Pick<JobView, "chosenActivity" | "hasActivityChoice"> {
+  const { user } = job.sender;
+  const found = user && accounting.query({ name: "chosen-activity", user, named: job });
+  return found
+    ? defined({ chosenActivity: found.chosen, hasActivityChoice: found.hasChoice || undefined })
+    : {};
 }
 
 /** Says that a job's document is gone, if it is. */

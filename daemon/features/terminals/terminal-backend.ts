@@ -162,7 +162,8 @@ export function createTerminalService({
         .filter((job) => rulesOf(job, clock.now()).isAtTerminal)
         .map(({ pin, ...job }) =>
           pin && !isDocumentLost(job) && locks.of({ ...job, pin }) ? { ...job, pin } : job,
-        ),
+        )
+        .map((job) => withActivityLabel(accounting, user, job)),
       ...filterJobsForTerminal(accounting, sharedJobs(user, terminal), terminal)
         .filter((job) => rulesOf(job, clock.now()).isAtTerminal)
         .map((job) => withOwner(accounting, job)),
@@ -315,6 +316,11 @@ function mayReleaseFor(accounting: Accounting, user: UserId, owner: UserId | und
   const person = accounting.query({ name: "user", id: user });
   const isDelegate = delegations.some(({ from, to }) => from === owner && to === user);
   return isDelegate || (person !== undefined && hasPermission(person, "jobs.release"));
+}
+
+function withActivityLabel(accounting: Accounting, user: UserId, job: Job): ListedJob {
+  const { chosen, hasChoice } = accounting.query({ name: "chosen-activity", user, named: job });
+  return chosen && hasChoice ? { ...job, activityLabel: chosen.label } : job;
 }
 
 /** Adds the owner's name and credit to another user's job, because the owner pays for it. Hides its title if they do. */

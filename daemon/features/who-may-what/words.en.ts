@@ -168,6 +168,7 @@ export const limits = {
   "rule.percent": "Share of the price",
   "job.activity.ask": "What is this document for?",
   "job.activity.choose": "Choose or search",
+  "job.activity.label": "Activity",
   "job.activity.no": "No activity",
   "job.activity.none": "Nothing found.",
   "job.agree": "Yes, continue",

@@ -171,6 +171,7 @@ export const limits: Translation<typeof english> = {
   "rule.percent": "Part du prix à payer",
   "job.activity.ask": "Pour quelle activité ?",
   "job.activity.choose": "Choisir ou chercher",
+  "job.activity.label": "Activité",
   "job.activity.no": "Aucune activité",
   "job.activity.none": "Rien trouvé.",
   "job.agree": "Oui, continuer",

@@ -88,6 +88,9 @@ const listedJob = z
       .exactOptional()
       .describe("The box that holds the document is unreachable."),
     ruled: changes.exactOptional().describe("Changes that the print rules make to the job at this printer."),
+    activity: optionalString.describe(
+      "The activity that the document counts for, if its owner has a choice.",
+    ),
     ruledActivity: optionalString.describe(
       "The activity (a project or cost centre) to which a print rule charges the job.",
     ),
@@ -344,6 +347,7 @@ const plainScreens = [
     ...person,
     row: listedJob,
     payer,
+    activityKeys: optionalString.describe("The keys that print the document for another activity."),
     options,
     more: optionalFlag.describe("Further options do not fit on the screen."),
     ways: z.array(way).exactOptional().describe("Changes after which a refused job would print."),

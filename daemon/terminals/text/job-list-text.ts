@@ -24,7 +24,7 @@ import {
 import { wordingOf } from "../walk-up/walk-up-text.ts";
 import { alignLeft, alignRight, cellWidth, textColumns, wrapToCells } from "./cell-text.ts";
 import { summarizeOptions } from "./option-text.ts";
-import { payerLines } from "./payer-text.ts";
+import { activityLines, payerLines } from "./payer-text.ts";
 import { wayTexts } from "./ways-text.ts";
 
 /**
@@ -128,6 +128,7 @@ export function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
         ]
       : []),
     ...payerLines(screen, viewer),
+    ...activityLines(screen, viewer),
     ...(row.checking ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)] : []),
     ...(row.refusal ? ["", ...wrapToCells(problemText(viewer, row.refusal), textColumns)] : []),
     ...outlookTexts(viewer, row).flatMap((line) => ["", ...wrapToCells(line, textColumns)]),

@@ -71,3 +71,23 @@ export function payerPages({ state, payer }: PaidScreen, viewer: Viewer): Page[]
   const lines = payer.pays ? wrapToCells(nameOf(viewer, payer.pays), padColumns) : [""];
   return lines.map((line) => [label.trim(), line]);
 }
+
+/** The line that names a job's activity, after the keys that print it for another. */
+export const activityLines = (
+  { row, activityKeys = " " }: ScreenOf<"job">,
+  { language }: Viewer,
+): string[] =>
+  row.activity === undefined
+    ? []
+    : [
+        alignLeft(
+          `  ${spaced(activityKeys)}  ${say(language, "job.activity.label").padEnd(16)} ${sanitizeText(row.activity)}`,
+          textColumns,
+        ),
+      ];
+
+export const activityPages = ({ row, activityKeys = "" }: ScreenOf<"job">, { language }: Viewer): Page[] =>
+  (row.activity === undefined ? [] : wrapToCells(sanitizeText(row.activity), padColumns)).map((line) => [
+    `${spaced(activityKeys)} ${say(language, "job.activity.label")}`.trim(),
+    line,
+  ]);

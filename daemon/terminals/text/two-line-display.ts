@@ -35,7 +35,7 @@ import {
 import { missingPages, walkUpPages, wordingOf } from "../walk-up/walk-up-text.ts";
 import { padColumns, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
 import { choiceSentences, summarizeOptions } from "./option-text.ts";
-import { newPayerSentences, payerPages, payerQuestionPages } from "./payer-text.ts";
+import { activityPages, newPayerSentences, payerPages, payerQuestionPages } from "./payer-text.ts";
 import { changeText, questionText, saleText } from "./text-screen.ts";
 import {
   amountPage,
@@ -408,6 +408,7 @@ function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
     ...sizeWarningPages([row], viewer),
     rowPage(row, "", viewer),
     ...payerPages(screen, viewer),
+    ...activityPages(screen, viewer),
     ...outlookPages(row, viewer),
     ...(total === undefined
       ? []

@@ -9,9 +9,10 @@ import {
 } from "#domain/jobs/options/option-choices.ts";
 import { type Row, rowOf, withTicket } from "../job-selection.ts";
 import { toListState } from "../list-keys.ts";
-import { payerKeyInOptions } from "../payer-choice.ts";
+import { activityKey, payerKeyInOptions } from "../payer-choice.ts";
 import type { ChoiceEntry } from "../screen.ts";
 import type { StateNamed } from "../states-and-timeouts.ts";
+import { toActivityQuestion } from "./activity-transitions.ts";
 import { toPayerState } from "./payer-transitions.ts";
 import { refreshMoves } from "./refresh-transitions.ts";
 import type { TransitionTable } from "./transition.ts";
@@ -37,6 +38,7 @@ export const optionMoves: TransitionTable<"choices"> = {
       if (key === "back" || key === "enter") return { name: "job", visit, job };
       if (key === "0") return { ...state, page: (page % pages) + 1 };
       if (key === payerKeyInOptions && option === undefined) return toPayerState(visit, [row]) ?? state;
+      if (key === activityKey && option === undefined) return toActivityQuestion(turn, visit, row) ?? state;
       const entry = entries[Number(key) - 1];
       if (entry === undefined) return state;
       if (option === undefined) return { ...state, option: entry.option, page: 1 };

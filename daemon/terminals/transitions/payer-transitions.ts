@@ -5,9 +5,10 @@ import { placeCharges } from "#words/place-usage.ts";
 import { chosenRows, priceOf, type Row, rowOf, type UserSession } from "../job-selection.ts";
 import { toListState, toReviewState } from "../list-keys.ts";
 import { isCopierOpen } from "../open-copier.ts";
-import { type PayerView, payerKey, payersOnPage } from "../payer-choice.ts";
+import { activityKey, type PayerView, payerKey, payersOnPage } from "../payer-choice.ts";
 import type { Header, ScreenOf } from "../screen.ts";
 import { isSignedIn, type State, type StateNamed, type TerminalKey } from "../states-and-timeouts.ts";
+import { toActivityQuestion } from "./activity-transitions.ts";
 import { refreshMoves } from "./refresh-transitions.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
@@ -66,6 +67,9 @@ function handleKey(turn: Transition, state: PayerState, key: TerminalKey): State
   const { visit, jobs, page, waiting } = state;
   if (key === "back") return goBack(state);
   if (waiting !== undefined) return state;
+  const [only, another] = jobs;
+  if (key === activityKey && only && !another)
+    return toActivityQuestion(turn, visit, rowOf(visit, only)) ?? state;
   if (key === "0") return { ...state, page: page + 1 < pagesOf(visit) ? page + 1 : 0 };
   const purse = choicesOf(state)[Number(key) - 1]?.purse;
   if (purse === undefined) return state;

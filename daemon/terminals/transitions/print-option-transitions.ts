@@ -22,6 +22,7 @@ import {
 import { toListState } from "../list-keys.ts";
 import type { StateNamed, TerminalKey } from "../states-and-timeouts.ts";
 import { findWayOfKey } from "../ways-out.ts";
+import { toActivityQuestion } from "./activity-transitions.ts";
 import { listOptionChoices } from "./finishing-transitions.ts";
 import { acceptSelection, toDeletingState, toSecretState } from "./job-list-transitions.ts";
 import { savePayer, toPayerState } from "./payer-transitions.ts";
@@ -54,7 +55,7 @@ export const ticketMoves: TransitionTable<"job" | "copies" | "pages"> = {
       if (key === "9")
         return listOptionChoices(row).length > 0
           ? { name: "choices", visit, job, page: 1 }
-          : (toPayerState(visit, [row]) ?? state);
+          : (toPayerState(visit, [row]) ?? toActivityQuestion(turn, visit, row) ?? state);
       const ticket = cycleOption(row, key);
       return ticket ? { ...state, visit: applyTicket(turn, visit, row, ticket) } : state;
     },

@@ -187,7 +187,7 @@ function questionOf(
   return account === undefined ? { text: "", activities } : { text: "", activities, doubt: { account, why } };
 }
 
-const searchActivities = (
+export const searchActivities = (
   turn: Transition,
   job: ConfirmedJob["job"],
   { search, from, field }: Pick<ActivitySearch, "search" | "from"> & { readonly field?: string | undefined },

@@ -48,6 +48,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/users/acts/preview": "mlctsM",
   "POST /api/v1/jobs/acts": "mlotsJ!",
   "POST /api/v1/jobs/acts/preview": "mlotsJ",
+  "POST /api/v1/jobs/{job}/activity": "mlotsJ",
   "POST /api/v1/jobs/{job}/queue": "mlotsJ",
   "GET /api/v1/tills": "mlcuts",
   "PUT /api/v1/tills/{till}": "mlts",

@@ -102,6 +102,37 @@ async function checkPeriod(site: Site, ledger: readonly Json[], complain: Compla
   }
 }
 
+/** A job stands under one activity in its own row, in the list of that activity and in the report, also after a move. */
+async function checkActivities(site: Site, complain: Complain): Promise<void> {
+  const query = { from: "2000-01-01", to: "2999-12-31" };
+  const { columns, rows } = await site.read("GET /reports/{report}", {
+    params: { report: "activities" },
+    query,
+  });
+  const pagesAt = columns.findIndex(({ key }: Json) => key === "total") - 1;
+  const listJobs = async (filter: object): Promise<Json> =>
+    site.read("GET /jobs", { query: { ended: "true", printed: "true", limit: 1_000, ...filter } });
+  const { jobs, next } = await listJobs({});
+  if (next !== undefined) return;
+  const lines = rows.filter(({ isRest }: Json) => !isRest);
+  const names = new Set<string>([
+    ...lines.map(({ key }: Json) => key),
+    ...jobs.map(({ activity = "" }: Json) => activity),
+  ]);
+  for (const name of names) {
+    const own = jobs.filter(({ activity = "" }: Json) => activity === name);
+    const pages = sumBy(own, ({ service, impressions }: Json) => (service === "scan" ? 0 : impressions));
+    const shown = lines.find(({ key }: Json) => key === name)?.values[pagesAt] ?? 0;
+    createCheck(complain)("an activity's pages", shown, pages, name);
+    createCheck(complain)(
+      "an activity's list of jobs",
+      (await listJobs({ activity: name })).total,
+      own.length,
+      name,
+    );
+  }
+}
+
 export const totals: Demand = {
   async audit(site, complain) {
     // A cut-off box adds its journal to what it shows, and has it in no ledger yet.
@@ -110,5 +141,6 @@ export const totals: Demand = {
     const rows = await readLedger(site);
     await checkBalances(site, rows, complain);
     await checkPeriod(site, rows, complain);
+    await checkActivities(site, complain);
   },
 };

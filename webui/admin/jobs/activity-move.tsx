@@ -11,12 +11,12 @@ import { useApi } from "#shared/queries.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import {
   ActivityPicker,
-  formatActivity,
   type PickedActivity,
   useActivityLabel,
   useHasActivities,
 } from "../parts/inputs/activity-picker.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { unitLabel } from "../parts/unit-kinds.ts";
 
 interface Props {
   readonly job: Pick<JobView, "id" | "title" | "activity" | "impressions">;
@@ -31,7 +31,7 @@ export function MoveJob({ job, close }: Props) {
   const params = { job: job.id };
   const activity = chosen?.name ?? "";
   const name = job.title || say("portal.untitled");
-  const target = chosen ? formatActivity(chosen) : "";
+  const target = chosen ? unitLabel(chosen) : "";
   const move = useApiAction(
     "PUT /api/v1/jobs/{job}/payer",
     { params, body: { activity } },

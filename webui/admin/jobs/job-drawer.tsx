@@ -30,6 +30,7 @@ import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
 import { ActivityMove } from "./activity-move.tsx";
 import { ChargeMove } from "./charge-move.tsx";
 import { useJobAction } from "./job-actions.tsx";
+import { WaitingJobActivity } from "./job-activity.tsx";
 import { ApproveChargeButton } from "./job-approval.tsx";
 import { AssignJobForm, MoveJobForm } from "./job-assign.tsx";
 import { DeleteJobsForm } from "./job-delete.tsx";
@@ -79,7 +80,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
   const { tone, word } = jobStateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const reason = job.sentence ?? explainJobState(words, job);
-  const activity = useActivityLabel(job.activity);
+  const activity = useActivityLabel(job.held ? undefined : job.activity);
   const actor = job.by && nameActor(language, job);
   return (
     <Stack>
@@ -124,7 +125,10 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
           ],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
           [say("admin.job.watermark"), job.watermark],
-          [say("admin.job.activity"), job.activity && activity],
+          [
+            say("admin.job.activity"),
+            job.held ? (job.chosenActivity?.label ?? job.activity) : job.activity && activity,
+          ],
           [say("admin.job.named-activity"), job.namedActivity],
           [say("acts.job.file"), job.title || undefined],
           [say("admin.job.queue"), job.queueTitle ?? job.queue],
@@ -188,6 +192,7 @@ function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readon
               choose={(body) => callApi("POST /api/v1/jobs/{job}/rest", { params: { job: job.id }, body })}
             />
           )}
+          {job.hasActivityChoice && <WaitingJobActivity key={`${job.id} activity`} job={job} />}
           {!job.confidential && (
             <>
               <ReleaseJobForm key={`${job.id} release`} job={job} />

@@ -27,6 +27,13 @@ export const unitUrl = (kind: UnitKind, name: string): string =>
 /** Returns the route that lists the units of a kind. All four have the same input and answer. */
 export const unitsRoute = (kind: UnitKind) => `GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups";
 
+export async function fetchUnits(kind: UnitKind): Promise<UnitView[]> {
+  const pages = await fetchAllPages((after?: string) =>
+    callApi(unitsRoute(kind), { query: { limit: 1000, ...defined({ after }) } }),
+  );
+  return pages.flatMap(({ units }) => units);
+}
+
 /**
  * Query for all organisational units of one kind, for a page that lists them. To show a name, use
  * `useUnitNames`.
@@ -34,12 +41,7 @@ export const unitsRoute = (kind: UnitKind) => `GET /api/v1/${pathSegments[kind]}
 export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
     queryKey: derivedKey(unitsRoute(kind)),
-    queryFn: async () => {
-      const pages = await fetchAllPages((after?: string) =>
-        callApi(unitsRoute(kind), { query: { limit: 1000, ...defined({ after }) } }),
-      );
-      return { units: pages.flatMap(({ units }) => units) };
-    },
+    queryFn: async () => ({ units: await fetchUnits(kind) }),
   });
 
 /** Query for one site, group, department or activity. */
@@ -61,3 +63,8 @@ export const deleteUnit = (kind: UnitKind, name: string) =>
 
 /** Returns the display title of a site, group, department or activity, or its name if it has no title. */
 export const unitTitle = ({ title, name }: Pick<UnitView, "title" | "name">): string => title ?? name;
+
+/** Like {@link unitTitle}, with an activity's code in front, so that a list which is filtered by label finds the code. */
+export function unitLabel({ code, title, name }: Pick<UnitView, "code" | "title" | "name">): string {
+  return code === undefined || code === (title ?? code) ? (title ?? code ?? name) : `${code} · ${title}`;
+}

@@ -8,7 +8,7 @@ import { toSearch } from "#shared/limits.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
 import { foldForSearch } from "#words/index.ts";
 import { usePermissions } from "./permissions.tsx";
-import { type UnitKind, unitsRoute, unitTitle } from "./unit-kinds.ts";
+import { type UnitKind, unitLabel, unitsRoute } from "./unit-kinds.ts";
 
 /**
  * The page loads this many units of a kind at first. It fetches others by name, or by what the user types.
@@ -68,9 +68,9 @@ function useKnownUnits(kind: UnitKind, typed: string) {
 export function useUnitNames(kind: UnitKind, typed = "") {
   const { byName, find } = useKnownUnits(kind, typed);
   const titleCounts = new Map<string, number>();
-  for (const title of byName.values().map(unitTitle))
+  for (const title of byName.values().map(unitLabel))
     titleCounts.set(title, (titleCounts.get(title) ?? 0) + 1);
-  const titleOf = (name: string): string => unitTitle(find(name) ?? { name });
+  const titleOf = (name: string): string => unitLabel(find(name) ?? { name });
   /** Returns a unit's label: its title, or its unique name if another one has the same title. */
   const shownOf = (name: string): string =>
     (titleCounts.get(titleOf(name)) ?? 0) > 1 ? name : titleOf(name);

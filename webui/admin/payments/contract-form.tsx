@@ -2,6 +2,7 @@
 // register with the provider.
 import { Alert, Group, Stack, Text } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import type { PaymentContractView, PaymentProviderView } from "#features/payments/routes/contracts.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
@@ -13,10 +14,10 @@ import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { useApi } from "#shared/queries.ts";
 import { formatAmount, readAmount } from "#words/format.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/inputs/name-input.tsx";
+import { unitsQuery } from "../parts/unit-kinds.ts";
 import { TrialChecks } from "./trial-checks.tsx";
 
 interface Props {
@@ -167,7 +168,7 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
 /** Site picker, hidden if no sites are defined. */
 function SiteSelect({ value, change }: Bound<string>) {
   const { say } = useWords();
-  const { data } = useApi("GET /api/v1/sites");
+  const { data } = useQuery(unitsQuery("site"));
   const sites = data?.units ?? [];
   if (sites.length === 0) return null;
   return (

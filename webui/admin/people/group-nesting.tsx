@@ -27,7 +27,7 @@ interface Move {
 
 /** Returns the change that puts a group into `parent` or takes it out, and keeps its other parents. */
 async function planMove(parent: string, { child, isInside }: Move) {
-  const { units } = await callApi("GET /api/v1/groups", { query: { search: child, limit: 1000 } });
+  const { units } = await callApi("GET /api/v1/groups", { query: { names: child } });
   const { parents = [], version = 0 } = units.find(({ name }) => name === child) ?? {};
   const others = parents.filter((name) => foldForSearch(name) !== foldForSearch(parent));
   return { parents: isInside ? [...others, parent] : others, version };

@@ -1,5 +1,6 @@
 // The options of one document. All values of an option are shown together, so that no key steps through them.
 import {
+  IconBriefcase,
   IconChevronRight,
   IconFileText,
   IconMinus,
@@ -53,6 +54,14 @@ export function JobOptions({
         {options.sides && <Sides options={options} />}
         {!row.owner && <Copies copies={options.copies} type={actOf("1")} />}
         {payer && (payers ? <TwoPayers screen={screen} /> : <Payer screen={screen} />)}
+        {screen.activityKeys && (
+          <Tile
+            act={screen.activityKeys}
+            lead={<IconBriefcase aria-hidden />}
+            label={say("job.activity.label")}
+            note={row.activity ?? ""}
+          />
+        )}
         {pages !== undefined && (
           <Tile
             act={actOf("7")}

@@ -203,6 +203,7 @@ function describeRow(row: ListRow, { say, facts, price, money, printerName, lang
     row.twoSided && say("sides.two-sided-long-edge"),
     offeredPages > 0 && say("offer.part.short", { n: offeredPages }),
     row.paidBy && payerLabel(language, row.paidBy),
+    !row.paidBy?.purse.startsWith("activity:") && row.activity,
     nearest && say("kiosk.cheaper", { price: money(nearest.price), printer: printerName(nearest.printer) }),
   ]
     .filter(Boolean)

@@ -8,6 +8,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { activityLabel } from "#words/money/purses.ts";
 import { JobFields } from "./job-fields.tsx";
@@ -40,7 +41,22 @@ export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   );
 }
 
+/** Shows the activity that a waiting job counts for, and lets its owner choose another. */
+export function JobActivity({ job }: { readonly job: MyJobView }) {
+  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/me/jobs/{job}", (activity: string) => ({
+    params: { job: job.id },
+    body: { activity },
+  }));
+  return (
+    <>
+      <ActivitySelect chosen={job.chosenActivity} choose={mutate} isChoosing={isPending} />
+      <ProblemNotice error={error} />
+    </>
+  );
+}
+
 interface ActivitySelectProps {
+  readonly chosen?: MyJobView["chosenActivity"] | undefined;
   readonly choose: (activity: string) => void;
   readonly isChoosing: boolean;
 }
@@ -49,24 +65,28 @@ interface ActivitySelectProps {
  * Activity picker. The box does the searching, because a site may have thousands; the last one used comes
  * first.
  */
-function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
+function ActivitySelect({ chosen, choose, isChoosing }: ActivitySelectProps) {
   const { say, language } = useWords();
   const [typed, setTyped] = useState("");
-  const [search] = useDebouncedValue(typed, 150);
+  const [search] = useDebouncedValue(typed === chosen?.label ? "" : toSearch(typed), 150);
   const { data } = useApi("GET /api/v1/me/activities", {
     query: search === "" ? {} : { search },
     keepsPrevious: true,
   });
+  const found =
+    data?.activities.map(({ name, code = name, title = code }) => ({
+      value: name,
+      label: title === code ? activityLabel(language, code) : `${code} · ${title}`,
+    })) ?? [];
   return (
     <SelectField
       size="md"
       label={say("job.activity.ask")}
       placeholder={say("job.activity.choose")}
       data={
-        data?.activities.map(({ name, code = name, title = code }) => ({
-          value: name,
-          label: title === code ? activityLabel(language, code) : `${code} · ${title}`,
-        })) ?? []
+        !chosen || found.some(({ value }) => value === chosen.name)
+          ? found
+          : [...found, { value: chosen.name, label: chosen.label }]
       }
       filter={({ options }) => options}
       searchable
@@ -74,7 +94,8 @@ function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
       onSearchChange={setTyped}
       nothingFoundMessage={say("job.activity.none")}
       disabled={isChoosing}
-      value={null}
+      value={chosen?.name}
+      onFocus={(event) => event.currentTarget.select()}
       change={choose}
     />
   );

@@ -5,9 +5,11 @@ import { useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
 import { sanitizeName } from "#shared/names.ts";
 import { useApi } from "#shared/queries.ts";
 import { priceOrOfferedText } from "#words/money/offered-pages.ts";
@@ -93,11 +95,22 @@ interface QuestionProps {
   readonly release: ReturnType<typeof useRelease>;
 }
 
+/** More activities than these get a search, since the box lists only the first of them. */
+const maxUnsearched = 8;
+
 function ActivityQuestion({ job, release }: QuestionProps) {
   const words = useWords();
   const { say, printerName, charges } = words;
-  const activities = useApi("GET /api/v1/me/activities").data?.activities ?? [];
-  const [chosen = activities[0]?.name, choose] = useState<string>();
+  const [typed, setTyped] = useState("");
+  const search = toSearch(typed);
+  const { data } = useApi("GET /api/v1/me/activities", {
+    query: search === "" ? {} : { search },
+    keepsPrevious: true,
+  });
+  const activities = data?.activities ?? [];
+  const isSearched = typed !== "" || (data?.total ?? 0) > maxUnsearched;
+  const [picked, choose] = useState<string>();
+  const chosen = (activities.find(({ name }) => name === picked) ?? activities[0])?.name;
   const place = job.places.find(
     ({ printer, price }) => printer === job.question?.printer && price !== undefined,
   );
@@ -119,7 +132,15 @@ function ActivityQuestion({ job, release }: QuestionProps) {
     <>
       <h1 className={classes.heading}>{say(charges ? "window.activity" : "job.activity.ask")}</h1>
       {job.asked?.doubt && <Hint>{job.asked.doubt}</Hint>}
-      <div role="radiogroup" aria-label={say("job.activity.ask")} className={classes.choices}>
+      {isSearched && (
+        <SearchField size="xs" placeholder={say("job.activity.choose")} value={typed} change={setTyped} />
+      )}
+      <div
+        role="radiogroup"
+        aria-label={say("job.activity.ask")}
+        className={classes.choices}
+        data-searched={isSearched}
+      >
         {activities.map((activity) => (
           <label key={activity.name} className={classes.row}>
             <input

@@ -54,6 +54,7 @@ const PrintQuestions = lazySection(
   () => import("./print-questions.tsx").then((file) => file.PrintQuestions),
   74,
 );
+const JobActivity = lazySection(() => import("./print-questions.tsx").then((file) => file.JobActivity), 74);
 const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => file.JobPayer), 67);
 const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
 const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
@@ -306,8 +307,14 @@ function JobRelease({ job, explained, fixed }: JobReleaseProps) {
   const choice = useJobPrinter(job);
   if (job.rest?.suggested) return null;
   const quoted = choice.place?.price === undefined ? job : choice.place;
+  // Where the activity's own budget pays, the payer says it all.
+  const showsActivity =
+    explained || (job.chosenActivity && quoted.purse !== `activity:${job.chosenActivity.name}`);
   return (
     <>
+      {job.hasActivityChoice && showsActivity && !fixed && !job.lock && !asksActivity(job) && (
+        <JobActivity job={job} />
+      )}
       {job.purses && !fixed && !job.lock && !asksActivity(job) && (
         <JobPayer job={job} value={quoted.price === undefined ? undefined : (quoted.purse ?? "credit")} />
       )}

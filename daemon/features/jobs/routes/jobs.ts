@@ -74,6 +74,14 @@ export const jobView = z
       .exactOptional()
       .describe("The budget that pays or paid, or the establishment. Absent if it is the owner's credit."),
     activity: z.string().exactOptional().describe("Account or project named by the client."),
+    chosenActivity: z
+      .object({ name: z.string(), label: z.string() })
+      .exactOptional()
+      .describe("For a held job: the activity that it will count for, unless a print rule names another."),
+    hasActivityChoice: z
+      .literal(true)
+      .exactOptional()
+      .describe("The owner of a held job has several activities to choose from."),
     namedActivity: z
       .string()
       .exactOptional()
@@ -477,6 +485,17 @@ export const jobRoutes = defineRoutes("jobs", {
     ...usualSafeguards,
     params,
     body: z.strictObject({ login: typedLogin, reason: text }),
+    answer: jobView,
+  },
+  "POST /api/v1/jobs/{job}/activity": {
+    summary: {
+      en: "Choose the activity of a held job, among those of its owner",
+      fr: "Choisir l'activité d'une impression en attente, parmi celles de son propriétaire",
+    },
+    permission: "jobs.change",
+    ...usualSafeguards,
+    params,
+    body: z.strictObject({ activity: text }),
     answer: jobView,
   },
   "POST /api/v1/jobs/{job}/queue": {

@@ -13,6 +13,7 @@ export const acts = {
   "acts.job.delete": "Delete {title}",
   "acts.jobs.delete.reason": "Reason",
   "acts.jobs.delete.hint": "The owner will read it.",
+  "acts.job.other-activity": "Change the activity",
   "acts.job.other-printer": "Move to another printer",
   "acts.job.printer.hint": "The price may change.",
   "acts.job.move.printer": "Move to {printer}",

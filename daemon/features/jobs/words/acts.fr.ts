@@ -29,6 +29,7 @@ export const acts: Translation<typeof english> = {
   "acts.job.delete": "Supprimer {title}",
   "acts.jobs.delete.reason": "Motif",
   "acts.jobs.delete.hint": "Le propriétaire le lira.",
+  "acts.job.other-activity": "Changer d'activité",
   "acts.job.other-printer": "Réallouer à une autre imprimante",
   "acts.job.printer.hint": "Le prix peut changer.",
   "acts.job.move.printer": "Réallouer à {printer}",

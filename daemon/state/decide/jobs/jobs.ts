@@ -20,7 +20,7 @@ import {
 import { checkJobFieldValues, type JobFieldValues, withJobFieldValues } from "#domain/jobs/job-field.ts";
 import { phaseOf, rulesOf } from "#domain/jobs/job-phase.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
-import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { budgetOwnerOf, isSameBudget, type Purse } from "#domain/limits/purse.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import { displayName } from "#domain/printers/printing.ts";
@@ -256,7 +256,11 @@ function changeAccount(view: View, job: Job, { activity, purse }: Command<"chang
   const owner = activity === undefined ? undefined : ownerOfJob(view, job);
   const outside = owner && findPurseOutsideActivities(view, owner);
   if (outside && activity === noActivity) return { purse: purse || outside };
-  const kept = job.purse === outside ? undefined : job.purse;
+  // The budget of the former activity would keep the job under that one.
+  const budget = activity === undefined ? undefined : budgetOwnerOf(job.purse);
+  const isOfFormer =
+    budget?.kind === "activity" && !isSameBudget(budget, { kind: "activity", name: activity ?? "" });
+  const kept = job.purse === outside || isOfFormer ? undefined : job.purse;
   return { activity: activity ?? job.activity, purse: (purse ?? kept) || undefined };
 }
 

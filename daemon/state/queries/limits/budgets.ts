@@ -22,6 +22,8 @@ import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { type Account, spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { money, zero } from "#domain/money/money.ts";
+import { labelActivity } from "#domain/people/activity.ts";
+import { hasActivityChoice } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
@@ -36,7 +38,7 @@ import {
   unitOfBudget,
 } from "#state/money/budgets.ts";
 import { findPayerUnder } from "#state/money/moved-payer.ts";
-import { hasEveryActivity, waitsForActivity } from "#state/money/offered-activities.ts";
+import { activitiesOf, hasEveryActivity, waitsForActivity } from "#state/money/offered-activities.ts";
 import { listOpenBudgets, type OpenBudgets } from "#state/money/open-budgets.ts";
 import {
   activityOfChoice,
@@ -68,6 +70,14 @@ export interface BudgetQueries {
   "accounts-labeled": { input: { label: string }; answer: readonly BudgetOwner[] };
   /** The activity that a job of this user counts for, before any rule. */
   "named-activity": { input: { user: UserId; named: NamedAccount }; answer: string | undefined };
+  /** That activity as it is shown, and whether the user has another to choose. */
+  "chosen-activity": {
+    input: { user: UserId; named: NamedAccount };
+    answer: {
+      readonly chosen?: { readonly name: string; readonly label: string };
+      readonly hasChoice: boolean;
+    };
+  };
   /** The question of which activity such a job is for, while the user has to be asked. */
   "activity-asked": {
     input: { user: UserId; named: NamedAccount };
@@ -120,6 +130,20 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
       return user && activityOfChoice(state, user, named);
     },
     scope: ifUserInScope(undefined),
+  },
+  "chosen-activity": {
+    answer: (state, { user: id, named }) => {
+      const user = state.get(keys.user(id));
+      if (!user) return { hasChoice: false };
+      const name = activityOfChoice(state, user, named);
+      const hasChoice = hasActivityChoice(activitiesOf(state, user));
+      if (name === undefined) return { hasChoice };
+      return {
+        chosen: { name, label: labelActivity(state.get(keys.unit("activity", name)) ?? { name }) },
+        hasChoice,
+      };
+    },
+    scope: ifUserInScope({ hasChoice: false }),
   },
   "activity-asked": {
     answer: (state, { user: id, named }) => {

@@ -6,6 +6,7 @@ import { ownComputer } from "../campus.ts";
 import { listRules } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";
 import {
+  activityOf,
   administrator,
   busiest,
   cardOf,
@@ -187,6 +188,10 @@ export const jobRecipes: Recipes = {
   "POST /me/jobs/{job}/rest": stuckJobToFinish,
   "GET /printers/{printer}/rerouting": reroutingPlan,
   "POST /printers/{printer}/rerouting": rerouting,
+  "POST /jobs/{job}/activity": async (campus, trial) => ({
+    ...(await newJob(campus, trial)),
+    body: { activity: activityOf(0) },
+  }),
   "POST /jobs/{job}/queue": async (campus, trial) => ({
     ...(await newJob(campus, trial)),
     body: { queue: `${queue}-${campus.size.printersOfQueue}` },

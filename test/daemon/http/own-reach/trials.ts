@@ -172,6 +172,7 @@ const jobTrials: Trials = {
   "POST /jobs/{job}/release": (side) => ({ ...ofNewJob(side), body: { printer: side.printer } }),
   "POST /jobs/{job}/assignment": (side) => ({ ...ofNewJob(side), body: { login: side.colleague, reason } }),
   "POST /jobs/{job}/queue": send({ queue: "main" }),
+  "POST /jobs/{job}/activity": send({ activity: "choir" }),
   "POST /jobs/{job}/keep": plain,
   "DELETE /jobs/{job}": ofNewJob,
   "PUT /jobs/{job}/payer": (side) => ({

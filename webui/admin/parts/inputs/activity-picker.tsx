@@ -10,6 +10,7 @@ import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { usePermissions } from "../permissions.tsx";
+import { unitLabel } from "../unit-kinds.ts";
 import classes from "./activity-picker.module.css";
 
 const maxListed = 6;
@@ -18,10 +19,6 @@ const maxListed = 6;
 export type PickedActivity = Pick<UnitView, "name" | "title" | "code" | "client"> & {
   readonly closed?: boolean;
 };
-
-/** Returns an activity's code and title, or whichever of them says it all. */
-export const formatActivity = ({ name, title, code }: PickedActivity): string =>
-  code === undefined || code === (title ?? code) ? (title ?? code ?? name) : `${code} ${title}`;
 
 /** Says whether the site has activities that the reader may choose from. */
 export function useHasActivities(): boolean {
@@ -34,7 +31,7 @@ export function useActivityLabel(name: string | undefined): string {
   const { say } = useWords();
   const enabled = usePermissions()("people.see") && Boolean(name);
   const { data } = useApi("GET /api/v1/activities", { query: { names: name ?? "" }, enabled });
-  return name ? formatActivity(data?.units[0] ?? { name }) : say("report.without.activity");
+  return name ? unitLabel(data?.units[0] ?? { name }) : say("report.without.activity");
 }
 
 interface Props {
@@ -101,7 +98,7 @@ function ActivityLine({ activity, search }: { readonly activity: PickedActivity;
     <Group component="span" gap={8} justify="space-between" className="wraps">
       <span>
         <Highlight span size="sm" {...marked}>
-          {formatActivity(activity)}
+          {unitLabel(activity)}
         </Highlight>
         {activity.closed && (
           <Text span size="sm" c="dimmed" ml={8}>
