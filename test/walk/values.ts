@@ -20,7 +20,7 @@ const kindsByField: readonly (readonly [RegExp, Kind])[] = [
   [/^(login|logins|user|manager|into|person|about)$/, "user"],
   [/^(printers?|successor|instead|waitsFor|device)$/, "printer"],
   [/^queues?$/, "queue"],
-  [/^(groups?|parents|whenClosed)$/, "group"],
+  [/^(groups?|parents|whenClosed|activityGroups)$/, "group"],
   [/^departments?$/, "department"],
   [/^(activity|activities)$/, "activity"],
   [/^sites?$/, "site"],

@@ -103,7 +103,7 @@ function planChange(unit: Unit, listed: UnitPart): Pick<AccountStep, "fields" | 
   );
   if (changed.length === 0) return {};
   const after: UnitPart = Object.fromEntries(changed);
-  const before: UnitPart = Object.fromEntries(changed.map(([field]) => [field, stored[field]]));
+  const before = Object.fromEntries(changed.map(([field]) => [field, stored[field]])) as UnitPart;
   return { fields: after, change: { before, after } };
 }
 

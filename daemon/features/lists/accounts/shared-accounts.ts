@@ -147,8 +147,11 @@ export function* parseAccountList(
   const fieldOf = (head: string): AccountField | undefined =>
     findFieldOf(headersByField, normalizeAmountHeader(head, currency));
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  const headAt = findHeaderRow(rows, fieldOf, isAmount);
-  const heads = rows[headAt]?.cells.map(fieldOf);
+  // "N" and "No" are also answers, in a list without headers.
+  const headAt = findHeaderRow(rows, (head) => (/^no?$/i.test(head) ? undefined : fieldOf(head)), isAmount);
+  const heads = rows[headAt]?.cells.map((head, i) =>
+    countsRows(head, () => cellsInColumn(rows.slice(headAt + 1), i)) ? undefined : fieldOf(head),
+  );
   const fields = (
     chosen ??
     (heads && withCodeOfTwoNames(heads, rows.slice(headAt + 1))) ??
@@ -176,6 +179,11 @@ export function* parseAccountList(
   );
   return { table, accounts, refused, amounts, ...defined({ codes }) };
 }
+
+/** A column "No." that runs 1, 2, 3 holds no codes: next week its numbers stand for other rows. */
+const countsRows = (head: string, readCells: () => readonly string[]): boolean =>
+  /^(n|no|num|numero|number)$/.test(normalizeHeader(head)) &&
+  readCells().every((cell, i) => cell === String(i + 1));
 
 /** Whether a column has another code in every row, such as 2421 or P-12. */
 function holdsCodes(cells: readonly string[]): boolean {

@@ -170,6 +170,21 @@ export function checkStillAllowed(
   return choosePrintCheck(queue, job)(view, print, job);
 }
 
+/**
+ * Even a tracked queue waits, rather than charge somebody's credit in place of the account that they typed, or drop
+ * the code of an activity where those are offered.
+ */
+function checkTrackedAccount(
+  view: TimedReader,
+  { payer, choice, quote }: PricedPages,
+  job: Job,
+): ReleaseRefusal | undefined {
+  const isFromCredit = choice?.purse === "credit" && quote.total > 0;
+  return payer && (isFromCredit || isOfferedActivities(view, payer))
+    ? checkNamedAccount(view, payer, job)
+    : undefined;
+}
+
 /** Checks and prices the release of a job at one printer, without writing anything. */
 export function priceRelease(
   view: TimedReader,
@@ -243,11 +258,7 @@ export function priceRelease(
     shortfall: isOrder || isLenient ? "record" : "refuse",
   });
   if (isRefusal(pages)) return pages;
-  // Even a tracked queue waits, rather than charge somebody's credit in place of the account that they typed, or
-  // drop the code of an activity where those are offered.
-  const isFromCredit = pages.choice?.purse === "credit" && pages.quote.total > 0;
-  const waits = payer && isLenient && !isOrder && (isFromCredit || isOfferedActivities(view, payer));
-  const doubt = waits && checkNamedAccount(view, payer, job);
+  const doubt = isLenient && !isOrder && checkTrackedAccount(view, pages, job);
   if (doubt) return doubt;
   return {
     ...pages,

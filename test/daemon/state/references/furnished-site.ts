@@ -115,6 +115,7 @@ export function furnishSite(choose: Choose): World {
     name: "set-establishment",
     by,
     calendar: { change: { hours, whenClosed: some("group") }, counted: [] },
+    description: { activityGroups: some("group") },
   });
 
   for (const kind of ["group", "department", "activity"] as const)

@@ -384,3 +384,16 @@ test("projects that came as accounts with sub-accounts keep their names through 
     "Office / Costs|closed",
   ]);
 });
+
+test("neither the answer N nor a column that counts the rows is taken for codes", () => {
+  const read = (...rows: string[][]) =>
+    finishAtOnce(
+      parseAccountList(
+        rows.map((cells, i) => ({ row: i + 1, cells })),
+        "EUR",
+      ),
+    ).accounts.map(({ key, code }) => [key, code]);
+  assert.deepEqual(read(["Chess", "", "N", "", "", "N"]), [["Chess", undefined]]);
+  assert.deepEqual(read(["N°", "Nom"], ["1", "Chess"]), [["Chess", undefined]]);
+  assert.deepEqual(read(["N°", "Nom"], ["24", "Chess"]), [["24", "24"]]);
+});
