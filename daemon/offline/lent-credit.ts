@@ -5,7 +5,7 @@ import { type AccountId, userAccount } from "#domain/ids.ts";
 import { isRefusal, lacksMoney } from "#domain/refusal.ts";
 import { type Command, offlineRuleOf } from "#state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
-import { recallAllAllowances, recallAllowances } from "./recalls.ts";
+import { recallAllAllowances, recallAllowances, type Shortfall, sendWithRecalls } from "./recalls.ts";
 import type { ReservingParts } from "./reserving-parts.ts";
 
 /**
@@ -57,20 +57,18 @@ async function proposeWithCredit(
       await returnOwnAllowance(parts, account);
       await recallAllAllowances(parts, account);
     }
-  let answer = await parts.online(command, sessionToken);
-  let shortfall = findRecallableShortfall(answer);
-  if (shortfall && (await returnOwnAllowance(parts, shortfall.account))) {
-    answer = await parts.online(command, sessionToken);
-    shortfall = findRecallableShortfall(answer);
-  }
-  return shortfall && (await recallAllowances(parts, shortfall.account, shortfall.missing))
-    ? parts.online(command, sessionToken)
-    : answer;
+  const sendWithOwnCredit = (): Promise<ProposalAnswer> =>
+    sendWithRecalls(
+      () => parts.online(command, sessionToken),
+      findRecallableShortfall,
+      ({ account }) => returnOwnAllowance(parts, account),
+    );
+  return sendWithRecalls(sendWithOwnCredit, findRecallableShortfall, ({ account, missing }) =>
+    recallAllowances(parts, account, missing),
+  );
 }
 
-function findRecallableShortfall({
-  outcome,
-}: ProposalAnswer): { readonly account: AccountId; readonly missing: number } | undefined {
+function findRecallableShortfall({ outcome }: ProposalAnswer): Shortfall | undefined {
   if (!lacksMoney(outcome)) return undefined;
   const { account, lent, missing = 0, toRecall = missing } = outcome.with;
   return account && lent !== undefined ? { account, missing: toRecall } : undefined;

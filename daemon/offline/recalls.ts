@@ -6,7 +6,7 @@ import type { AccountId, BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { Clock } from "#runtime/clock.ts";
-import type { Copy, Online } from "./cluster-interface.ts";
+import type { Copy, Online, ProposalAnswer } from "./cluster-interface.ts";
 
 export interface RecallParts {
   readonly box: BoxId;
@@ -21,6 +21,30 @@ const prefix = "/q/allowance/";
  * user is waiting at a terminal and those boxes might be cut off.
  */
 const recallTimeoutMs = 2_000;
+
+/** What an account lacks for a command, and might get back from boxes. */
+export interface Shortfall {
+  readonly account: AccountId;
+  readonly missing: number;
+}
+
+/**
+ * Sends a command again for as long as its refusal names a shortfall that `recall` makes up. A refusal names one
+ * account, but a print can need a budget and several quotas. Each account is recalled once.
+ */
+export async function sendWithRecalls(
+  send: () => Promise<ProposalAnswer>,
+  findShortfall: (answer: ProposalAnswer) => Shortfall | undefined,
+  recall: (shortfall: Shortfall) => Promise<boolean>,
+): Promise<ProposalAnswer> {
+  const recalled = new Set<AccountId>();
+  for (;;) {
+    const answer = await send();
+    const shortfall = findShortfall(answer);
+    if (!shortfall || recalled.has(shortfall.account) || !(await recall(shortfall))) return answer;
+    recalled.add(shortfall.account);
+  }
+}
 
 /**
  * Asks the other boxes to give back the credit of this account that is set aside for them. Resolves to

@@ -10,11 +10,11 @@ import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
 import { sendWithOfferedPages } from "./lent-credit.ts";
-import { recallAllowances } from "./recalls.ts";
+import { recallAllowances, type Shortfall, sendWithRecalls } from "./recalls.ts";
 import type { ReservingParts } from "./reserving-parts.ts";
 
 /**
- * Has the cluster reserve credit for printing a job. Retries once in two cases: after getting back credit
+ * Has the cluster reserve credit for printing a job. Retries in two cases: after getting back credit
  * that was set aside for other boxes, or if the request carried an outdated number for the print attempt.
  */
 export const reserveInCluster = (
@@ -33,23 +33,29 @@ async function reserveWithCredit(
     await parts.online({ name: "drain", by: { kind: "box", name: parts.box }, box: parts.box, entries: [] });
     await parts.fetch(accountToRefill);
   }
-  const request = { ...command, ...nextAttempt(parts, command.job) };
-  const answer = await parts.online(request);
-  const { outcome } = answer;
-  if (!isRefusal(outcome)) return answer;
-  const retry = (): Promise<ProposalAnswer> =>
-    parts.online({ ...command, ...nextAttempt(parts, command.job) });
-  // A job that prints by itself recalls money, but no quota.
-  const mayRecall = command.by.kind !== "box" || lacksMoney(outcome);
-  if (lacksCredit(outcome) && outcome.with.account && mayRecall)
-    return (await recallAllowances(parts, outcome.with.account, outcome.with.missing ?? 0))
-      ? retry()
-      : answer;
+  let sent: number | undefined;
+  const send = (): Promise<ProposalAnswer> => {
+    const next = nextAttempt(parts, command.job);
+    sent = next.attempt;
+    return parts.online({ ...command, ...next });
+  };
+  const answer = await sendWithRecalls(
+    send,
+    ({ outcome }) => (isRefusal(outcome) ? findShortfall(command, outcome) : undefined),
+    ({ account, missing }) => recallAllowances(parts, account, missing),
+  );
   // Retry if another box has tried to print the job since this box read it, which made the request's attempt
   // number out of date.
   const isStale =
-    outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== request.attempt;
-  return isStale ? retry() : answer;
+    isRefusedAs(answer.outcome, "job-not-possible") && nextAttempt(parts, command.job).attempt !== sent;
+  return isStale ? send() : answer;
+}
+
+function findShortfall({ by }: Command<"reserve">, refusal: Refusal): Shortfall | undefined {
+  // A job that prints by itself recalls money, but no quota.
+  const mayRecall = by.kind !== "box" || lacksMoney(refusal);
+  if (!lacksCredit(refusal) || !refusal.with.account || !mayRecall) return undefined;
+  return { account: refusal.with.account, missing: refusal.with.missing ?? 0 };
 }
 
 function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt?: number } {
