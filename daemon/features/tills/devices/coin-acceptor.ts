@@ -28,6 +28,7 @@ export interface CashPointParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly mayTakeMoney: () => Promise<boolean>;
   /** Called before a coin is credited, because the visit of an expected visitor begins with their first coin. */
   readonly beforeCredit?: (user: UserId) => Promise<unknown>;
+  readonly cutOff?: Pick<Core["cutOff"], "since">;
 }
 
 /** The coin slot as used by one signed-in user. */
@@ -284,18 +285,20 @@ export class CashPoint {
       this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
     const inDoubt = new Set<number>();
     const isNext = (movement: CashMovement): boolean =>
-      movement.kind !== "back" ||
-      (movement.orders.every(isHopperConnected) &&
-        !this.#activePayOuts.has(movement.n) &&
-        !inDoubt.has(movement.n));
+      !inDoubt.has(movement.n) &&
+      (movement.kind !== "back" ||
+        (movement.orders.every(isHopperConnected) && !this.#activePayOuts.has(movement.n)));
     for (
       let next = file.record.waiting.find(isNext);
       next && !this.#closed;
       next = file.record.waiting.find(isNext)
     ) {
-      if (next.kind !== "back") await this.#bookOne(next);
-      else if ((await payOutCoins(this.#payOutParts(), next, false)) === undefined) inDoubt.add(next.n);
-      if (!inDoubt.has(next.n)) await this.#removeMovement(next);
+      const isBooked =
+        next.kind === "back"
+          ? (await payOutCoins(this.#payOutParts(), next, false)) !== undefined
+          : await this.#bookOne(next);
+      if (isBooked) await this.#removeMovement(next);
+      else inDoubt.add(next.n);
     }
     if (file.record.waiting.length > 0) this.#bookLater();
   }
@@ -307,8 +310,9 @@ export class CashPoint {
     }));
   }
 
-  async #bookOne({ n, at, ...movement }: Exclude<CashMovement, { kind: "back" }>): Promise<void> {
-    const { accounting, till, title, log, file } = this.#parts;
+  /** Credits a coin, or else lists it as unclaimed. Returns false if that has to wait for the cluster. */
+  async #bookOne({ n, at, ...movement }: Exclude<CashMovement, { kind: "back" }>): Promise<boolean> {
+    const { accounting, till, title, log, file, cutOff } = this.#parts;
     const id = `coin.${file.record.id}.${n}` as CommandId;
     if (movement.kind === "paid") {
       const { user, amount } = movement;
@@ -322,7 +326,9 @@ export class CashPoint {
         reason: title,
         till: { name: till, form: "cash" },
       });
-      if (!isRefusal(paid)) return;
+      if (!isRefusal(paid)) return true;
+      // The cluster may have begun the visit and credited the coin just before the link failed.
+      if (paid.refused === "no-such-thing" && cutOff?.since() !== undefined) return false;
       log.warn("a coin could not be credited", { refused: paid.refused, till });
     }
     const unclaimed = {
@@ -337,6 +343,7 @@ export class CashPoint {
       unclaimed,
     });
     if (isRefusal(outcome)) throw new Error(`money without an owner cannot be listed: ${outcome.refused}`);
+    return true;
   }
 
   #payOutParts(): CoinPayOutParts {

@@ -31,7 +31,7 @@ interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "cl
   readonly secrets: Pick<Secrets, "mac" | "cardIndex">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   /** A box that is shut out, or whose ledger is damaged, keeps its coin slots and card terminals closed. */
-  readonly cutOff?: Pick<CutOff, "shutOut">;
+  readonly cutOff?: Pick<CutOff, "shutOut" | "since">;
   readonly books?: Pick<Core["books"], "verification">;
   /**
    * Returns the name shown on account statements for a terminal's till, vending machine or card dispenser.

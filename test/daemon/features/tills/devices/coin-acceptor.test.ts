@@ -72,6 +72,35 @@ test("change that was debited as the link failed is credited again after the cut
   assert.deepEqual([hall.credit, hall.disk.waiting], [220, []]);
 });
 
+test("a coin for an account that a cut-off box does not know yet waits, and is not listed as unclaimed", async () => {
+  const hall = new PaymentTerminal();
+  const parts = hall.restart();
+  let cutSince: number | undefined;
+  let isFirst = true;
+  const execute: Accounting["execute"] = async (command) => {
+    assert.notEqual(command.name, "report-unclaimed");
+    if (command.name !== "top-up") return parts.accounting.execute(command);
+    if (isFirst) await parts.accounting.execute(command);
+    if (isFirst) cutSince = 1;
+    isFirst = false;
+    return cutSince
+      ? refuse("no-such-thing", { kind: "user", name: user })
+      : parts.accounting.execute(command);
+  };
+  const accounting: typeof parts.accounting = { query: (query) => parts.accounting.query(query), execute };
+  const cutOff = { since: () => cutSince };
+  const point = new CashPoint({ ...parts, accounting, cutOff, box: hall.box.deps.box });
+  point.reports.ready({ admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers: [] });
+  point.expect(user);
+  await hall.pass(50);
+  await point.reports.taken({ position: {}, amounts: [200] });
+  await hall.pass(6_000);
+  assert.equal(hall.disk.waiting.length, 1);
+  cutSince = undefined;
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, hall.disk.waiting], [200, []]);
+});
+
 test("a hopper whose pay-out waits to be settled gives no other change, which would count as that pay-out's", async () => {
   const hall = new PaymentTerminal();
   const parts = hall.restart();
