@@ -11,7 +11,7 @@ import { readLedger } from "./totals.ts";
 /** At the main box these would be another screen, visitor or machine, and so another request. */
 const localCallers = ["kiosk", "visitor", "owner"];
 /** What these name stands at one box. So does a simulated printer, which may have stopped at one box only. */
-const localThings = /\/(terminals|tills|report-files)\/|\/rerouting$/;
+const localThings = /\/(terminals|tills|report-files)\/|\/rerouting$|\/copiers\/.*\/codes$/;
 const maxLooks = 50;
 
 async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
@@ -26,7 +26,7 @@ async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
 export const anyBox: Demand = {
   watch: (site, action, complain) => async (answer) => {
     if (site.place === "alone" || !isRequest(action) || isDone(answer)) return;
-    const { as, route } = action;
+    const { as, route, params } = action;
     const { code, detail } = answer.json;
     if (site.isCut) {
       if (!detail || code === "store-ambiguous")
@@ -37,6 +37,12 @@ export const anyBox: Demand = {
     // The main boxes limit the money that a box which may be stolen takes in a day.
     if (isListed || code === "box-takes-no-more") return;
     if (code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
+    // A job whose deletion can still be undone is refused everywhere, but not for the same reason first.
+    if (
+      code === "job-not-found" &&
+      site.box.scan("/q/job/").some(({ id, leaving }) => leaving && id === params?.job)
+    )
+      return;
     const atMain = await site.insist(action, site.mainCallers);
     const isAlike = (here: Json): boolean => here.code === atMain.json.code;
     // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.

@@ -15,7 +15,7 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   // Joining a group brings its free credit at once. After a rename, the old login is kept in `logins`.
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
-  "PUT /establishment": { kind: /tabs/, region: /paper/ },
+  "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
   "PATCH /budgets/{kind}/{name}": { refill: /balance/, lastDay: /refill/ },

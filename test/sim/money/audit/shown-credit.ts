@@ -1,6 +1,7 @@
 // Checks that the credit on a screen is one that the account had during that session: its balance, less what was
 // reserved. A box may add what it has decided alone, and free credit that is due, before the cluster books them.
 import type { UserId } from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
 import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
 import { dateOf } from "./calendar.ts";
 import {
@@ -71,6 +72,8 @@ export class ShownCreditCheck implements Check {
   readonly #sentAt = new Map<string, number>();
   readonly #grants: GrantChange[] = [];
   readonly #holds = new Map<string, ReservationAnswer["holds"]>();
+  /** What a cut-off box has charged for each reservation. The cluster may book less, as for a finished order. */
+  readonly #chargedAlone = new Map<string, { box: string; from: number; charged: number }>();
   #readings: Reading[] = [];
   #early: EarlyChange[] = [];
   readonly #records: Records;
@@ -124,6 +127,8 @@ export class ShownCreditCheck implements Check {
     if (refusalOf(outcome)) return;
     if (command.name === "reserve")
       this.#holds.set((outcome as ReservationAnswer).id, (outcome as ReservationAnswer).holds);
+    if (isCutOff && command.name === "settle")
+      this.#chargedAlone.set(command.reservation, { box, from, charged: (outcome as Settlement).charged });
     const isEnd = command.name === "settle" || command.name === "void";
     if (!isCutOff || !(isEnd || command.name === "reserve")) return;
     for (const { account, amount } of this.#holds.get(
@@ -142,6 +147,12 @@ export class ShownCreditCheck implements Check {
 
   #noteLateRows({ command, rows }: Booking): void {
     const until = this.#records.now();
+    for (const row of rows) {
+      if (row.kind !== "job" || !row.user) continue;
+      const alone = this.#chargedAlone.get(row.reservation?.replace(/^also-\w+-/, "") ?? "");
+      if (alone && alone.charged !== row.charged)
+        this.#early.push({ box: alone.box, user: row.user, amount: -alone.charged, from: alone.from, until });
+    }
     for (const row of moneyRows(rows)) {
       const isRegular = row.by.kind === "box" && legOn(row, "grants") !== 0;
       const sign = Math.sign(creditIn(row));

@@ -92,15 +92,20 @@ export class UnprintedCheck implements Check {
     if (hasStopped && input?.at === now) this.#forget((each) => each.box === box && each.user === input.by);
     // A digit that begins a code is plainly the next person's.
     const isAnswered = input?.at === now && input.by === userBefore && screen && screen.state !== "code";
-    if (before && isAnswered) this.#show(before);
-    if (screen && user === watcher) this.#show(screen);
+    if (before && isAnswered) this.#show(box, before, userBefore);
+    if (screen && user === watcher) this.#show(box, screen, user);
   }
 
-  #show(screen: ShownScreen): void {
+  #show(box: string, screen: ShownScreen, user: UserId | undefined): void {
     if (screen.state === "price-changed" || screen.state === "question") this.#awaited.delete(screen.title);
     if (screen.state !== "result") return;
     for (const { title, impressions = 0, expected } of screen.ended)
       if (impressions < expected) this.#awaited.delete(title);
+    // After a jam the screen hides the titles, and still has a line for each document that did not come out.
+    if (!screen.sealed) return;
+    const own = [...this.#awaited].filter(([, each]) => each.box === box && each.user === user);
+    const lines = screen.ended.filter(({ impressions = 0, expected }) => impressions < expected);
+    for (const [title] of own.slice(0, lines.length)) this.#awaited.delete(title);
   }
 
   /** If the credit covers only some of the documents, the screen says so, and only the first is certain. */
