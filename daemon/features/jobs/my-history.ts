@@ -21,7 +21,7 @@ export function chargeOf(
   job: JobRow,
 ): Pick<MyEndedJobView, "lines" | "receipt" | "refundablePages" | "givenBack"> {
   const { charge, whole, refund } =
-    chargesOfJob(core, job).find((each) => each.whole.user === job.user) ?? {};
+    chargesOfJob(core, job).find((each) => each.whole.user === (job.user ?? each.whole.user)) ?? {};
   // The job counts as paid only if the charge's ledger row debits a user's account. It does not if the user
   // could not be charged, or if a budget paid.
   const isPaid = charge?.purse === undefined && charge?.legs.some(({ n }) => n !== undefined);
@@ -48,7 +48,7 @@ export async function findLastPrint(
     ? buildEndedJobView(core, booked, language)
     : recent && buildJustEndedView(core, recent, language);
   if (!view?.charged) return view;
-  const { purse } = isBooked ? booked : (recent ?? {});
+  const { purse } = isBooked ? view : (recent ?? {});
   return { ...view, ...defined({ payer: accounting.query({ name: "purse", user, purse }) }) };
 }
 

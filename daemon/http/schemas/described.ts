@@ -138,6 +138,9 @@ const moneyRow = z.object({
   title: optionalString,
   movedTo: purse.exactOptional().describe("On the refund of a charge that was moved: its new payer."),
   movedFrom: purse.exactOptional().describe("On a charge that was moved: its former payer."),
+  price: moneyOut
+    .exactOptional()
+    .describe("On a charge that was moved to the establishment: what its pages cost."),
   reservation: optionalString,
   job: optionalString,
   lines: z.array(priceLine).exactOptional(),
@@ -337,6 +340,10 @@ const auditRow = z.object({
   undone: z.literal(true).exactOptional(),
   ...vatFields,
   receipt: optionalString,
+  move: z
+    .object({ job: z.string(), from: optionalString, activity: z.string(), counted })
+    .exactOptional()
+    .describe("An ended job was moved to another activity, or to none, and kept its payer."),
   bookkeeping: z
     .object({
       journalCode: z.string(),
