@@ -40,7 +40,9 @@ export type ServiceEffect = Exclude<
       | "pay-by-card"
       | "cancel-card"
       | "copy-for"
-      | "pay-copies-by";
+      | "pay-copies-by"
+      | "confirm-copies"
+      | "leave-unconfirmed";
   }
 >;
 
@@ -412,6 +414,7 @@ function listForUser(service: TerminalService, terminal: Terminal, user: UserId,
     ...defined({
       userCredit: service.userCredit(user),
       payers: service.payers?.(user, terminal.name),
+      copyPrices: hasCopier ? service.copyPrices?.(user, terminal.name) : undefined,
       kept: service.kept?.(user, terminal),
     }),
   };

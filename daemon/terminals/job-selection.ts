@@ -15,6 +15,7 @@ import type { WayOut } from "#domain/jobs/release-step.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { CopyPrices } from "#domain/printers/copy-offer.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -142,6 +143,7 @@ export interface UserSession {
   readonly copied?: CopierSessionTotals;
   /** Set if the adjacent copier needs an activity (an organisational unit to charge) each time it opens. */
   readonly asksCopies?: true;
+  readonly copyPrices?: CopyPrices;
   /** Absent if the user only ever pays from their credit. */
   readonly payers?: Payers;
   /** The user's printed documents that can be printed again, newest first. */

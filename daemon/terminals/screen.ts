@@ -17,11 +17,12 @@ import type { RuleEffect } from "#domain/limits/rule-effect.ts";
 import type { UsableAmount } from "#domain/money/account.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
-import type { CoinValues, CopyOffer } from "#domain/printers/copy-offer.ts";
+import type { CoinValues, CopyOffer, CopyPrices } from "#domain/printers/copy-offer.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { StoppedJob } from "./confirmed-job.ts";
+import type { AwaitedConfirmation, UnconfirmedCopies } from "./copy-question.ts";
 import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";
 import type { Problem } from "./states-and-timeouts.ts";
@@ -190,6 +191,7 @@ export type Screen =
       readonly photocopySuspended?: true;
       /** Set while the copier makes copies that are charged to nobody. */
       readonly ownerlessCopies?: true;
+      readonly confirmsCopies?: AwaitedConfirmation;
       readonly sellsCards?: Money;
       /** Set where people photocopy without an account. */
       readonly photocopy?: CopyOffer;
@@ -240,8 +242,11 @@ export type Screen =
       };
       /** Print was pressed with nothing selected. */
       readonly unchosen?: true;
-      /** The user has just asked for the copier. */
+      /** The open copier is shown in the list's place. */
       readonly forCopies?: true;
+      readonly copyPrices?: CopyPrices;
+      /** The payers that have a key there. Absent if there is no choice. */
+      readonly copyPayers?: { readonly choices: readonly PurseStanding[]; readonly hasOthers?: true };
       readonly ownerlessCopies?: true;
       /** Who pays for copies at the copier. */
       readonly payer?: PayerView;
@@ -409,6 +414,9 @@ export type Screen =
       /** Set if the waiting documents stay hidden until the next card tap. */
       readonly sealed?: true;
     } & Header)
+  /** Asks whether copies are this person's. `signedOut` is set once their session has ended beneath the question. */
+  | ({ readonly state: "copy-question"; readonly signedOut?: true } & Omit<UnconfirmedCopies, "user"> &
+      Header)
   | { readonly state: "countdown"; readonly seconds: number; readonly under: Screen };
 
 /** The options that the user can change; an absent one does not apply to this job. */

@@ -39,9 +39,11 @@ import type {
 } from "./states-and-timeouts.ts";
 import { isSaleCovered } from "./transitions/card-sale-transitions.ts";
 import { busyStates } from "./transitions/coin-transitions.ts";
+import { isQuestionShown } from "./transitions/copy-question-transitions.ts";
 import { choicesPage } from "./transitions/finishing-transitions.ts";
 import {
   findCopyPayer,
+  listCopyPayerKeys,
   payerQuestionView,
   sharedPayerOf,
   standingOf,
@@ -52,8 +54,18 @@ import { resumeQuestionOf } from "./transitions/rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { buildWalkUpScreen } from "./walk-up/walk-up-screen.ts";
 
-export const buildScreen = (session: TerminalSession, now: number): Screen =>
-  buildStateScreen(session, session.state, now);
+export function buildScreen(session: TerminalSession, now: number): Screen {
+  const { question, state } = session;
+  const screen = buildStateScreen(session, state, now);
+  if (!question) return screen;
+  const { person, pages, payers, chosen } = question;
+  const payer = payers.find(({ purse }) => purse === chosen);
+  if (payer && screen.state === "idle") return { ...screen, confirmsCopies: { person, pages, payer } };
+  if (!isQuestionShown(question, state)) return screen;
+  const under = screen.state === "countdown" ? screen.under : screen;
+  const beneath = "person" in under ? defined({ copied: under.copied }) : ({ signedOut: true } as const);
+  return { state: "copy-question", person, pages, payers, ...beneath };
+}
 
 function buildStateScreen(session: TerminalSession, state: State, now: number): Screen {
   switch (state.name) {
@@ -162,10 +174,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
     case "payer":
       return { ...payerQuestionView(state), ...header };
     case "list":
-      return {
-        ...listView(visit, header),
-        ...defined({ unchosen: state.unchosen, forCopies: state.forCopies }),
-      };
+      return listScreen(state, header);
     case "basket":
       return {
         state: "basket",
@@ -208,6 +217,17 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
     case "result":
       return { state: "result", ...resultView(state, now), ...header };
   }
+}
+
+function listScreen(state: StateNamed<"list">, header: Header): ScreenOf<"list"> {
+  const { visit } = state;
+  return {
+    ...listView(visit, header),
+    ...defined({ unchosen: state.unchosen }),
+    ...(state.forCopies && isCopierOpen(visit)
+      ? { forCopies: true, ...defined({ copyPrices: visit.copyPrices }), ...listCopyPayerKeys(visit) }
+      : {}),
+  };
 }
 
 /**
@@ -351,13 +371,20 @@ function ownUsableOf(
   return { reason: "cut-off", amount: money(Math.max(0, totalPriceOf(ordered) - missing)) };
 }
 
+/** Says whether the user's credit usually pays, or would pay for a waiting document or for the next copy. */
+const needsCredit = ({ payers, rows }: UserSession): boolean =>
+  (payers?.choices[0]?.purse ?? "credit") === "credit" ||
+  payers?.copies === "credit" ||
+  rows.some((row) => !row.job.owner && priceOf(row) !== undefined && !priceOf(row)?.purse);
+
 /**
  * Builds the header for a screen that shows the jobs in `rows`. The user's credit is left out if any of the
- * jobs is paid by someone else: its owner, a budget or the establishment.
+ * jobs is paid by someone else: its owner, a budget or the establishment. So is an empty credit that nothing needs.
  */
 function headerOf(visit: UserSession, rows: readonly Row[], ordered: readonly Row[] = []): Header {
   const own = visit.userCredit?.limited ? visit.userCredit : undefined;
-  const shown = rows.some((row) => row.job.owner || priceOf(row)?.purse) ? undefined : own;
+  const isPaidByOthers = rows.some((row) => row.job.owner || priceOf(row)?.purse);
+  const shown = isPaidByOthers || (own && creditOf(own) === 0 && !needsCredit(visit)) ? undefined : own;
   const usable = shown ? ownUsableOf(shown, ordered) : rows[0] && sharedPayerOf(visit, rows[0])?.usable;
   return {
     person: visit.person.name,

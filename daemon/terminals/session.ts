@@ -23,6 +23,7 @@
 //   result         # list, or the copier if nothing waits · 9 copier · * sign out; ends by itself
 //   countdown      # stay · * sign out
 //
+// The question about unconfirmed copies lies over idle, list and result: see copy-question-transitions.ts.
 // In result and countdown, a digit that means nothing there signs out and begins the next person's code.
 // In notice, result, price-changed, and a basket that the card alone opened, digits act as in list.
 // A touch screen also names its choices directly: see touch-transitions.ts.
@@ -55,6 +56,11 @@ import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./transitions/c
 import { changeMoves, signOutWithChange } from "./transitions/coin-change-transitions.ts";
 import { applyCoinInput, isCoinInput } from "./transitions/coin-transitions.ts";
 import { copyMoves } from "./transitions/copier-transitions.ts";
+import {
+  applyQuestionInput,
+  questionEndOf,
+  settleQuestion,
+} from "./transitions/copy-question-transitions.ts";
 import { optionMoves } from "./transitions/finishing-transitions.ts";
 import { choosingMoves, pendingConfirmationOf } from "./transitions/job-list-transitions.ts";
 import { findPersonAskedForCard, messageMoves } from "./transitions/message-transitions.ts";
@@ -134,6 +140,8 @@ export function stepSession(
   const isPressed = input.name === "key" || input.name === "touch";
   const isWatched = isPressed && session.state.name !== "countdown" && !isDeserted(session.state, now);
   const turn = new Transition(input.name === "tick" ? withoutTimer(session) : session, now, isWatched);
+  const answered = applyQuestionInput(turn, session.state, input);
+  if (answered) return finishStep(turn, answered);
   if (input.name === "card") return handleCard(turn, input.number);
   if (input.name === "unusable-card" && isNextPersonsCard(turn))
     return finishStep(turn, applyInput(turn, signOut(turn), input));
@@ -366,11 +374,14 @@ const carriedConfirmation = ({ session: { yes } }: Transition, { name }: State):
 /** Finishes a step: builds the next session, and resets its single timer if the deadline has changed. */
 function finishStep(
   turn: Transition,
-  state: State,
-  card = recentCard(turn, state),
-  yes = carriedConfirmation(turn, state),
+  next: State,
+  card = recentCard(turn, next),
+  yes = carriedConfirmation(turn, next),
 ): ReturnType<typeof stepSession> {
-  const wakeAt = deadlineOf(state, turn.now);
+  const state = settleQuestion(turn, next);
+  const { question } = turn;
+  const deadlines = [deadlineOf(state, turn.now), questionEndOf(question)].filter((at) => at !== undefined);
+  const wakeAt = deadlines.length > 0 ? Math.min(...deadlines) : undefined;
   if (wakeAt !== turn.session.wakeAt)
     turn.emit(wakeAt === undefined ? { name: "wake" } : { name: "wake", at: wakeAt });
   const { terminal, printers } = turn.session;
@@ -384,7 +395,7 @@ function finishStep(
       ...(card ? { card } : {}),
       ...(yes ? { yes } : {}),
       ...(turn.ahead.length > 0 ? { ahead: turn.ahead } : {}),
-      ...defined({ wakeAt }),
+      ...defined({ question, wakeAt }),
     },
     effects: turn.effects,
   };

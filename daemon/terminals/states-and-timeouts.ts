@@ -13,6 +13,7 @@ import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import type { ActivityOwner, ActivitySearch } from "./activity-search.ts";
 import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
+import type { CopyQuestion, UnconfirmedCopies } from "./copy-question.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -134,7 +135,7 @@ export type SignedInState =
       readonly activities: ActivitySearch;
       readonly since: number;
     }
-  /** `unchosen`: print was pressed with none of several documents selected. `forCopies`: copies were asked for. */
+  /** `unchosen`: print was pressed with none of several documents selected. `forCopies`: the copier is shown. */
   | {
       readonly name: "list";
       readonly visit: UserSession;
@@ -290,6 +291,8 @@ export type Input =
   | { readonly name: "coin"; readonly amount: Money; readonly returnable: boolean }
   /** The adjacent copier is unlocked; `pages` were copied in this session, for `amount`. */
   | ({ readonly name: "copied" } & CopierSessionTotals)
+  /** The copies about which the terminal should ask have changed. Without `copies` there are none. */
+  | { readonly name: "unconfirmed-copies"; readonly copies?: UnconfirmedCopies }
   /** The user asks for this session's coins back, with the device's lever or on the screen. */
   | { readonly name: "give-back" }
   | { readonly name: "identify"; readonly queue: QueueName }
@@ -313,7 +316,7 @@ export type Input =
       readonly keepsCopierShut?: true;
     } & Pick<
       UserSession,
-      "automatic" | "userCredit" | "cards" | "asksCopies" | "payers" | "kept" | "messages"
+      "automatic" | "userCredit" | "cards" | "asksCopies" | "copyPrices" | "payers" | "kept" | "messages"
     >)
   | {
       readonly name: "priced";
@@ -425,6 +428,9 @@ export type Effect =
   /** Charges this session's copies to this activity. */
   | { readonly name: "copy-for"; readonly activity: string }
   | { readonly name: "pay-copies-by"; readonly purse: Purse }
+  /** Makes the copies in question this session's, if there are still as many. */
+  | { readonly name: "confirm-copies"; readonly pages: number }
+  | { readonly name: "leave-unconfirmed"; readonly isDenied: boolean }
   | {
       readonly name: "choose-payer";
       readonly id: number;
@@ -460,6 +466,7 @@ export interface TerminalSession {
    * follows.
    */
   readonly ahead?: readonly TerminalKey[];
+  readonly question?: CopyQuestion;
   readonly wakeAt?: number;
 }
 

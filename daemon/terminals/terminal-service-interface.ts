@@ -8,6 +8,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { CopyPrices } from "#domain/printers/copy-offer.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
@@ -17,6 +18,7 @@ import type { CreditView } from "#state/queries/money/credit.ts";
 import type { Answer } from "#state/queries.ts";
 import type { ActivityOwner } from "./activity-search.ts";
 import type { Confirmation, JobAnswer } from "./confirmed-job.ts";
+import type { UnconfirmedCopies } from "./copy-question.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -49,6 +51,8 @@ export interface OpenCopier {
   copyFor(activity: string): void;
   /** Lets this purse pay for further copies. */
   payBy(purse: Purse): void;
+  /** Makes the copies in question this session's, if there are still as many. */
+  confirm(pages: number): void;
   end(): void;
 }
 
@@ -138,7 +142,11 @@ export interface TerminalService {
   hasCopier?(terminalName: TerminalName): boolean;
   /** Says whether the adjacent copier is making copies that are charged to nobody. */
   isCopyingForNobody?(terminalName: TerminalName): boolean;
-  /** Calls `changed` whenever that changes. Returns a function that unsubscribes. */
+  /** Returns the copies about which the terminal should ask the last person who signed in. */
+  unconfirmedCopies?(terminalName: TerminalName): UnconfirmedCopies | undefined;
+  /** Leaves those copies to nobody. */
+  leaveUnconfirmed?(terminalName: TerminalName, isDenied: boolean): void;
+  /** Calls `changed` whenever the copies that are nobody's change. Returns a function that unsubscribes. */
   followCopiers?(changed: () => void): () => void;
   /** Says whether the user has to ask for the copier even if their list is empty. */
   keepsCopierShut?(user: UserId, terminal: Terminal): boolean;
@@ -151,6 +159,7 @@ export interface TerminalService {
   ): OpenCopier | undefined;
   /** Says whether the terminal's copier unlocks only after this user has chosen an activity. */
   asksCopies?(user: UserId, terminalName: TerminalName): boolean;
+  copyPrices?(user: UserId, terminalName: TerminalName): CopyPrices | undefined;
   /** Lists who can pay for a user. Undefined if only their credit can. */
   payers?(user: UserId, terminalName: TerminalName): Payers | undefined;
   /** Sets who pays for these held jobs, and stops at the first refusal. */

@@ -202,7 +202,10 @@ class TerminalShell implements TerminalHandle {
     const unfollow = [
       walkUp?.detach,
       parts.cutOff.follow(() => this.#publishScreen()),
-      parts.service.followCopiers?.(() => this.#publishScreen()),
+      parts.service.followCopiers?.(() => {
+        const copies = parts.service.unconfirmedCopies?.(parts.terminal.name);
+        this.#dispatch({ name: "unconfirmed-copies", ...defined({ copies }) });
+      }),
       parts.service.followSales?.(() => this.#publishScreen()),
     ];
     this.#unfollowOffers = () => {
@@ -281,7 +284,8 @@ class TerminalShell implements TerminalHandle {
   /** Somebody who has opened the copier is told to wait instead. */
   #warnOfCopies(screen: Screen): Screen {
     const { service, terminal } = this.#parts;
-    const mayWarn = screen.state === "idle" || (screen.state === "list" && this.#scansOnly);
+    const mayWarn =
+      (screen.state === "idle" && !screen.confirmsCopies) || (screen.state === "list" && this.#scansOnly);
     return mayWarn && service.isCopyingForNobody?.(terminal.name)
       ? { ...screen, ownerlessCopies: true }
       : screen;
@@ -431,6 +435,10 @@ class TerminalShell implements TerminalHandle {
         return this.#copier?.copyFor(effect.activity);
       case "pay-copies-by":
         return this.#copier?.payBy(effect.purse);
+      case "confirm-copies":
+        return this.#copier?.confirm(effect.pages);
+      case "leave-unconfirmed":
+        return this.#parts.service.leaveUnconfirmed?.(this.#parts.terminal.name, effect.isDenied);
       case "pay-by-card":
         return void this.#payments.payByCard(effect);
       case "cancel-card":
@@ -501,12 +509,13 @@ class TerminalShell implements TerminalHandle {
    */
   #turnPages(): void {
     this.#cancelPage();
-    const { state, background } = this.#session;
+    const { state, background, question } = this.#session;
     if (
       this.#followers.size === 0 ||
       this.#closed ||
       (state.name === "idle" &&
         background.length === 0 &&
+        !question &&
         !this.#walkUp?.offer &&
         !this.#parts.service.isCopyingForNobody?.(this.#parts.terminal.name) &&
         this.#parts.cutOff.since() === undefined)

@@ -4,6 +4,8 @@ export type Touch =
   | { readonly on: "leave" | "stop" }
   /** "photocopy" opens the copier. "stay" ends a countdown, and leads from a result or the copier to the list. */
   | { readonly on: "photocopy" | "stay" }
+  /** "other-payer" lists all who can pay for copies. "not-mine" denies the copies that the screen asks about. */
+  | { readonly on: "other-payer" | "not-mine" }
   /** "document" selects or deselects a job or brings back a printed one, and "options" opens its screen. */
   | { readonly on: "document" | "options"; readonly job: string }
   /** During a jam this stops the print, and offers its rest at that printer. */

@@ -32,7 +32,7 @@ export function KioskHeader({
       {isCopying ? (
         <span className={head.who}>{say("photocopy.title")}</span>
       ) : "person" in screen && screen.person !== "" ? (
-        <UserSummary screen={showsCopier(screen) ? { ...screen, copied: undefined } : screen} />
+        <UserSummary screen={showsCopier(screen) ? withoutCopier(screen) : screen} />
       ) : (
         <TerminalSummary view={view} />
       )}
@@ -57,12 +57,19 @@ export function KioskHeader({
 
 type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 
+/** The copier's own screen counts the copies. Where it has keys for the payers, one of them shows the credit. */
+function withoutCopier(screen: SignedInScreen) {
+  const { copied: _copied, credit, ...rest } = screen;
+  return "copyPayers" in screen || credit === undefined ? rest : { ...rest, credit };
+}
+
 function UserSummary({
   screen: { person, credit, debt, coins, copied, order, visitor },
 }: {
-  readonly screen: Pick<SignedInScreen, "person" | "credit" | "debt" | "coins" | "order" | "visitor"> & {
-    readonly copied?: SignedInScreen["copied"] | undefined;
-  };
+  readonly screen: Pick<
+    SignedInScreen,
+    "person" | "credit" | "debt" | "coins" | "order" | "visitor" | "copied"
+  >;
 }) {
   const { say, money } = useWording();
   const budget = debt || coins || copied?.pages ? undefined : findPayingBudget(order);

@@ -10,6 +10,7 @@ import {
   useWords,
 } from "#shared/languages/words.tsx";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
+import { confirmationSentence } from "#words/printing/copy-question.ts";
 import { ConnectionNotice } from "./connecting-notice.tsx";
 import { KioskHeader } from "./header.tsx";
 import { useHelp } from "./help/help.tsx";
@@ -22,6 +23,7 @@ import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
 import { Simulation, useSimulation } from "./simulation/simulation.tsx";
 import cover from "./start/cover.module.css";
 import { bindingQuery, isUnbound } from "./start/pairing.ts";
+import { sanitizeText, useWording } from "./wording.ts";
 
 const HelpPanel = lazyComponent(() => import("./help/help-panel.tsx").then((file) => file.default));
 
@@ -73,7 +75,8 @@ function KioskLayout({
   readonly view: KioskView;
   readonly lost: boolean;
 }) {
-  const { say } = useWords();
+  const wording = useWording();
+  const { say } = wording;
   const simulation = useSimulation();
   const isCountingDown = screen.state === "countdown";
   const baseScreen = isCountingDown ? screen.under : screen;
@@ -90,6 +93,11 @@ function KioskLayout({
             simulation={view.simulated ? simulation : undefined}
             help={help}
           />
+          {screen.state === "idle" && screen.confirmsCopies && (
+            <p className={css.good} role="status">
+              {sanitizeText(confirmationSentence(wording, screen.confirmsCopies))}
+            </p>
+          )}
           {(screen.state === "idle" || screen.state === "list") && screen.ownerlessCopies && (
             <p className={css.warning} role="alert">
               {say(`photocopy.ownerless.${screen.state}`)}

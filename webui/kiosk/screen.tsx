@@ -15,6 +15,9 @@ const CopyingScreen = lazyComponent(() => import("./photocopy.tsx").then((file) 
 const CardPaymentScreen = lazyComponent(() =>
   import("./money/paying.tsx").then((file) => file.CardPaymentScreen),
 );
+const CopyQuestionScreen = lazyComponent(() =>
+  import("./copy-question.tsx").then((file) => file.CopyQuestionScreen),
+);
 const ReceiptScreen = lazyComponent(() => import("./money/receipt.tsx").then((file) => file.ReceiptScreen));
 
 interface ScreenProps {
@@ -39,6 +42,7 @@ function StateScreen({ screen, view }: ScreenProps) {
   if (screen.state === "countdown") return null;
   if (screen.state === "copying") return <CopyingScreen screen={screen} />;
   if (screen.state === "paying" && screen.forCopies) return <CardPaymentScreen screen={screen} />;
+  if (screen.state === "copy-question") return <CopyQuestionScreen screen={screen} />;
   if (screen.state === "receipt") return <ReceiptScreen screen={screen} />;
   return isSignInState(screen) ? (
     <SignInScreen

@@ -8,7 +8,7 @@ export type Order = NonNullable<ScreenOf<"list">["order"]>;
 export type Remedy = NonNullable<ScreenOf<"job">["ways"]>[number];
 export type SessionState = Exclude<
   Extract<KioskScreen, { readonly person: string }>,
-  ScreenOf<"copying" | "receipt">
+  ScreenOf<"copying" | "receipt" | "copy-question">
 >;
 export type EndedJob = ScreenOf<"result">["ended"][number];
 export type Problem = ScreenOf<"message">["problem"];
@@ -29,10 +29,9 @@ const signInStates: ReadonlySet<KioskScreen["state"]> = new Set([
 /** Says whether a screen is one of the sign-in states. */
 export const isSignInState = (screen: KioskScreen): screen is SignInState => signInStates.has(screen.state);
 
-/** Says whether the list gives way to the copier: the user has asked for it, or is copying with nothing to print. */
+/** Says whether the list gives way to the open copier. */
 export const showsCopier = (screen: KioskScreen): boolean =>
-  screen.state === "list" &&
-  (screen.forCopies === true || (screen.jobs === 0 && Boolean(screen.copied?.pages)));
+  screen.state === "list" && screen.forCopies === true;
 
 /**
  * Returns a string that identifies the screen's layout. It changes when the layout changes, but not when only
@@ -42,6 +41,7 @@ export const stageOf = (screen: KioskScreen): string => {
   if (screen.state === "pages") return `pages ${screen.from}`;
   if (screen.state === "payer") return `payer ${screen.page}`;
   if (screen.state === "choices") return `choices ${screen.option} ${screen.page}`;
+  if (showsCopier(screen)) return "copier";
   if (screen.state === "told") return `told ${screen.place}`;
   return signInStates.has(screen.state) ? "door" : screen.state;
 };

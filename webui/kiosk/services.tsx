@@ -3,16 +3,14 @@ import { IconCoins, IconCopy, IconRepeat, IconScan } from "@tabler/icons-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { useApi } from "#shared/queries.ts";
-import { colorSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { whereToPaySentence } from "#words/printing/release-steps.ts";
 import { usePress } from "./input/keys.ts";
-import { PrinterPicture } from "./jobs/printer-choice.tsx";
 import css from "./kiosk.module.css";
 import { PortalCode } from "./portal-code.tsx";
-import { type KioskView, type ScreenOf, type SessionState, showsCopier } from "./screens.ts";
+import type { KioskView, ScreenOf, SessionState } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Tile, Tiles, TitleBar } from "./tiles.tsx";
-import { useWording, type Wording } from "./wording.ts";
+import { useWording } from "./wording.ts";
 
 const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
 const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.CutUploadPanel));
@@ -32,9 +30,7 @@ interface Services {
 }
 
 export function useServices(screen: SessionState, view: KioskView): Services {
-  const wording = useWording();
-  const { say } = wording;
-  const press = usePress();
+  const { say } = useWording();
   const [opened, setOpened] = useState<"scan" | "again" | "credit">();
   const [dismissed, setDismissed] = useState(dismissedUpload);
   const { data: scan } = useApi("GET /api/v1/kiosk/scan", {
@@ -53,24 +49,13 @@ export function useServices(screen: SessionState, view: KioskView): Services {
   useKeyCapture(opened || isCut ? close : undefined);
   if (screen.state !== "list") return { keys: [] };
   const { tills, online, coins } = view.placesToPay;
-  const isCopierShown = showsCopier(screen);
-  const copierKey = screen.copier && !isCopierShown && (
+  const copierKey = screen.copier && (
     <Tile
       key="copier"
       act={{ on: "photocopy" }}
       badge={screen.copier.key}
       lead={<IconCopy aria-hidden />}
       label={say("photocopy.title")}
-    />
-  );
-  const { title, hint } = describeCopier(screen, wording);
-  // An empty list shows the copier in its own place.
-  const copierPanel = isCopierShown && screen.jobs > 0 && (
-    <Advice
-      title={title}
-      picture={<PrinterPicture />}
-      sentences={[hint]}
-      close={() => press({ on: "stay" })}
     />
   );
   const services = [
@@ -102,7 +87,7 @@ export function useServices(screen: SessionState, view: KioskView): Services {
           <Tile key={name} lead={<Icon aria-hidden />} label={label} act={() => setOpened(name)} />
         )),
     ],
-    panel: isCut ? <CutUploadPanel close={close} /> : opened ? panels[opened] : copierPanel || undefined,
+    panel: isCut ? <CutUploadPanel close={close} /> : opened && panels[opened],
   };
 }
 
@@ -119,22 +104,6 @@ function useKeyCapture(close: (() => void) | undefined): void {
     window.addEventListener("keydown", captureKey, true);
     return () => window.removeEventListener("keydown", captureKey, true);
   }, [close]);
-}
-
-/** Says how the copier stands, and what to do next. */
-export function describeCopier(screen: ScreenOf<"list">, wording: Wording) {
-  const { say, money } = wording;
-  if (!screen.copied) return { title: say("photocopy.title"), hint: say("pad.checking.1") };
-  const { pages, amount, offered, obstacle } = screen.copied;
-  return {
-    title:
-      pages === 0
-        ? say(obstacle ? "kiosk.copier-locked" : "kiosk.copier")
-        : say("screen.copied", { n: pages, amount: offered ? say("offer.price") : money(amount) }),
-    hint:
-      [noCopiesSentence(wording, screen), colorSentence(wording, screen)].join(" ").trim() ||
-      say(screen.debt ? "kiosk.copier.debt" : "kiosk.copier.hint"),
-  };
 }
 
 function KeptDocuments({ screen, close }: { readonly screen: ScreenOf<"list">; readonly close: () => void }) {

@@ -1,6 +1,7 @@
 // Maps each state of a user's session to its screen. A new state fails to compile until it has a screen.
 import { type ReactElement, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
+import { CopierKeys, CopierScreen } from "./copier.tsx";
 import { SessionKeys } from "./input/session-keys.tsx";
 import { OptionsScreen } from "./jobs/choices.tsx";
 import { DeletionScreen, PriceChangedScreen } from "./jobs/confirmations.tsx";
@@ -37,6 +38,13 @@ function FramedScreen({ screen, view }: SessionScreenProps) {
   const { order: _hidden, ...withoutOrder } = screen;
   const remedy =
     screen.state === "job" ? screen.ways?.find(({ change }) => change.way === ticked?.change.way) : undefined;
+  if (screen.state === "list" && screen.forCopies && !panel)
+    return (
+      <>
+        <CopierScreen screen={screen} />
+        <CopierKeys screen={screen} />
+      </>
+    );
   return (
     <>
       {isChoosing && screen.order ? (

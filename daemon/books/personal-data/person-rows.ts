@@ -1,5 +1,5 @@
-// Finds every ledger row about one person: their jobs, refused attempts, money, and administrators' actions
-// on them.
+// Finds every ledger row about one person: their jobs, refused attempts, money, nobody's copies from their
+// sessions, and administrators' actions on them.
 import { defined } from "#domain/defined.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
@@ -19,6 +19,8 @@ export function listPersonRows(books: BooksFile, user: UserId, logins: readonly 
       .prepare(
         `SELECT json FROM row WHERE seq IN (
            ${selectOwnRows("job")} UNION ${selectOwnRows("attempt")} UNION SELECT seq FROM leg WHERE account = ?2
+           UNION SELECT seq FROM row WHERE kind = 'job' AND json_extract(json, '$.review') IS NOT NULL
+             AND json_extract(json, '$.signedIn') = ?1
            UNION SELECT seq FROM row WHERE kind = 'audit' AND json_extract(json, '$.subject') IN (SELECT value ->> 'login' FROM json_each(?3))
              AND EXISTS (SELECT 1 FROM json_each(?3) AS span WHERE span.value ->> 'login' = json_extract(row.json, '$.subject')
                AND row.at BETWEEN span.value ->> 'from' AND span.value ->> 'until')

@@ -242,6 +242,8 @@ export interface JobRow extends RowBase {
   readonly verified?: boolean;
   /** Why an administrator should review the job: its page count was missing, late or contradictory. */
   readonly review?: string;
+  /** For copies that are nobody's: in whose session they came out. Only the id, which leads to no name after an erasure. */
+  readonly signedIn?: UserId;
   readonly reservation?: ReservationId;
   /** Usage counted against quotas. Absent if no quota applied, and in rows from older versions. */
   readonly counted?: CountedUse;

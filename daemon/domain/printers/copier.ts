@@ -4,7 +4,7 @@ import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "..
 import type { UserPrices } from "../jobs/charges/price.ts";
 import type { SizeClass } from "../jobs/paper/paper-size.ts";
 import type { OfferRoom } from "../limits/offer.ts";
-import type { SharedPurse } from "../limits/purse.ts";
+import type { Purse, SharedPurse } from "../limits/purse.ts";
 import type { Money } from "../money/money.ts";
 import type { Refusal } from "../refusal.ts";
 import { type PanelSetup, panelPlaceOf } from "./copier-panel.ts";
@@ -246,10 +246,19 @@ export interface CopierTerms {
 /** Why a locked copier makes no further copy for somebody. `right` also stands for its hours and the rules. */
 export type CopyObstacle = "right" | "quota" | "credit" | "budget" | "cut-off";
 
+/** What one purse pays of a session's copies. */
+export interface CopyShare {
+  readonly purse: Purse;
+  readonly pages: number;
+  readonly amount: Money;
+}
+
 /** The copies made so far in a session, and the price of everything made in it. */
 export interface CopierSessionTotals {
   readonly pages: number;
   readonly amount: Money;
+  /** Who pays for which of the copies. Absent while the person's credit pays for all. */
+  readonly shares?: readonly CopyShare[];
   /** Set if the copies cost nothing so far because they are offered. */
   readonly offered?: true;
   /** `busy` means that copies would not be told from those of the person before. */
@@ -272,12 +281,14 @@ export const copierServices = ["copy", "scan", "fax"] as const;
 export type CopierService = (typeof copierServices)[number];
 
 /**
- * Why a copier's pages need review: nobody was signed in, two users could have made them, the user lacked the
- * credit or the right, or the count is doubtful.
+ * Why a copier's pages need review: nobody was signed in, two users could have made them, the user had not opened
+ * the copier and did not confirm them or denied them, the user lacked the credit or the right, or the count is doubtful.
  */
 export type CopierReview =
   | "copied-by-nobody"
   | "copied-by-two"
+  | "copied-unconfirmed"
+  | "copied-denied"
   | "copied-beyond-credit"
   | "copied-without-right"
   | "copied-unchecked";

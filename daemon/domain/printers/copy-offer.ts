@@ -20,6 +20,8 @@ export interface CopyTariff {
   readonly runsOn: number;
 }
 
+export type CopyPrices = Pick<CopyTariff, "mono" | "color">;
+
 export interface CopyOffer extends CopyTariff {
   readonly coins?: CoinValues;
   readonly cards?: true;

@@ -9,7 +9,13 @@ import { chooseOfferedSides, toCopySequence } from "#domain/limits/offered-pages
 import type { QuotaUnit } from "#domain/limits/quota.ts";
 import { measures, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import type { CopierFunction, CopierService, CopierTerms, CopyObstacle } from "#domain/printers/copier.ts";
+import type {
+  CopierFunction,
+  CopierService,
+  CopierTerms,
+  CopyObstacle,
+  CopyShare,
+} from "#domain/printers/copier.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
@@ -154,6 +160,21 @@ function spend({ cost, offer }: Omit<Spending, "isRefused">, batch: Batch): Spen
     offer: { left: subtractUse(offer.left, use), binding: subtractUse(offer.binding, use) },
     isRefused: measures.some((each) => needed[each] > (offer.binding[each] ?? Number.POSITIVE_INFINITY)),
   };
+}
+
+/** Says who will pay for a run of copies: a budget as far as it can, and the person for the rest. */
+export function shareRun(run: UnbookedPages, terms: CopierTerms): readonly CopyShare[] {
+  const { purse = "credit", credit = Number.POSITIVE_INFINITY, declined, isCutOff } = terms;
+  const whole = { purse, pages: run.mono + run.color, amount: money(priceUnbookedPages([run], terms).cost) };
+  const room = declined?.[run.color > 0 ? "copy-color" : "copy"] ? 0 : credit;
+  if (purse === "credit" || isCutOff || whole.amount <= room) return [whole];
+  const { sides, profile } = toBatch("copy", tallySides(run), terms);
+  const { use } = chooseOfferedSides(toCopySequence("copy", sides, profile), { amount: room });
+  const shares: readonly CopyShare[] = [
+    { purse, pages: use.pages, amount: money(use.amount) },
+    { purse: "credit", pages: whole.pages - use.pages, amount: money(whole.amount - use.amount) },
+  ];
+  return shares.filter(({ pages }) => pages > 0);
 }
 
 /** Computes what pages that are not yet charged will cost, at the user's prices and less what is offered. */

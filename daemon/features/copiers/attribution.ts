@@ -19,6 +19,7 @@ import {
   filterCopyingSessions,
   filterUnsettledSessions,
   findSessionForPages,
+  type Stall,
 } from "./sessions.ts";
 import { followRun, isOthersRun } from "./stalls.ts";
 
@@ -35,7 +36,7 @@ export interface CounterReading extends CounterSnapshot {
 }
 
 /** The user who pays for some pages, or the reason why they need review. */
-type PageOwner = Pick<UnbookedPages, "user" | "activity" | "purse" | "review">;
+type PageOwner = Pick<UnbookedPages, "user" | "activity" | "purse" | "review" | "signedIn">;
 
 const unchecked: PageOwner = { review: "copied-unchecked" };
 const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const satisfies Record<
@@ -77,6 +78,7 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
     const owner = ownerOf({ ...record, visits }, before, look);
     return owner.user !== undefined && mayBeOthers(service, owner.user) ? { review: reviews.two } : owner;
   };
+  const { owner: ofCopies, run } = nameSession(ownerOfPages("copy"), record, before, look);
   const visits = hasCopies
     ? extendRunningSessions(record.visits, { since: before.at, until: at, lateMs })
     : record.visits;
@@ -86,12 +88,39 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   return {
     ...next,
     visits: filterUnsettledSessions(visits, at, lateMs),
-    ...(mayGoOn ? { stall: followRun(stall, ownerOfPages("copy"), look) } : {}),
+    ...(mayGoOn ? { stall: followRun(stall, run, look) } : {}),
     ...(hasOwnerlessScans ? { terminalScanUntil: Math.max(terminalScanUntil, at) } : {}),
     unbooked: made.reduce(
-      (all, pages) => addUnbookedPages(all, [pages], ownerOfPages(pages.service), at),
+      (all, pages) =>
+        addUnbookedPages(all, [pages], pages.service === "copy" ? ofCopies : ownerOfPages(pages.service), at),
       record.unbooked,
     ),
+  };
+}
+
+/**
+ * Adds to copies that are nobody's in whose session they came out. A run stays with the session in which it began,
+ * also after its end. Only a run that met no other session, and did not begin before it, awaits a confirmation.
+ */
+function nameSession(
+  owner: PageOwner,
+  { visits, stall }: CopierRecord,
+  before: CounterSnapshot,
+  { at, lateMs, control }: CounterReading,
+): { readonly owner: PageOwner; readonly run: Pick<Stall, "user" | "signedIn"> } {
+  const present = filterUnsettledSessions(visits, before.at, lateMs).filter(({ from }) => from < at);
+  const starter = stall?.user ?? stall?.signedIn;
+  const signedIn = present.at(-1)?.user ?? stall?.signedIn;
+  if (owner.user !== undefined || signedIn === undefined) return { owner, run: owner };
+  if (owner.review === unchecked.review) return { owner: { ...owner, signedIn }, run: {} };
+  const interval = { since: before.at, until: at, lateMs, isLocked: control === "locked" };
+  const isAlone = stall
+    ? starter === signedIn && present.every(({ user }) => user === signedIn)
+    : typeof findSessionForPages(visits, interval) !== "string";
+  const isUnconfirmed = isAlone && (owner.review === reviews.nobody || stall?.signedIn !== undefined);
+  return {
+    owner: { review: isUnconfirmed ? "copied-unconfirmed" : reviews.two, signedIn },
+    run: isAlone ? { signedIn } : {},
   };
 }
 
@@ -182,7 +211,7 @@ export const addUnbookedPages = (
 function mergePages(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
   const isSame = (entry: UnbookedPages): boolean =>
     entry.job === undefined &&
-    (["service", "received", "user", "activity", "purse", "review"] as const).every(
+    (["service", "received", "user", "activity", "purse", "review", "signedIn", "wasAsked"] as const).every(
       (field) => entry[field] === pages[field],
     );
   const last = all.findLastIndex(isSame);

@@ -17,6 +17,7 @@ import type { CopierMeter } from "./meters/meter-interface.ts";
 import { jobGapMs, PageBooking, runPauseMs } from "./page-booking.ts";
 import {
   haveTermsChanged,
+  listShares,
   moveToRunOn,
   reportIfChanged,
   reportTotals,
@@ -29,13 +30,14 @@ import { filterCopyingSessions, filterUnsettledSessions, maxPageGapMs } from "./
 import { computeSlice, SliceKeeper } from "./slice-keeper.ts";
 import { updateStall } from "./stalls.ts";
 import { StopDetector } from "./stop-detector.ts";
+import { confirmCopies, countSides, findUnconfirmed, leaveCopies } from "./unconfirmed-copies.ts";
 
 export interface CopierPointParts extends StandingParts {
   /** Says whether the same machine is printing a job now. */
   readonly isPrinting: () => boolean;
   /** Says whether the machine is known to have stopped, as with a jam or without paper. */
   readonly isStopped?: () => boolean;
-  /** Called when `isCopyingForNobody` changes. */
+  /** Called when `isCopyingForNobody` or `copiesInQuestion` changes. */
   readonly onOwnerless?: () => void;
 }
 
@@ -69,6 +71,8 @@ export class CopierPoint {
   /** For each box, the latest time at which the scan from its terminal ends. */
   readonly #scanEnds = new Map<string, number>();
   #session: ActiveSession | undefined;
+  /** The last person who signed in, also after their session. */
+  #lastUser: CopierUser | undefined;
   /** The last session that was written down. Pages from before that would not be its person's. */
   #begun: ActiveSession | undefined;
   /** The counters at the last reading (possibly still moving), and when they first had these values. */
@@ -93,11 +97,14 @@ export class CopierPoint {
   #isClosed = false;
   /** Set from the first counted copy that is nobody's until the end of its run. */
   isCopyingForNobody = false;
+  /** The unconfirmed copies about which the terminal should ask now, because the counters rest. */
+  copiesInQuestion: UnbookedPages | undefined;
 
   constructor(parts: CopierPointParts) {
     this.#parts = parts;
-    this.#booking = new PageBooking(parts, (pages, charged) => {
-      if (this.#session) addBookedPages(this.#session, pages, charged);
+    this.#booking = new PageBooking(parts, (pages) => {
+      const shares = this.#session ? listShares(parts, pages) : [];
+      return (charged) => this.#session && addBookedPages(this.#session, pages, charged, shares);
     });
     this.#slices = new SliceKeeper(parts);
     const { movedAt } = parts.copier;
@@ -136,8 +143,15 @@ export class CopierPoint {
   /** Starts a session and unlocks the copier for a user who signed in at its terminal. */
   visit(visitor: CopierUser): OpenCopier {
     const since = this.#parts.clock.now();
-    const session: ActiveSession = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
+    const session: ActiveSession = {
+      ...visitor,
+      since,
+      charged: money(0),
+      copies: { mono: 0, color: 0 },
+      shares: [],
+    };
     this.#session = session;
+    this.#lastUser = visitor;
     void this.#enqueue(() => this.#begin(session));
     return {
       copyFor: (activity) => {
@@ -148,12 +162,23 @@ export class CopierPoint {
         session.purse = purse;
         void this.#enqueue(() => this.#applyChoices(session));
       },
+      confirm: (pages) => void this.#enqueue(() => this.#confirm(session, pages)),
       end: () => {
         if (this.#session === session) this.#session = undefined;
         this.#watchedUntil = this.#parts.clock.monotonic() + watchMs;
         void this.#enqueue(() => this.#end());
       },
     };
+  }
+
+  /** Leaves the copies in question to nobody. They are booked at the next reading. */
+  leaveUnconfirmed(isDenied: boolean): void {
+    const asked = this.copiesInQuestion;
+    if (!asked) return;
+    void this.#enqueue(async () => {
+      await this.#write((record) => leaveCopies(record, asked, isDenied));
+      this.#noteOwnerless();
+    }).catch(() => undefined);
   }
 
   /**
@@ -268,6 +293,23 @@ export class CopierPoint {
     return this.#parts.copier.name;
   }
 
+  get #unconfirmed(): UnbookedPages | undefined {
+    const { copier, clock } = this.#parts;
+    return controlOf(copier) === "counted"
+      ? findUnconfirmed(this.record, this.#lastUser, clock.now())
+      : undefined;
+  }
+
+  /** Copies that came out after the question may be the next person's, so the number has to be the one shown. */
+  async #confirm(session: ActiveSession, pages: number): Promise<void> {
+    const copies = this.#unconfirmed;
+    if (copies?.signedIn !== session.user || countSides(copies) !== pages) return;
+    await this.#write((record) => confirmCopies(record, copies, session, this.#parts.clock.now()));
+    this.#reserve();
+    reportTotals(this.#parts, this.#openSession);
+    this.#noteOwnerless();
+  }
+
   #schedulePoll(ms: number): void {
     this.#cancel();
     if (this.#isClosed) return;
@@ -298,7 +340,8 @@ export class CopierPoint {
 
   async #poll(): Promise<void> {
     // A run has one price and one payer, so the pages from before a change are booked as they were.
-    if (this.#session && haveTermsChanged(this.#parts, this.#session)) await this.#booking.bookAll();
+    if (this.#session && haveTermsChanged(this.#parts, this.#session))
+      await this.#booking.bookAll((pages) => pages !== this.#unconfirmed);
     const before = this.#lastCounts;
     const counts = await this.#read();
     if (counts) {
@@ -311,6 +354,7 @@ export class CopierPoint {
     }
     await this.#booking.bookDue(
       filterUnsettledSessions(this.record.visits, this.#processedAt, this.#parts.meter.lateMs),
+      this.#unconfirmed,
     );
     this.#reserve();
     this.#noteOwnerless();
@@ -321,9 +365,11 @@ export class CopierPoint {
     const isRunning = this.record.unbooked.some(
       ({ service, user, at }) => service === "copy" && !user && clock.now() - at < runPauseMs,
     );
-    const before = this.isCopyingForNobody;
+    const [wasCopying, asked] = [this.isCopyingForNobody, this.copiesInQuestion];
     this.isCopyingForNobody = isRunning && controlOf(copier) !== "none";
-    if (before !== this.isCopyingForNobody) onOwnerless?.();
+    const isAtRest = clock.now() - this.#movedAt >= maxPageGapMs;
+    this.copiesInQuestion = isAtRest ? this.#unconfirmed : undefined;
+    if (wasCopying !== this.isCopyingForNobody || asked !== this.copiesInQuestion) onOwnerless?.();
   }
 
   /** Reads the counters. Returns undefined if the copier does not respond. */

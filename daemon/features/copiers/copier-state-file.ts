@@ -28,6 +28,10 @@ const unbookedPages = z
     activity: z.string().exactOptional(),
     purse: storedText<Purse>().exactOptional(),
     review: storedText<CopierReview>().exactOptional(),
+    /** For copies without a `user`: in whose session they came out. */
+    signedIn: storedText<UserId>().exactOptional(),
+    /** Set once the terminal has stopped asking that person about them. */
+    wasAsked: z.literal(true).exactOptional(),
     /** Further sides, which followed the lock and which the establishment pays. */
     runOn: storedObject<Sides>().exactOptional(),
     /** Time of the last page among them, ms since 1970. */

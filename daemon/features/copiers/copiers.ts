@@ -12,13 +12,14 @@ import { isBudgetAccount, type Purse, payingAccount } from "#domain/limits/purse
 import {
   type Copier,
   type CopierTerms,
+  type CopyShare,
   controlOf,
   isOpenedAt,
   pagesHeldBack,
   pagesPerA3Of,
 } from "#domain/printers/copier.ts";
 import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
-import type { CopyTariff } from "#domain/printers/copy-offer.ts";
+import type { CopyPrices, CopyTariff } from "#domain/printers/copy-offer.ts";
 import { deviceOf } from "#domain/printers/printing.ts";
 import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
 import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
@@ -26,7 +27,7 @@ import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
 import type { StateFiles } from "#runtime/formats/json-file.ts";
 import type { Query } from "#state/queries.ts";
 import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
-import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
+import { deductPagesElsewhere, priceUnbookedPages, shareRun } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts } from "./copier-controller.ts";
 import { CopierFile, type UnbookedPages } from "./copier-state-file.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
@@ -36,6 +37,7 @@ import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
 import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
 import { toTermsQuery } from "./session-standing.ts";
 import type { CopierUser } from "./session-totals.ts";
+import { countSides } from "./unconfirmed-copies.ts";
 
 export interface CopiersParts
   extends Pick<StartupCore, "data" | "box" | "guard" | "clock" | "random" | "log"> {
@@ -113,7 +115,46 @@ export class Copiers {
     return this.#copiersAt(terminal).some(({ point }) => point.isCopyingForNobody);
   }
 
-  /** Calls `changed` whenever `isCopyingForNobody` changes. Returns a function that unsubscribes. */
+  /** Says whether the copiers at a terminal work without a card. */
+  isOnlyCounted(terminal: TerminalName): boolean {
+    const copiers = this.#copiersAt(terminal);
+    return copiers.length > 0 && copiers.every(({ copier }) => controlOf(copier) === "counted");
+  }
+
+  /** Returns the copies about which a terminal should ask, with what each purse would pay of them. */
+  findUnconfirmed(terminal: TerminalName) {
+    const running = this.#findAsking(terminal);
+    const copies = running?.point.copiesInQuestion;
+    const user = copies?.signedIn;
+    if (!running || !copies || !user) return undefined;
+    const shareOut = (purse: Purse): readonly CopyShare[] => {
+      const terms = this.queryTerms(
+        toTermsQuery(running.copier.name, { user, purse }, [{ ...copies, user }]),
+      );
+      return terms ? shareRun(copies, terms) : [];
+    };
+    return { user, pages: countSides(copies), shareOut };
+  }
+
+  leaveUnconfirmed(terminal: TerminalName, isDenied: boolean): void {
+    this.#findAsking(terminal)?.point.leaveUnconfirmed(isDenied);
+  }
+
+  #findAsking(terminal: TerminalName): RunningCopier | undefined {
+    return this.#copiersAt(terminal).find(({ point }) => point.copiesInQuestion);
+  }
+
+  /** Returns a user's prices at a terminal's only copier. Colour has a price only if the counters tell it from black. */
+  pricesAt(terminal: TerminalName, user: UserId): CopyPrices | undefined {
+    const [only, ...others] = this.#copiersAt(terminal);
+    if (!only || others.length > 0 || controlOf(only.copier) === "none") return undefined;
+    const terms = this.#parts.accounting.query({ name: "copier-terms", copier: only.copier.name, user });
+    const hasColor =
+      only.point.record.look?.counts["copy-color"] !== undefined && terms?.functions.includes("copy-color");
+    return terms && { mono: terms.prices.copy, ...(hasColor && { color: terms.prices["copy-color"] }) };
+  }
+
+  /** Calls `changed` whenever `isCopyingForNobody` or `findUnconfirmed` changes. Returns a function that unsubscribes. */
   follow(changed: () => void): () => void {
     this.#followers.add(changed);
     return () => this.#followers.delete(changed);
@@ -134,6 +175,10 @@ export class Copiers {
       payBy: (purse) => {
         visit.purse = purse;
         for (const handle of visit.handles.values()) handle.payBy(purse);
+      },
+      confirm: (pages) => {
+        const name = this.#findAsking(terminal)?.copier.name;
+        if (name) visit.handles.get(name)?.confirm(pages);
       },
       end: () => {
         this.#sessions.delete(visit);

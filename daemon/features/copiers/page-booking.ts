@@ -22,7 +22,8 @@ export interface PageBookingParts extends Pick<Core, "clock" | "random" | "log">
   readonly nextNumber: () => Promise<number>;
 }
 
-type BookedListener = (pages: UnbookedPages, charged: Money) => void;
+/** Is called before pages are booked. The function that it returns is called once they are. */
+type BookingListener = (pages: UnbookedPages) => (charged: Money) => void;
 
 /** A run goes on after a shorter pause than this, in which somebody lays the next original on the glass. */
 export const runPauseMs = 30_000;
@@ -34,25 +35,26 @@ const bookingRetryMs = 10_000;
 /** The caller runs one method at a time, because each reads and updates the copier's record. */
 export class PageBooking {
   readonly #parts: PageBookingParts;
-  readonly #onBooked: BookedListener;
+  readonly #onBooking: BookingListener;
   #triedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: PageBookingParts, onBooked: BookedListener) {
+  constructor(parts: PageBookingParts, onBooking: BookingListener) {
     this.#parts = parts;
-    this.#onBooked = onBooked;
+    this.#onBooking = onBooking;
   }
 
   /**
    * Books each run that has ended: by a long pause, by the end of its session, or by a sign-in if it is nobody's.
-   * Pages that cannot be booked now are retried later.
+   * Pages that cannot be booked now are retried later. `unconfirmed` are copies that wait for an answer.
    */
-  async bookDue(unsettled: readonly CopierSession[]): Promise<void> {
+  async bookDue(unsettled: readonly CopierSession[], unconfirmed?: UnbookedPages): Promise<void> {
     const { file, clock, copier } = this.#parts;
     const now = clock.now();
     if (now - this.#triedAt < bookingRetryMs) return;
     const isBrief = copier.interface === "codes";
-    const mayGoOn = ({ job, service, at, user, activity, purse }: UnbookedPages): boolean =>
+    const mayGoOn = ({ job, service, at, user, activity, purse, wasAsked }: UnbookedPages): boolean =>
       job === undefined &&
+      !wasAsked &&
       Math.abs(now - at) < (isBrief || service !== "copy" ? jobGapMs : runPauseMs) &&
       (user === undefined
         ? unsettled.every(({ from }) => from < at)
@@ -61,7 +63,7 @@ export class PageBooking {
               each.user === user && each.from <= at && each.activity === activity && each.purse === purse,
           ));
     for (const pages of file.record.unbooked) {
-      if (mayGoOn(pages)) continue;
+      if (pages === unconfirmed || mayGoOn(pages)) continue;
       if (!(await this.#bookOne(pages))) {
         this.#triedAt = now;
         return;
@@ -81,7 +83,8 @@ export class PageBooking {
     // Save the job id before sending, so that a retry after a crash reuses it and the pages are charged only
     // once.
     if (!pages.job) await file.change((record) => replaceUnbookedPages(record, pages, { ...pages, job }));
-    const { service, user, activity, purse, review, received, runOn } = pages;
+    const { service, user, activity, purse, received, runOn } = pages;
+    const onBooked = this.#onBooking(pages);
     const sides = tallySides(pages);
     const booked = await accounting
       .execute({
@@ -93,7 +96,8 @@ export class PageBooking {
         service,
         title: titleOf(received ? "fax-in" : service),
         sides,
-        ...defined({ user, activity, purse, review, received, runOn: runOn && tallySides(runOn) }),
+        ...defined({ user, activity, purse, received, runOn: runOn && tallySides(runOn) }),
+        ...this.#describeDoubt(pages),
         madeAt: pages.at,
       })
       .catch((error: unknown) => {
@@ -105,12 +109,19 @@ export class PageBooking {
       log.warn("copies were not booked yet", { copier: copier.name, refused: booked.refused });
       return false;
     }
-    this.#onBooked(pages, booked.charged);
+    onBooked(booked.charged);
     await file.change((record) => ({
       ...record,
       unbooked: record.unbooked.filter((each) => each.job?.id !== job.id),
     }));
     return true;
+  }
+
+  /** A box of the previous release knows nothing of sessions, and would not let an operator charge such copies. */
+  #describeDoubt({ review, signedIn }: UnbookedPages): Pick<UnbookedPages, "review" | "signedIn"> {
+    return signedIn === undefined || this.#parts.accounting.query({ name: "every-box-updated" })
+      ? defined({ review, signedIn })
+      : { review: review === "copied-unchecked" ? review : "copied-by-two" };
   }
 }
 

@@ -6,6 +6,7 @@ import {
   type CopierFunction,
   type CopierSessionTotals,
   type CopierTerms,
+  type CopyShare,
   pagesHeldBack,
 } from "#domain/printers/copier.ts";
 import type { Query } from "#state/queries.ts";
@@ -14,12 +15,13 @@ import {
   findCopyObstacle,
   listAffordableFunctions,
   priceUnbookedPages,
+  shareRun,
 } from "./allowed-functions.ts";
 import type { CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { addSides, tallySides } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import type { PageBookingParts } from "./page-booking.ts";
-import { type ActiveSession, copiesOf, sumSession } from "./session-totals.ts";
+import { type ActiveSession, copiesOf, sumSession, sumShares, unbookedPagesOf } from "./session-totals.ts";
 import { filterCopyingSessions, filterUnsettledSessions } from "./sessions.ts";
 import { isOthersRun } from "./stalls.ts";
 
@@ -85,13 +87,25 @@ export function standingOf(
   return { terms: terms?.asksActivity ? undefined : terms, unbooked };
 }
 
+/** Says who will pay for a person's unbooked copies. */
+export function listShares(parts: StandingParts, run: UnbookedPages): readonly CopyShare[] {
+  const { user, service } = run;
+  if (!user || service !== "copy") return [];
+  const terms = askTerms(parts, toTermsQuery(parts.copier.name, { ...run, user }, [run]));
+  return terms ? shareRun(run, terms) : [];
+}
+
 /** Sends the session's running page count and price to the terminal. */
 export function reportTotals(parts: StandingParts, session: ActiveSession | undefined): void {
   const terms = session && termsOf(parts, session);
   if (!terms) return;
   const outlook = findOutlook(parts, session);
   session.outlook = JSON.stringify(outlook);
-  session.copied({ ...sumSession(session, parts.file.record, terms), ...outlook });
+  const { record } = parts.file;
+  const unbooked = unbookedPagesOf(session, record).flatMap((run) => listShares(parts, run));
+  const shares = sumShares([...session.shares, ...unbooked]);
+  const isShared = shares.some(({ purse }) => purse !== "credit");
+  session.copied({ ...sumSession(session, record, terms), ...(isShared && { shares }), ...outlook });
 }
 
 /** Tells the terminal of a change that no copy caused, such as a coin. */

@@ -3,7 +3,8 @@
 import type { UserId } from "#domain/ids.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import type { CopierSessionTotals, CopierTerms } from "#domain/printers/copier.ts";
+import type { CopierSessionTotals, CopierTerms, CopyShare } from "#domain/printers/copier.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
 import { priceUnbookedPages } from "./allowed-functions.ts";
 import type { CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { addSides, type Sides } from "./made-pages.ts";
@@ -14,6 +15,8 @@ export interface CopierUser {
   readonly scansOnly?: true;
   /** Set for somebody without an account, who is also notified of each change of their credit. */
   readonly isVisitor?: boolean;
+  /** Set if the terminal can ask the user whether copies are theirs. */
+  readonly canBeAsked?: boolean;
   copied(soFar: CopierSessionTotals): void;
 }
 
@@ -26,6 +29,8 @@ export interface ActiveSession extends CopierUser {
   charged: Money;
   /** Booked copies. */
   copies: Sides;
+  /** Who paid for the booked copies. */
+  shares: readonly CopyShare[];
   /** The obstacles and credit that were last sent to the terminal, as JSON. */
   outlook?: string;
   /** The terms at the last reading, whatever was copied, as JSON. */
@@ -39,7 +44,10 @@ export function copiesOf(visitor: ActiveSession, record: CopierRecord): Sides {
 }
 
 /** The pages of this session that are not booked yet. */
-function unbookedPagesOf({ user, since }: ActiveSession, record: CopierRecord): readonly UnbookedPages[] {
+export function unbookedPagesOf(
+  { user, since }: ActiveSession,
+  record: CopierRecord,
+): readonly UnbookedPages[] {
   return record.unbooked.filter((each) => each.user === user && each.at >= since);
 }
 
@@ -59,9 +67,22 @@ export function sumSession(
   };
 }
 
+export const sumShares = (shares: readonly CopyShare[]): readonly CopyShare[] =>
+  [...Map.groupBy(shares, ({ purse }) => purse)].map(([purse, own]) => ({
+    purse,
+    pages: sumBy(own, ({ pages }) => pages),
+    amount: money(totalAmount(own)),
+  }));
+
 /** Adds pages that were just booked to the session, if they were made in it. */
-export function addBookedPages(visitor: ActiveSession, pages: UnbookedPages, charged: Money): void {
+export function addBookedPages(
+  visitor: ActiveSession,
+  pages: UnbookedPages,
+  charged: Money,
+  shares: readonly CopyShare[],
+): void {
   if (visitor.user !== pages.user || pages.at < visitor.since) return;
+  visitor.shares = sumShares([...visitor.shares, ...shares]);
   visitor.charged = money(visitor.charged + charged);
   if (pages.service === "copy") visitor.copies = addSides(visitor.copies, pages);
 }

@@ -31,6 +31,8 @@ export const filterCopyingSessions = (sessions: readonly CopierSession[]): reado
 export interface Stall {
   /** Whose run it would be. Absent if it may be anybody's. */
   readonly user?: UserId;
+  /** For a run that is nobody's: in whose session it began, if nobody else has signed in since. */
+  readonly signedIn?: UserId;
   /** Until when its pages may be counted, in ms since 1970. */
   readonly until: number;
 }

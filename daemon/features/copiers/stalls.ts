@@ -14,10 +14,10 @@ export const isOthersRun = (stall: Stall | undefined, user: UserId): boolean =>
 /** Returns the stall after new copies. Until the counters rest, further ones belong to the same run. */
 export const followRun = (
   stall: Stall | undefined,
-  { user }: Pick<Stall, "user">,
+  { user, signedIn }: Pick<Stall, "user" | "signedIn">,
   { at, lateMs }: { readonly at: number; readonly lateMs: number },
 ): Stall => ({
-  ...defined({ user }),
+  ...defined({ user, signedIn }),
   until: Math.max(stall?.until ?? at, at + Math.max(lateMs, maxPageGapMs)),
 });
 

@@ -23,6 +23,7 @@ import { toRestView } from "#domain/jobs/job-rest.ts";
 import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
 import { watermarkNumberOf } from "#domain/jobs/watermark.ts";
 import { type JobRow, stopperOf } from "#domain/money/ledger.ts";
+import { daysAgo } from "#domain/people/personal-data-retention.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -237,7 +238,18 @@ export const buildEndedJobView = (core: Core, row: JobRow, language: Language): 
   ...toEndedJobView(core, withCurrentPayer(core, row)),
   ...toReleaserField(core, row, language),
   ...describeDoubt(core, row, language),
+  ...toSignedInField(core, row),
 });
+
+/** Names whose session it was, unless they are erased or beyond the operator's scope, or the history's names have expired. */
+function toSignedInField({ accounting, clock }: Core, { signedIn, at }: JobRow): Pick<JobView, "signedIn"> {
+  if (!signedIn || at < daysAgo(clock.now(), accounting.query({ name: "retention" }).history)) return {};
+  const first = accounting.query({ name: "user", id: signedIn });
+  const person = first?.joinedTo ? accounting.query({ name: "user", id: first.joinedTo }) : first;
+  return person && person.erasedAt === undefined
+    ? { signedIn: { login: person.login, name: person.name || person.login } }
+    : {};
+}
 
 /** A row that has lost its logins still says that its owner released it, since both are empty. */
 const isByOwner = ({ by, user, login }: Pick<JobRow, "by" | "user" | "login">): boolean =>

@@ -36,6 +36,7 @@ import { formatDate, formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { messageSentence } from "#words/messages.ts";
 import { purseLabel } from "#words/money/purses.ts";
+import { reviewSentence } from "#words/reasons.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
 
 export interface PersonData {
@@ -326,6 +327,7 @@ function ledgerTables(
   const printerOf = ({ printer }: { readonly printer?: string }) =>
     printer && (settings.printerTitles?.[printer] ?? printer);
   const stateOf = (row: JobRow): string =>
+    (row.signedIn && reviewSentence(language, row.review ?? "")) ??
     say(
       language,
       row.service && row.service !== "print"

@@ -14,7 +14,6 @@ import { displayName, type Terminal } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isMessageCurrent, type Message } from "#domain/reports/user-notification.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import type { Copiers } from "#features/copiers/index.ts";
 import type { CardBinding, CardReading, TypedProof } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
@@ -29,8 +28,8 @@ import type { ListedJob, OtherPrinter, PrinterOutlook } from "#terminals/job-sel
 import { choicesOnPage } from "#terminals/states-and-timeouts.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { placeCharges } from "#words/place-usage.ts";
-import { keepsCopierShut } from "./empty-list.ts";
 import { collectRests } from "./stuck-prints.ts";
+import { createCopierService, type TerminalCopiers } from "./terminal-copier.ts";
 import { createPayerService } from "./terminal-payers.ts";
 import { answerPriceQueries, answerPriceQuery } from "./terminal-prices.ts";
 
@@ -48,10 +47,7 @@ interface TerminalServiceParts
     | "sellCard"
     | "followSales"
   >;
-  readonly copiers: Pick<
-    Copiers,
-    "visit" | "isCountedAt" | "asksActivity" | "purseOf" | "isCopyingForNobody" | "follow"
-  >;
+  readonly copiers: TerminalCopiers;
   readonly releases: Releases;
   readonly monitor: Pick<PrinterMonitor, "condition">;
   readonly signIn: SignIn;
@@ -252,15 +248,7 @@ export function createTerminalService({
     kept: (user, terminal) => filterJobsForTerminal(accounting, kept.list(user), terminal),
     reprint: async (user, job) => kept.hold(user, job) ?? refuse("job-not-possible", { gone: 1 }),
     takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, onCoin: coin, backAsked }),
-    hasCopier: (place) => copiers.isCountedAt(place),
-    isCopyingForNobody: (place) => copiers.isCopyingForNobody(place),
-    followCopiers: (changed) => copiers.follow(changed),
-    keepsCopierShut: (user, terminal) => keepsCopierShut({ accounting, clock }, user, terminal),
-    openCopier: (user, place, copied, scansOnly) => {
-      const isVisitor = accounting.query({ name: "user", id: user })?.visit !== undefined;
-      return copiers.visit(place, { user, copied, isVisitor, ...(scansOnly ? { scansOnly } : {}) });
-    },
-    asksCopies: (user, place) => copiers.asksActivity(place, user, canAsk(place)),
+    ...createCopierService({ accounting, clock, copiers, canAsk }),
     ...createPayerService(accounting, copiers),
     takesCards: (place) => payments.takesCards(place),
     payByCard: (user, amount, place) => payments.payByCard(place, user, amount),

@@ -252,6 +252,7 @@ const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
 const copied = z.object({
   pages: z.int(),
   amount: moneyOut,
+  shares: z.array(z.object({ purse, pages: z.int(), amount: moneyOut })).exactOptional(),
   offered: optionalFlag,
   obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off", "busy"]).exactOptional(),
   refusal: refusal.exactOptional(),
@@ -287,7 +288,16 @@ const digitCount = z.int().describe("How many digits have been typed.");
 const takesCard = optionalFlag.describe("Showing the card again confirms.");
 const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
 
+const copyPayer = z.object({ purse, title: optionalString, amount: moneyOut, canPay: z.boolean() });
+
 const plainScreens = [
+  z.object({
+    ...stateField("copy-question"),
+    ...person,
+    pages: z.int(),
+    payers: z.array(copyPayer),
+    signedOut: optionalFlag,
+  }),
   copyingScreen.extend(person),
   receiptScreen.extend(person),
   z.object({
@@ -297,6 +307,7 @@ const plainScreens = [
     cutOff: optionalFlag,
     photocopySuspended: optionalFlag,
     ownerlessCopies: optionalFlag,
+    confirmsCopies: z.object({ person: z.string(), pages: z.int(), payer: copyPayer }).exactOptional(),
     sellsCards: optionalMoney.describe("The price of a new card."),
     photocopy: copyOffer.exactOptional(),
   }),
@@ -340,6 +351,8 @@ const plainScreens = [
       .exactOptional()
       .describe("Printed documents that can be printed again."),
     forCopies: optionalFlag,
+    copyPrices: z.object({ mono: moneyOut, color: optionalMoney }).exactOptional(),
+    copyPayers: z.object({ choices: z.array(purseStanding), hasOthers: optionalFlag }).exactOptional(),
     ownerlessCopies: optionalFlag,
   }),
   z.object({

@@ -289,6 +289,7 @@ const jobRow = z.object({
   restJob: optionalString.describe("The held job that the rest of the print became."),
   verified: z.boolean().exactOptional().describe("Whether the printer's count proves the charge."),
   review: optionalString.describe("Why an administrator should review the job."),
+  signedIn: optionalString.describe("For copies that are nobody's: in whose session they came out."),
   reservation: optionalString,
   counted,
   reason: optionalString,

@@ -27,7 +27,10 @@ const payByCardKeys = (missing: Money, viewer: Viewer): string =>
 export function formatKeysLine(screen: Screen, viewer: Viewer): string {
   const { language } = viewer;
   switch (screen.state) {
+    case "copy-question":
+      return say(language, "keys.copy-question");
     case "idle":
+      if (screen.confirmsCopies) return say(language, "keys.copy-question.next");
       return screen.sellsCards === undefined ? "" : say(language, "keys.buy-card");
     case "identify":
     case "checking":
@@ -48,16 +51,7 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
         return `${say(language, "pad.keep-cards")}   ${say(language, "keys.on")}`;
       return `${say(language, screen.message.notice === "confirm" ? "keys.told" : "keys.on")}${listKeys(screen, viewer)}`;
     case "list":
-      if (screen.jobs === 0)
-        return reprintKey(screen, viewer) + copierKey(screen, viewer) + say(language, "keys.list.none");
-      return (
-        reprintKey(screen, viewer) +
-        copierKey(screen, viewer) +
-        say(
-          language,
-          screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list",
-        )
-      );
+      return jobListKeys(screen, viewer);
     case "job":
       return jobKeys(screen, viewer);
     case "copies":
@@ -97,6 +91,17 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
     default:
       return unreachable(screen);
   }
+}
+
+function jobListKeys(screen: ScreenOf<"list">, viewer: Viewer): string {
+  const { language } = viewer;
+  if (screen.jobs === 0)
+    return reprintKey(screen, viewer) + copierKey(screen, viewer) + say(language, "keys.list.none");
+  return (
+    reprintKey(screen, viewer) +
+    copierKey(screen, viewer) +
+    say(language, screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list")
+  );
 }
 
 function jobKeys({ row, missing, cards }: ScreenOf<"job">, viewer: Viewer): string {

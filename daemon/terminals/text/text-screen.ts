@@ -4,6 +4,7 @@
 import { unreachable } from "#domain/bug.ts";
 import { say } from "#words/index.ts";
 import { activityLabel } from "#words/money/purses.ts";
+import { confirmationSentence, copyQuestionSentences } from "#words/printing/copy-question.ts";
 import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import { delaySentence } from "#words/printing/progress.ts";
 import { restOfferSentences, restWarnings } from "#words/printing/rest.ts";
@@ -112,7 +113,7 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
   const under = (heading: string, lines: readonly string[]): string[] => [...text(heading), "", ...lines];
   switch (screen.state) {
     case "idle":
-      return [...idleLines(screen, viewer), ...walkUpLines(screen, viewer)];
+      return signInLines(screen, viewer);
     case "identify":
       return under(
         say(language, "screen.identify", { queue: sanitizeText(screen.queue) }),
@@ -173,6 +174,8 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
       return questionLines(screen, viewer);
     case "result":
       return resultLines(screen, viewer);
+    case "copy-question":
+      return copyQuestionSentences(wordingOf(viewer), screen).flatMap(text);
     case "countdown":
       return under(say(language, "screen.countdown", { n: screen.seconds }), bodyLines(screen.under, viewer));
     default:
@@ -229,6 +232,15 @@ function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): strin
   return from === undefined
     ? say(viewer.language, "screen.pages.from", params)
     : say(viewer.language, "screen.pages.to", { ...params, from });
+}
+
+function signInLines(screen: ScreenOf<"idle">, viewer: Viewer): string[] {
+  if (screen.confirmsCopies)
+    return wrapToCells(
+      sanitizeText(confirmationSentence(wordingOf(viewer), screen.confirmsCopies)),
+      textColumns,
+    );
+  return [...idleLines(screen, viewer), ...walkUpLines(screen, viewer)];
 }
 
 function idleLines(

@@ -12,12 +12,14 @@ import {
   priceOrOfferedText,
   sumOffered,
 } from "#words/money/offered-pages.ts";
-import { activityLabel } from "#words/money/purses.ts";
+import { activityLabel, payerLabel } from "#words/money/purses.ts";
+import { confirmationSentence, copyQuestionSentences } from "#words/printing/copy-question.ts";
 import { colorSentence, insertSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
 import { listOtherOmissions, reflowSentences, sizeSentences } from "#words/printing/size-change.ts";
 import { shortAddressText } from "#words/short-address.ts";
+import type { AwaitedConfirmation } from "../copy-question.ts";
 import type { BackgroundPrint, Header, RowView, Screen, ScreenOf } from "../screen.ts";
 import { choicesOnPage } from "../states-and-timeouts.ts";
 import {
@@ -33,7 +35,7 @@ import {
   type Viewer,
 } from "../viewer.ts";
 import { missingPages, walkUpPages, wordingOf } from "../walk-up/walk-up-text.ts";
-import { padColumns, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
+import { padColumns, sanitizeText, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
 import { choiceSentences, summarizeOptions } from "./option-text.ts";
 import { activityPages, newPayerSentences, payerPages, payerQuestionPages } from "./payer-text.ts";
 import { changeText, questionText, saleText } from "./text-screen.ts";
@@ -80,7 +82,9 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   switch (screen.state) {
     case "idle":
-      return idlePages(screen, viewer);
+      return screen.confirmsCopies
+        ? confirmationPages(screen.confirmsCopies, viewer)
+        : idlePages(screen, viewer);
     case "identify":
       return [[say(language, "pad.identify"), screen.queue], ...backgroundPrintPages(screen.behind, viewer)];
     case "code":
@@ -88,16 +92,8 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
       return [[say(language, "pad.code", { dots: digitDots(screen.digits) }), say(language, "pad.entry")]];
     case "checking":
       return [[say(language, "pad.checking.1"), say(language, "pad.checking.2")]];
-    case "pin": {
-      const prompt: TwoLines = [
-        say(language, "pad.pin", { dots: digitDots(screen.digits) }),
-        say(language, "pad.entry"),
-      ];
-      // The error message disappears when the user types again.
-      return screen.problem && screen.digits === 0
-        ? [...sentencePages(problemText(viewer, screen.problem)), prompt]
-        : [prompt];
-    }
+    case "pin":
+      return pinPages(screen, viewer);
     case "message":
       return sentencePages(problemText(viewer, screen.problem));
     case "notice":
@@ -144,12 +140,36 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
       return questionPages(screen, viewer);
     case "result":
       return resultPages(screen, viewer);
+    case "copy-question":
+      return copyQuestionPages(screen, viewer);
     case "countdown":
       return countdownPages(screen, viewer);
     default:
       return unreachable(screen);
   }
 }
+
+function pinPages(screen: ScreenOf<"pin">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
+  const prompt: TwoLines = [
+    say(language, "pad.pin", { dots: digitDots(screen.digits) }),
+    say(language, "pad.entry"),
+  ];
+  // The error message disappears when the user types again.
+  return screen.problem && screen.digits === 0
+    ? [...sentencePages(problemText(viewer, screen.problem)), prompt]
+    : [prompt];
+}
+
+const copyQuestionPages = (screen: ScreenOf<"copy-question">, viewer: Viewer): TwoLines[] => [
+  [sanitizeText(screen.person), say(viewer.language, "pad.copy-question")],
+  ...copyQuestionSentences(wordingOf(viewer), screen).flatMap(sentencePages),
+];
+
+const confirmationPages = (awaited: AwaitedConfirmation, viewer: Viewer): TwoLines[] => [
+  [payerLabel(viewer.language, awaited.payer), say(viewer.language, "pad.copy-question.next")],
+  ...sentencePages(sanitizeText(confirmationSentence(wordingOf(viewer), awaited))),
+];
 
 const countdownPages = ({ under, seconds }: ScreenOf<"countdown">, viewer: Viewer): TwoLines[] => [
   countdownPage("person" in under ? under.person : "", seconds, viewer),

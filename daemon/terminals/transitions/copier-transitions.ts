@@ -22,9 +22,9 @@ export const askActivityOrList = (turn: Transition, visit: UserSession): State =
     ? { name: "copy-activity", visit, activities: searchActivities(turn, visit, "", 0), since: turn.now }
     : toListOrCopier(visit);
 
-const toListOrCopier = (visit: UserSession): StateNamed<"list"> => ({
+export const toListOrCopier = (visit: UserSession): StateNamed<"list"> => ({
   ...toListState(visit),
-  ...(visit.copier === "asked" ? { forCopies: true } : {}),
+  ...(isCopierOpen(visit) ? { forCopies: true } : {}),
 });
 
 /** Opens the copier at the user's request. Returns undefined if there is none. */

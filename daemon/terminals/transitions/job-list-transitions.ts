@@ -35,6 +35,7 @@ import {
 import { startCardPayment } from "./bank-card-transitions.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import { askActivityOrList, openCopier } from "./copier-transitions.ts";
+import { confirmsCopies } from "./copy-question-transitions.ts";
 import { findPersonAskedForCard, toWelcomeState } from "./message-transitions.ts";
 import { toCopyPayerState, toPayerState } from "./payer-transitions.ts";
 import {
@@ -57,7 +58,7 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
       const { messages = [], asksCopies, hasCopier } = input;
       const visit: UserSession = {
         ...state.visit,
-        ...(hasCopier ? { copier: "presumed" } : {}),
+        ...(hasCopier ? { copier: confirmsCopies(turn, state.visit) ? "asked" : "presumed" } : {}),
         ...defined({ asksCopies }),
         ...(messages.length === 0 ? {} : { messages }),
       };
@@ -67,7 +68,7 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
       if (id !== state.visit.pricing) return state;
       const visit = withPrices(state.visit, prices, elsewhere);
       const rows = state.automatic ? listAutomaticRows(visit) : [];
-      if (asksForCopierByCard(turn, visit, rows))
+      if (visit.copier === "asked" || asksForCopierByCard(turn, visit, rows))
         return askActivityOrList(turn, { ...visit, copier: "asked" });
       if (rows.length === 0 || turn.background.length >= maxBackgroundRuns)
         return toWelcomeState(turn, visit);

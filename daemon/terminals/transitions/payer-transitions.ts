@@ -3,16 +3,19 @@ import { defined } from "#domain/defined.ts";
 import type { Purse, PurseStanding } from "#domain/limits/purse.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { chosenRows, priceOf, type Row, rowOf, type UserSession } from "../job-selection.ts";
-import { toListState, toReviewState } from "../list-keys.ts";
+import { toReviewState } from "../list-keys.ts";
 import { isCopierOpen } from "../open-copier.ts";
 import { activityKey, type PayerView, payerKey, payersOnPage } from "../payer-choice.ts";
 import type { Header, ScreenOf } from "../screen.ts";
 import { isSignedIn, type State, type StateNamed, type TerminalKey } from "../states-and-timeouts.ts";
 import { toActivityQuestion } from "./activity-transitions.ts";
+import { toListOrCopier } from "./copier-transitions.ts";
 import { refreshMoves } from "./refresh-transitions.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
 type PayerState = StateNamed<"payer">;
+
+const maxPayerKeys = 3;
 
 /** Only its owner chooses who pays for a job. */
 const ownRows = (rows: readonly Row[]): readonly Row[] => rows.filter(({ job }) => !job.owner);
@@ -32,12 +35,20 @@ export function toPayerState(visit: UserSession, rows: readonly Row[]): PayerSta
 
 /** Returns the question of who pays for copies, or undefined if there is nothing to choose or no key is free. */
 export const toCopyPayerState = (visit: UserSession): PayerState | undefined =>
-  isCopierOpen(visit) &&
-  visit.payers?.copies !== undefined &&
-  hasChoice(visit, []) &&
-  visit.rows.length < Number(payerKey)
+  visit.rows.length < Number(payerKey) ? askCopyPayer(visit) : undefined;
+
+export const askCopyPayer = (visit: UserSession): PayerState | undefined =>
+  isCopierOpen(visit) && visit.payers?.copies !== undefined && hasChoice(visit, [])
     ? { name: "payer", visit, jobs: [], page: 0 }
     : undefined;
+
+/** Lets one of the user's purses pay for further copies. Returns undefined if the copier is shut. */
+export function payCopiesBy(turn: Transition, visit: UserSession, wanted: string): State | undefined {
+  const purse = visit.payers?.choices.find((each) => each.purse === wanted)?.purse;
+  if (purse === undefined || !isCopierOpen(visit)) return undefined;
+  turn.emit({ name: "pay-copies-by", purse });
+  return turn.fetch(toListOrCopier({ ...visit, copier: "asked" }));
+}
 
 const pagesOf = ({ payers }: UserSession): number => Math.ceil((payers?.choices.length ?? 0) / payersOnPage);
 
@@ -45,7 +56,7 @@ const choicesOf = ({ visit, page }: PayerState): readonly PurseStanding[] =>
   visit.payers?.choices.slice(page * payersOnPage, (page + 1) * payersOnPage) ?? [];
 
 function goBack({ visit, jobs: [job, ...others] }: PayerState): State {
-  if (job === undefined) return toListState(visit);
+  if (job === undefined) return toListOrCopier(visit);
   // A touch opens one job whatever else is selected.
   const isAlone = others.length === 0 && rowOf(visit, job) && !chosenRows(visit).some((row) => row.job.owner);
   return isAlone ? { name: "job", visit, job } : toReviewState(visit);
@@ -74,8 +85,7 @@ function handleKey(turn: Transition, state: PayerState, key: TerminalKey): State
   const purse = choicesOf(state)[Number(key) - 1]?.purse;
   if (purse === undefined) return state;
   if (jobs.length > 0) return savePayer(turn, state, purse);
-  turn.emit({ name: "pay-copies-by", purse });
-  return finish(turn, state);
+  return payCopiesBy(turn, visit, purse) ?? goBack(state);
 }
 
 export const payerMoves: TransitionTable<"payer"> = {
@@ -114,6 +124,16 @@ export function payerOfRows(
 
 export const findCopyPayer = (visit: UserSession): PurseStanding | undefined =>
   standingOf(visit, visit.payers?.copies);
+
+/** Lists the payers that have a key on the copier's screen. If there are too many, one key leads to the others. */
+export function listCopyPayerKeys(visit: UserSession): Pick<ScreenOf<"list">, "copyPayers"> {
+  const { choices = [], copies } = visit.payers ?? {};
+  if (!askCopyPayer(visit)) return {};
+  if (choices.length <= maxPayerKeys) return { copyPayers: { choices } };
+  const [preset, ...others] = choices;
+  const second = others.find(({ purse }) => purse === copies) ?? others[0];
+  return { copyPayers: { choices: [preset, second].filter((each) => each !== undefined), hasOthers: true } };
+}
 
 /** Tells the list who pays for copies at the open copier. */
 export function payerOfCopies(visit: UserSession): { readonly payer?: PayerView } {

@@ -376,15 +376,15 @@ function withoutPrinted(visit: UserSession, run: PrintRun): UserSession {
   return { ...visit, rows: visit.rows.filter(({ job }) => !printed.has(job.id)) };
 }
 
+export const isRunComplete = ({ ended }: PrintRun): boolean =>
+  ended.every((each) => "settled" in each && each.settled.impressions >= each.order.impressions);
+
 /**
  * Returns when the session ends after a print; no input delays that. There is more time if something did not print
  * as expected, or if a visitor has change to take.
  */
 export function resultEndOf({ visit, run, since }: StateNamed<"result">): number {
-  const isComplete = run.ended.every(
-    (each) => "settled" in each && each.settled.impressions >= each.order.impressions,
-  );
-  const needsTime = !isComplete || (visit.person.guest && visit.coins);
+  const needsTime = !isRunComplete(run) || (visit.person.guest && visit.coins);
   return since + (needsTime ? inactivityMsFor(visit) : 0) + countdownMsFor(visit);
 }
 

@@ -48,14 +48,14 @@ export function refreshMoves<S extends SignedInState>(): {
 export function applyListing(
   turn: Transition,
   visit: UserSession,
-  { jobs, automatic, userCredit, cards, payers, kept, keepsCopierShut }: InputNamed<"listed">,
+  { jobs, automatic, userCredit, cards, payers, copyPrices, kept, keepsCopierShut }: InputNamed<"listed">,
 ): UserSession {
   // Jobs of a run that continues are hidden, so that none is released twice.
   const { payers: _before, ...listed } = withJobs(visit, jobs, listBusyJobs(turn.background));
   const cameToPrint = visit.copier === "presumed" && (listed.rows.length > 0 || keepsCopierShut);
   return turn.price({
     ...(cameToPrint ? closeCopier(listed) : listed),
-    ...defined({ automatic, userCredit, cards, payers, kept }),
+    ...defined({ automatic, userCredit, cards, payers, copyPrices, kept }),
   });
 }
 

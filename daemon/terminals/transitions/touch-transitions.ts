@@ -22,7 +22,7 @@ import { afterWayOut } from "../ways-out.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import { openCopier } from "./copier-transitions.ts";
 import { acceptSelection } from "./job-list-transitions.ts";
-import { savePayer } from "./payer-transitions.ts";
+import { askCopyPayer, payCopiesBy, savePayer } from "./payer-transitions.ts";
 import {
   hasColor,
   hasSeveralPages,
@@ -66,6 +66,9 @@ export function applyTouch(turn: Transition, state: SignedInState, touch: Touch)
     if (touch.on === "stay")
       return state.name === "list" ? toListState(state.visit) : showList(turn, state.visit);
   }
+  if (state.name === "list" && touch.on === "payer")
+    return payCopiesBy(turn, state.visit, touch.purse) ?? state;
+  if (state.name === "list" && touch.on === "other-payer") return askCopyPayer(state.visit) ?? state;
   if (state.name === "releasing")
     return touch.on === "stop" ? { ...state, run: turn.stop(state.run) } : state;
   if (state.name === "stopped")

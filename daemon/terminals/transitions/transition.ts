@@ -6,6 +6,7 @@ import type { Money } from "#domain/money/money.ts";
 import { listCauses } from "#domain/printers/state-reasons.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { ConfirmedJob } from "../confirmed-job.ts";
+import type { CopyQuestion } from "../copy-question.ts";
 import { listPriceQueries, newUserSession, type Person, type UserSession } from "../job-selection.ts";
 import type {
   CurrentRelease,
@@ -66,6 +67,7 @@ export class Transition {
   readonly session: TerminalSession;
   background: readonly PrintRun[];
   ahead: readonly TerminalKey[];
+  question: CopyQuestion | undefined;
   #next: number;
   /** Set if the user's key or touch caused this step, so that they have seen the screen. */
   #isWatched: boolean;
@@ -76,6 +78,7 @@ export class Transition {
     this.now = now;
     this.background = session.background;
     this.ahead = session.ahead ?? [];
+    this.question = session.question;
     this.#next = session.next;
   }
 

@@ -192,6 +192,7 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   change: { ...withCardDispenser, approach: payTowardsCard, step: "*" },
   "card-sale": { ...withCardDispenser, step: "#" },
   copying: "needs a copier that can be locked, and reads only a new visitor's account",
+  "copy-question": "needs a counted copier, and reads only one person's payers",
   receipt: "waits three seconds for the copier's last page",
   paying: { ...withBankCardReader, approach: openJobWithoutCredit, step: "#" },
   deleting: { before: "0#", step: "4" },

@@ -12,6 +12,12 @@ import { en } from "#words/en.ts";
 import { faults } from "#words/problems/faults.ts";
 import { refusals } from "#words/problems/refusals.ts";
 
+const copyPayer = {
+  purse: "department:Histoire-géographie",
+  amount: money(99_999_900),
+  canPay: true,
+} as const;
+
 export const problems: readonly Problem[] = [
   ...(Object.keys(refusals) as RefusalCode[]).flatMap((code) => [
     { refused: code },
@@ -471,6 +477,13 @@ export const screens: readonly Screen[] = [
       ...sampleHeader,
     }),
   ),
+  { state: "copy-question", pages: 9_999, payers: [copyPayer], ...sampleHeader },
+  {
+    state: "idle",
+    terminal: "hall" as TerminalName,
+    printers: [],
+    confirmsCopies: { person: sampleHeader.person, pages: 9_999, payer: copyPayer },
+  },
   {
     state: "countdown",
     seconds: 10,

@@ -2,11 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
-import type { PrinterName } from "#domain/ids.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { refuse } from "#domain/refusal.ts";
+import type { UnconfirmedCopies } from "#terminals/copy-question.ts";
 import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { currentPage, drawTwoLinePages } from "#terminals/text/two-line-display.ts";
@@ -32,13 +33,27 @@ async function signIn({
   const copier = {
     payer: undefined as string | undefined,
     report: (_totals: CopierSessionTotals): void => undefined,
+    answers: [] as (string | number)[],
+    unconfirmed: undefined as UnconfirmedCopies | undefined,
+    changed: (): void => undefined,
   };
-  const devices: Pick<TerminalService, "hasCopier" | "keepsCopierShut" | "openCopier"> = {
+  const devices: Partial<TerminalService> = {
     hasCopier: () => true,
+    unconfirmedCopies: () => copier.unconfirmed,
+    leaveUnconfirmed: (_terminal, isDenied) => void copier.answers.push(isDenied ? "no" : "none"),
+    followCopiers: (changed) => {
+      copier.changed = changed;
+      return () => undefined;
+    },
     keepsCopierShut: () => keepsCopierShut || service.printing.length > 0,
     openCopier: (user, _terminal, report, scansOnly) => {
       Object.assign(copier, { payer: scansOnly ? undefined : user, report });
-      return { copyFor: () => undefined, payBy: () => undefined, end: () => void (copier.payer = undefined) };
+      return {
+        copyFor: () => undefined,
+        payBy: (purse) => void copier.answers.push(purse),
+        confirm: (pages) => void copier.answers.push(pages),
+        end: () => void (copier.payer = undefined),
+      };
     },
   };
   const terminal = createTerminal({
@@ -68,8 +83,18 @@ async function signIn({
     await terminal.card(number);
   };
   const copy = (pages: number): void => copier.report({ pages, amount: money(pages * 100) });
+  /** The copier comes to rest after copies that are nobody's. */
+  const askAbout = (pages: number): void => {
+    const payers = (["department:Latin", "department:History", "credit"] as const).map((purse, n) => ({
+      purse,
+      amount: money(pages * 100),
+      canPay: n > 0,
+    }));
+    copier.unconfirmed = { user: "u-hugo" as UserId, person: "Hugo Petit", pages, payers };
+    copier.changed();
+  };
   await showCard();
-  return { terminal, copier, send, wait, press, endPrint, showCard, copy };
+  return { askAbout, terminal, copier, send, wait, press, endPrint, showCard, copy };
 }
 
 test("a card with nothing to print opens the copier, and each page keeps it open", async () => {
@@ -215,4 +240,63 @@ test("a phone at the reader ends the previous person's session, unless it came w
   await wait(5);
   terminal.refuseCard(refuse("card-random-number"));
   assert.deepEqual([terminal.screen().state, terminal.signedIn()], ["message", undefined]);
+});
+
+/** Hugo has printed, and ten copies have followed. */
+async function askAfterPrint() {
+  const place = await signIn();
+  await place.press("##");
+  await place.endPrint();
+  place.askAbout(10);
+  return place;
+}
+
+test("a yes to copies after a print counts once the same card is shown, and leaves the copier open", async () => {
+  const { terminal, copier, showCard } = await askAfterPrint();
+  await terminal.touch({ on: "payer", purse: "department:Latin" });
+  assert.equal(terminal.screen().state, "copy-question", "a budget that cannot pay");
+  await terminal.touch({ on: "payer", purse: "department:History" });
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "idle", confirmsCopies: { pages: 10 } });
+  assert.deepEqual(copier.answers, []);
+  await showCard();
+  assert.deepEqual([copier.answers, copier.payer], [["department:History", 10], "u-hugo"]);
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "list", forCopies: true });
+});
+
+test("on a keypad # steps through those who can pay for such copies, and * says no", async () => {
+  const yes = await askAfterPrint();
+  await yes.press("##");
+  await yes.showCard();
+  assert.deepEqual(yes.copier.answers, ["credit", 10]);
+  const no = await askAfterPrint();
+  await no.press("#**");
+  assert.deepEqual(no.copier.answers, ["no"]);
+});
+
+test("such copies stay nobody's after another card, after leaving and after silence", async () => {
+  const other = await askAfterPrint();
+  await other.press("#");
+  await other.showCard("L1");
+  await other.showCard();
+  const left = await askAfterPrint();
+  await left.terminal.touch({ on: "leave" });
+  const silent = await askAfterPrint();
+  await silent.wait(29);
+  assert.deepEqual(
+    [silent.terminal.screen().state, silent.terminal.signedIn()],
+    ["copy-question", undefined],
+  );
+  await silent.wait(1);
+  assert.equal(silent.terminal.screen().state, "idle");
+  for (const { copier } of [other, left, silent]) assert.deepEqual(copier.answers, ["none"]);
+});
+
+test("a card alone confirms no copies, and a yes does not cover those that come out after it", async () => {
+  const { terminal, copier, press, showCard, askAbout } = await askAfterPrint();
+  await showCard();
+  await press("#");
+  askAbout(25);
+  await showCard();
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "copy-question", pages: 25 });
+  assert.deepEqual(copier.answers, []);
 });

@@ -84,7 +84,7 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
   // While the screen lists a waiting document, the photocopies made are shown in its header.
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
   const small = await openKioskScreen(t, box, { size: { width: 800, height: 480 } });
-  await small.press("Retour");
+  await small.press(/^Ma liste/);
   for (const size of [
     { width: 800, height: 480 },
     { width: 390, height: 844 },

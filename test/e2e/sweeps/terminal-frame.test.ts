@@ -196,8 +196,8 @@ test(
       await open("kiosk.back");
     }
     await press("Photocopier");
-    await check("copier", /Faites vos copies/);
-    await press("Retour");
+    await check("copier", /Vos copies sont payées/);
+    await press(/^Ma liste/);
 
     await box.client.call("PUT /api/v1/prices/{price}", {
       params: { price: "default" },

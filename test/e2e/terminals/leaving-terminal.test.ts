@@ -43,7 +43,7 @@ test("after a print the copier and the coin slot stay shut until the owner touch
   await assert.rejects(coin);
   assert.deepEqual([module.isOpen(), (await fetchUser(box)).balance], [false, 49_500]);
   await press(/Photocopier.*Payé par Amélie/);
-  await shows("Le copieur est ouvert", "copier-asked");
+  await shows("Vous pouvez photocopier", "copier-asked");
   await waitUntil("the copier to open", () => module.isOpen());
   await insertCoin(box, 10_000);
   await waitForAmount(page.getByText(/Crédit 5,95/));

@@ -149,6 +149,6 @@ test("the terminal tells a user that their quota is too low to copy, and unlocks
   await kiosk.shows("You can't copy", "ways-copier");
   assert.equal(module.isOpen(), false);
   await setQuota("5");
-  await kiosk.page.getByRole("heading", { name: "The copier is open" }).waitFor();
+  await kiosk.page.getByRole("heading", { name: "You can photocopy" }).waitFor();
   assert.equal(module.isOpen(), true);
 });

@@ -239,6 +239,17 @@ export const moneyBugs = {
     needsTerminals: true,
     plant: miswriting("book-copies", "/k/row/job.", ({ review: _review, ...row }) => row),
   },
+  "unconfirmed copies are charged to whoever was signed in": {
+    rule: "paper",
+    needsTerminals: true,
+    plant: (decide) => (command, read, stamp, past) =>
+      decide(
+        command.name === "book-copies" && command.signedIn ? { ...command, user: command.signedIn } : command,
+        read,
+        stamp,
+        past,
+      ),
+  },
   "copies of a cut get the price of the day on which they are booked": {
     rule: "paper",
     needsTerminals: true,

@@ -25,6 +25,8 @@ export type CustomerScene = Omit<Scene, "person"> & { readonly person?: Person }
 
 const keys: readonly TerminalKey[] = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "enter", "back"];
 const patienceMs = 150_000;
+/** The terminal asks about copies once the counters have rested. */
+const questionMs = 7_000;
 const maxSignIns = 3;
 const maxPrintTries = 3;
 const maxCopierTries = 8;
@@ -138,6 +140,8 @@ export class Customer {
         return this.#watchPrint(screen);
       case "result":
         return this.#readResult(screen);
+      case "copy-question":
+        return this.#answer(screen);
       case "receipt":
       case "change":
         return this.#takeChange(screen);
@@ -216,14 +220,38 @@ export class Customer {
     }
   }
 
-  #readResult({ waiting, ended, sealed }: ScreenOf<"result">): void {
-    const { site } = this.#scene;
+  async #readResult({ waiting, ended, sealed }: ScreenOf<"result">): Promise<void> {
+    const { site, box } = this.#scene;
     const isShort = ended.some(({ rest, waits }) => rest || waits);
     if (isShort && waiting > 0 && this.#printTries > 0 && site.chance.is(0.6)) return this.#press("enter");
     this.#printTries = 0;
     if (!this.#copies || sealed || this.#copierTries++ >= maxCopierTries) return this.#leave();
+    if (!box.copier.hasLock && !box.copier.isRunning && this.#slips(0.6))
+      return this.#copyUnasked(this.#copies);
     site.events.count("copier asked for after a print");
     this.#askForCopier();
+  }
+
+  /** The copier works anyway, so they just press Start, and look at the screen afterwards. */
+  async #copyUnasked(run: CopyRun): Promise<void> {
+    const { site, box } = this.#scene;
+    this.#copies = undefined;
+    await box.copier.run(run);
+    await site.clock.sleep(questionMs);
+    if (box.terminal.screen?.state === "copy-question") await this.#answer(box.terminal.screen);
+  }
+
+  async #answer({ payers }: ScreenOf<"copy-question">): Promise<void> {
+    const { site, box, person } = this.#scene;
+    const { chance, clock } = site;
+    if (!person || chance.is(0.2))
+      return this.#usesTouch ? box.terminal.touch({ on: "not-mine" }) : this.#press("back");
+    if (this.#usesTouch) box.terminal.touch({ on: "payer", purse: chance.pick(payers).purse });
+    else this.#press("enter");
+    await clock.sleep(2_000);
+    if (box.terminal.screen?.state !== "idle" || this.#slips(0.1)) return;
+    if (chance.is(0.7)) box.terminal.showCard(cardOf(person));
+    else this.#type(codeOf(person));
   }
 
   #askForCopier(): void {
@@ -231,12 +259,18 @@ export class Customer {
     else this.#press("9");
   }
 
+  #choosePayer({ copyPayers }: ScreenOf<"list">): void {
+    const { site, box } = this.#scene;
+    if (!this.#usesTouch || !copyPayers) return this.#press("9");
+    box.terminal.touch({ on: "payer", purse: site.chance.pick(copyPayers.choices).purse });
+  }
+
   async #copy(screen: ScreenOf<"list" | "copying">, run: CopyRun): Promise<void> {
     const { site, box } = this.#scene;
     const { chance, clock } = site;
     if (screen.state === "list" && screen.copier?.key) return this.#askForCopier();
     if (!screen.copied || screen.copied.obstacle === "busy" || box.copier.isRunning) return;
-    if (screen.state === "list" && screen.payer?.keys && this.#slips(0.3)) return this.#press("9");
+    if (screen.state === "list" && screen.payer?.keys && this.#slips(0.3)) return this.#choosePayer(screen);
     this.#copies = this.#slips(0.2) ? { ...run, sides: 1 + chance.below(3) } : undefined;
     this.#begin();
     const running = box.copier.run(run);

@@ -3,6 +3,7 @@
 import type { BoxId, UserId } from "#domain/ids.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { AwaitedConfirmation } from "#terminals/copy-question.ts";
 import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
 import type { TerminalHandle } from "#terminals/terminal.ts";
 import type { Touch } from "#terminals/touch.ts";
@@ -34,6 +35,8 @@ export class SimTerminal {
   #choice: Choice = {};
   #closed: ClosedCopier | undefined;
   #offAt = 0;
+  /** The yes that the sign-in screen showed, until somebody has signed in and reached the list. */
+  #yes: (AwaitedConfirmation & { readonly at: number }) | undefined;
 
   constructor(site: World, box: { readonly id: BoxId; readonly knownAt: number }) {
     this.#site = site;
@@ -104,7 +107,10 @@ export class SimTerminal {
   }
 
   touch(touch: Touch): void {
+    const payers = !this.isCountingDown && this.screen?.state === "list" ? this.screen.copyPayers : undefined;
+    const chosen = payers?.choices.find(({ purse }) => touch.on === "payer" && touch.purse === purse);
     void this.#input(touch.on)?.touch(touch);
+    if (chosen) this.#choice = { ...this.#choice, purse: chosen.purse };
   }
 
   press(key: TerminalKey): void {
@@ -122,6 +128,33 @@ export class SimTerminal {
     return this.#handle;
   }
 
+  /** A yes counts if the next person to sign in is the one whom the screen named. */
+  #followYes(userBefore: UserId | undefined): void {
+    const { screen, user } = this;
+    const { auditor, events, now } = this.#site;
+    if (!screen || screen.state === "idle" || screen.state === "copy-question") {
+      const awaited = screen?.state === "idle" ? screen.confirmsCopies : undefined;
+      this.#yes = awaited && { ...awaited, at: now };
+    }
+    const yes = this.#yes;
+    if (!yes || !user || !screen || !("person" in screen)) return;
+    if (screen.person !== yes.person || screen.state === "list") this.#yes = undefined;
+    if (screen.person !== yes.person) return;
+    const { purse } = yes.payer;
+    if (screen.state === "list" && (screen.copier?.pays?.purse ?? purse) === purse)
+      this.#choice = { ...this.#choice, purse };
+    if (user !== userBefore) events.count("copies confirmed after a print");
+    const { pages, at } = yes;
+    auditor.observe({
+      kind: "confirmation",
+      box: this.#box.id,
+      user,
+      pages,
+      at,
+      choice: { ...this.#choice, purse },
+    });
+  }
+
   #show(): void {
     const { auditor, now } = this.#site;
     const whole = this.#handle?.screen();
@@ -130,10 +163,14 @@ export class SimTerminal {
     const wasOpen = this.#copied !== undefined;
     this.screen = screen;
     this.isCountingDown = whole?.state === "countdown";
-    this.user = screen && "person" in screen ? (this.#handle?.signedIn() ?? this.user) : undefined;
+    this.user =
+      screen && "person" in screen && !("signedOut" in screen)
+        ? (this.#handle?.signedIn() ?? this.user)
+        : undefined;
     const hasClosed = wasOpen && !this.#copied;
     if (hasClosed) this.#closed = before;
     if (hasClosed || this.user !== before.user || screen?.state === "releasing") this.#choice = {};
+    this.#followYes(before.user);
     const { id: box, knownAt } = this.#box;
     auditor.observe({ kind: "screen", box, knownAt, screen, user: this.user, watcher: this.#watcher });
   }

@@ -13,6 +13,7 @@ import { JobAside } from "./job-drawer.tsx";
 import { JobTable } from "./job-table.tsx";
 import { UnclaimedJobs } from "./live-jobs.tsx";
 import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
+import { isUnpaidCopy, UnpaidCopies } from "./unpaid-copies.tsx";
 import { useJobs } from "./use-jobs.ts";
 
 const columnKeys: readonly JobColumn[] = [
@@ -50,6 +51,7 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
     ...(saved === undefined ? [] : [buildSavingsColumn(words, saved)]),
     ...buildFieldColumns(fields),
   ];
+  const unpaid = data?.jobs.filter(isUnpaidCopy) ?? [];
   const table = { which, columns, error, rows: data?.jobs, total: data?.total };
   return (
     <>
@@ -64,10 +66,13 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
       ) : (
         <Stack gap="xl">
           <UnclaimedJobs />
+          <UnpaidCopies jobs={unpaid} />
           <Section title={say("admin.review.unconfirmed")} isBare>
             <Hint>{say("admin.review.hint")}</Hint>
             <JobTable
               {...table}
+              rows={data?.jobs.filter((job) => !isUnpaidCopy(job))}
+              total={data && data.total - unpaid.length}
               actions={(chosen, done) => <ApproveChargesButton chosen={chosen} done={done} />}
             />
           </Section>

@@ -4,7 +4,8 @@ import type { JobView } from "#features/jobs/routes/jobs.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
 import { type JobPhase, phaseKeyOf, phaseOfView } from "#words/printing/job-phase.ts";
-import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
+import { explainReview } from "#words/printing/unpaid-copies.ts";
+import { stopReasonsSentence } from "#words/reasons.ts";
 
 export interface JobStateLabel {
   readonly tone: Tone;
@@ -46,7 +47,7 @@ export function explainJobState(
   if (job.login !== undefined && job.sentence !== undefined) return job.sentence;
   if (job.approver) return say("print-approval.awaited-from", { approver: job.approver });
   if (job.away) return say("refused.job-not-here.named", { box: job.away.box });
-  if (job.review !== undefined) return reviewSentence(language, job.review);
+  if (job.review !== undefined) return explainReview(language, job);
   const releaser = job.releasedBy && say("job.released-by", { name: job.releasedBy });
   return (
     job.waitReason ??

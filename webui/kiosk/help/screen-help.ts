@@ -80,6 +80,10 @@ export const kioskHelp: Readonly<Record<Exclude<KioskScreen["state"], "countdown
   change: paymentHelp,
   copying: photocopyHelp,
   receipt: photocopyHelp,
+  "copy-question": {
+    sentences: ["kiosk.help.copy-question.1", "kiosk.help.copy-question.2"],
+    place: "at-the-printer#copy",
+  },
   "card-sale": cardSaleHelp,
   deleting: optionsHelp,
   notice: optionsHelp,

@@ -17,15 +17,13 @@ import { Heading } from "../controls.tsx";
 import { HasKeypadContext, usePress } from "../input/keys.ts";
 import css from "../kiosk.module.css";
 import { PortalCode } from "../portal-code.tsx";
-import { type ListRow, type ScreenOf, showsCopier } from "../screens.ts";
-import { describeCopier } from "../services.tsx";
+import type { ListRow, ScreenOf } from "../screens.ts";
 import tiles from "../tiles.module.css";
 import { IconKey, Mark, Tile, TileGroup, Tiles } from "../tiles.tsx";
 import { useWording } from "../wording.ts";
 import { type JobWording, useJobWording } from "./job-wording.ts";
 import { OrderNotices } from "./order-notices.tsx";
 import { Payer } from "./payer.tsx";
-import { PrinterPicture } from "./printer-choice.tsx";
 
 /** The keypad's # key leads to the basket, which lists only the selected documents. */
 type ListState = ScreenOf<"list" | "basket">;
@@ -116,7 +114,7 @@ function useListKeys(screen: ListState): ReactElement[] {
   ].filter((key) => key !== false);
 }
 
-/** Shown when no document is waiting: where to find one that came without a name, or else the copies made. */
+/** Shown when no document is waiting: where to find one that came without a name. */
 export function EmptyList({
   screen,
   services,
@@ -124,16 +122,15 @@ export function EmptyList({
 }: ListProps<ScreenOf<"list">> & { readonly portal: string }) {
   const wording = useWording();
   const { say } = wording;
-  const copier = showsCopier(screen) ? describeCopier(screen, wording) : undefined;
   const { origin } = new URL(portal);
   return (
     <div className={tiles.body}>
       <div className={tiles.beside}>
-        {copier ? <PrinterPicture /> : <PortalCode portal={`${origin}/me`} />}
+        <PortalCode portal={`${origin}/me`} />
         <div>
-          <Heading quiet>{copier?.title ?? say("kiosk.list.none")}</Heading>
-          <p className={css.text}>{copier?.hint ?? say("kiosk.list.none.hint")}</p>
-          {!copier && <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>}
+          <Heading quiet>{say("kiosk.list.none")}</Heading>
+          <p className={css.text}>{say("kiosk.list.none.hint")}</p>
+          <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>
         </div>
       </div>
       {screen.usable && (

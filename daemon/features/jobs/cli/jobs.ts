@@ -1,4 +1,5 @@
 // Commands `job`: waiting, printing and ended jobs.
+
 import { readAllPages } from "#cli/all-pages.ts";
 import {
   type Answer,
@@ -21,10 +22,10 @@ import { parsePurse } from "#cli/purses.ts";
 import { jobEnds } from "#domain/money/ledger.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { restSentences } from "#words/printing/rest.ts";
+import { explainReview } from "#words/printing/unpaid-copies.ts";
 import type { JobView } from "../routes/jobs.ts";
 import { jobLabel } from "./labels.ts";
 import {
-  describeReview,
   findJobToRelease,
   formatJobNumber,
   release,
@@ -126,7 +127,7 @@ async function listJobs(context: Context, query: Fields<"GET /api/v1/jobs">): Pr
   const { jobs, total } = value;
   const endedColumns: Column<JobView>[] = [
     ["cli.head.ended", ({ endedAt = 0 }) => date(endedAt)],
-    ["cli.head.review", ({ review }) => review && describeReview(language, review)],
+    ["cli.head.review", (job) => explainReview(language, job)],
   ];
   const table = list(jobs, "cli.no-jobs", [
     ["cli.head.number", formatJobNumber, "right"],
@@ -193,6 +194,6 @@ function formatJobDetails(context: Context, job: Answer<"GET /api/v1/jobs/{job}"
     ["!", job.rest && restSentences(context, job.rest).join(" ")],
     ["!", job.sentence ?? job.waitReason],
     ["!", job.colorEstimated && context.say("job.color-estimated")],
-    ["!", job.review && describeReview(language, job.review)],
+    ["!", explainReview(language, job)],
   ]);
 }

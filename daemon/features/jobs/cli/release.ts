@@ -6,7 +6,7 @@ import { parsePurse } from "#cli/purses.ts";
 import { phaseOfView } from "#domain/jobs/job-phase.ts";
 import type { Language } from "#words/index.ts";
 import { purseLabel } from "#words/money/purses.ts";
-import { reviewSentence } from "#words/reasons.ts";
+import { explainReview } from "#words/printing/unpaid-copies.ts";
 import type { JobView } from "../routes/jobs.ts";
 
 /** The box polls the printer about once a second, so polling faster would show nothing new. */
@@ -99,14 +99,10 @@ function formatEndedJob({ say, money, language }: Context, job: JobView): Output
   const lines = [
     say("cli.job-printed", { n: job.impressions ?? 0, charged: money(job.charged ?? 0) }),
     job.purse && say("purse.paid-by", { payer: purseLabel(language, job.purse) }),
-    job.review && describeReview(language, job.review),
+    explainReview(language, job),
   ];
   return { value: job, lines, code: job.state === "completed" ? 0 : 1 };
 }
-
-/** Translates the reason for a review. An unknown reason is shown as it is. */
-export const describeReview = (language: Language, review: string): string =>
-  reviewSentence(language, review) ?? review;
 
 /** Formats a job's number as users type it: `12`, or `12@box` for another box's job. */
 export const formatJobNumber = ({ number, box }: JobView): string =>

@@ -187,6 +187,10 @@ export const jobView = z
       .exactOptional()
       .describe("Set if this job is the rest of a stopped print, while it waits or prints."),
     review: z.string().exactOptional().describe("Why an administrator should review the job."),
+    signedIn: z
+      .object({ login: z.string(), name: z.string() })
+      .exactOptional()
+      .describe("For copies that are nobody's: in whose session they came out."),
   })
   .meta({ id: "Job" });
 export type JobView = z.output<typeof jobView>;

@@ -37,7 +37,7 @@ const choice = z.string().min(1).max(256);
 
 /** See `Touch` in daemon/terminals/touch.ts. */
 const touch = z.union([
-  z.strictObject({ on: z.enum(["leave", "stop", "photocopy", "stay"]) }),
+  z.strictObject({ on: z.enum(["leave", "stop", "photocopy", "stay", "other-payer", "not-mine"]) }),
   z.strictObject({ on: z.enum(["document", "options"]), job: choice }),
   z.strictObject({ on: z.literal("printer"), printer: choice }),
   z.strictObject({ on: z.literal("print"), total: z.int().min(0), remedy: choice.exactOptional() }),

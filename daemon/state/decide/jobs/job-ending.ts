@@ -75,6 +75,7 @@ export interface Ending {
     | "stopper"
     | "verified"
     | "review"
+    | "signedIn"
     | "reservation"
     | "counted"
     | "restJob"

@@ -73,6 +73,8 @@ export interface CopyCommands {
       title: string;
       user?: UserId;
       review?: CopierReview;
+      /** Without a `user`: in whose session the copies came out. That person is not charged. */
+      signedIn?: UserId;
       /** Set for incoming faxes, which have no user and no price and are not flagged for review. */
       received?: true;
       /** Further sides, which followed the lock and which the establishment pays. */
@@ -276,7 +278,7 @@ function holdCopies(view: View, pages: PagesOfPayer): JudgedCopies | Refusal {
 export function bookJudgedCopies(view: View, command: Command<"book-copies">, judged: JudgedCopies): Money {
   const { reservation, settlement, printer, groups, review } = judged;
   const { id, job, holds, quote, attribution = {}, by, at } = reservation;
-  const { service, number, title, received } = command;
+  const { service, number, title, received, signedIn } = command;
   const user = findCopyingUser(view, command);
   if (user && attribution.activity === command.activity) rememberActivity(view, user, command.activity);
   const paid = bookCharge(view, reservation, settlement, { mayOwe: true });
@@ -300,7 +302,10 @@ export function bookJudgedCopies(view: View, command: Command<"book-copies">, ju
       ...(holds.length === 0 && quote.total > 0 && !received ? { price: quote.total } : {}),
       verified: true,
       reservation: id,
-      ...defined({ review }),
+      ...defined({
+        review,
+        signedIn: user ? undefined : findCopyingUser(view, defined({ user: signedIn }))?.id,
+      }),
     },
   });
   return paid.charged;

@@ -117,7 +117,9 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
     call: (method: string, path: string, body?: unknown) =>
       requestApi(it.web, method, `/api/v1/${path}`, { body }),
     /** Signs Ann in at the copier. */
-    async signIn(how: { readonly scansOnly?: true } = {}): Promise<OpenCopier | undefined> {
+    async signIn(
+      how: { readonly scansOnly?: true; readonly canBeAsked?: true } = {},
+    ): Promise<OpenCopier | undefined> {
       let isBegun = false;
       const copied = (): void =>
         void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);

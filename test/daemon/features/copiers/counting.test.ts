@@ -214,7 +214,7 @@ test("at a counted copier, somebody who came to print pays for their scans, and 
   await machine.advance({ copy: 20, scan: 2 });
   const rows = (await booked(2)) as [string, number, string | undefined, number, string | undefined][];
   assert.deepEqual(rows.map(([title, pages, login, , review]) => [title, pages, login ?? review]).sort(), [
-    ["copy", 20, "copied-by-nobody"],
+    ["copy", 20, "copied-unconfirmed"],
     ["scan", 2, "ann"],
   ]);
 });

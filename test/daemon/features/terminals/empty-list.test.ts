@@ -9,7 +9,10 @@ import { Site } from "../jobs/senders/site.ts";
 test("somebody whose job may be the one without an owner does not get an open copier", () => {
   const site = new Site();
   const isShut = (): boolean =>
-    keepsCopierShut(site.box.deps, "karim" as UserId, { name: "hall" as TerminalName, printers: [] });
+    keepsCopierShut({ ...site.box.deps, copiers: { isOnlyCounted: () => true } }, "karim" as UserId, {
+      name: "hall" as TerminalName,
+      printers: [],
+    });
   site.send("odile");
   assert.equal(isShut(), false);
   site.send("mobile");

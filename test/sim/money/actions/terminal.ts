@@ -36,7 +36,7 @@ function runErrand(scene: CustomerScene, errand: Errand, prepare?: () => Promise
 export function printAtTerminal(scene: Scene, errand: Errand = {}): Promise<void> {
   const { chance } = scene.site;
   const documents = chance.pick([1, 1, 2, 3]);
-  const copies = chance.is(0.15) ? pickRun(scene) : undefined;
+  const copies = chance.is(scene.box.copier.hasLock ? 0.15 : 0.3) ? pickRun(scene) : undefined;
   const send = (): Promise<unknown> =>
     Promise.all(Array.from({ length: documents }, () => sendDocument(scene, { queue: pages })));
   return runErrand(scene, { prints: true, copies, coins: chance.pick([0, 0, 0, 2]), ...errand }, send);

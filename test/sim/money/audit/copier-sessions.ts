@@ -1,6 +1,6 @@
 // Checks that who came to print never pays for the next person's copies. The screen shows the copier as open only
-// for a card with nothing to print, or after a key that asks for it. Pages and coins prolong no other session.
-// `copies.ts` checks that only the person for whom it was shown as open pays.
+// for a card with nothing to print, or after a key or a confirmation that asks for it.
+// Pages and coins prolong no other session. `copies.ts` checks that only the person for whom it was shown as open pays.
 import type { UserId } from "#domain/ids.ts";
 import type { Check, Observation, Report, ScreenChange } from "./observations.ts";
 import type { Records } from "./records.ts";
@@ -33,6 +33,7 @@ export class CopierSessionCheck implements Check {
 
   observe(observation: Observation): void {
     if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "confirmation") this.#sessionAt(observation.box).hasAsked = true;
     if (observation.kind !== "input" && observation.kind !== "copy" && observation.kind !== "coin") return;
     const session = this.#sessionAt(observation.box);
     if (observation.kind === "input" || session.isOpen) session.activeAt = this.#records.now();

@@ -46,6 +46,7 @@ export class CopyCheck implements Check {
     if (observation.kind === "copy") this.#unclaimed.push(observation);
     if (observation.kind === "copy" && observation.isInDoubt)
       this.#doubt(observation.box, observation.at - maxReadingMs);
+    if (observation.kind === "confirmation") this.#confirm(observation);
     if (observation.kind === "crash") this.#doubt(observation.box, 0);
     if (observation.kind === "booking")
       for (const row of observation.rows)
@@ -70,6 +71,17 @@ export class CopyCheck implements Check {
   #doubt(box: string, since: number): void {
     this.#unclaimed = this.#unclaimed.map((side) =>
       side.box === box && side.at >= since ? { ...side, isInDoubt: true } : side,
+    );
+  }
+
+  /** Whoever confirms the last sides that were nobody's may be charged for these, and for no others. */
+  #confirm({ box, user, pages, at, choice }: Extract<Observation, { kind: "confirmation" }>): void {
+    const confirmed = this.#unclaimed
+      .filter((side) => side.box === box && side.at <= at && (!side.user || side.isInDoubt))
+      .slice(-pages);
+    const confirmedAt = this.#records.now();
+    this.#unclaimed = this.#unclaimed.map((side) =>
+      confirmed.includes(side) ? { ...side, user, choice, isInDoubt: true, confirmedAt } : side,
     );
   }
 
@@ -108,7 +120,7 @@ export class CopyCheck implements Check {
     choices.set(job, first.choice ?? {});
     windows.set(job, {
       start: Math.min(...claimed.map(({ knownAt }) => knownAt)),
-      end: Math.max(...claimed.map(({ at }) => at)) + maxJudgingMs,
+      end: Math.max(...claimed.map(({ at, confirmedAt = at }) => confirmedAt)) + maxJudgingMs,
       isCutOff: false,
       isQuiet: first.isQuiet,
     });

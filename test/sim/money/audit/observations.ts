@@ -59,6 +59,8 @@ export interface CopiedSide extends Pick<Answer, "box" | "knownAt" | "isQuiet"> 
   readonly choice?: Choice;
   /** The counters cannot tell this person's sides from somebody else's. */
   readonly isInDoubt?: boolean;
+  /** When `user` said that it is theirs, if it was nobody's before. */
+  readonly confirmedAt?: number;
   /** The site pays for up to two sides that this copier makes beyond a purse. */
   readonly sitePaysRunOn: boolean;
 }
@@ -113,6 +115,10 @@ export type Observation =
   | ({ readonly kind: "answer" } & Answer)
   | ({ readonly kind: "paper" } & Paper)
   | ({ readonly kind: "copy" } & CopiedSide)
+  /** A person signed in after a yes to the screen's question about the last `pages` sides before `at`. */
+  | ({ readonly kind: "confirmation"; readonly pages: number } & Required<
+      Pick<CopiedSide, "box" | "at" | "user" | "choice">
+    >)
   | ({ readonly kind: "screen" } & ScreenChange)
   /** `input` is "card", a key or the name of a touch. `by` is absent for a visitor without an account. */
   | { readonly kind: "input"; readonly box: BoxId; readonly by: UserId | undefined; readonly input: string }

@@ -1,0 +1,18 @@
+// Tells an operator why a job awaits review and, for copies that are nobody's, in whose session they came out.
+import { reviewSentence } from "../reasons.ts";
+import { fill, type Language } from "../say.ts";
+
+interface ReviewedJob {
+  readonly review?: string;
+  readonly signedIn?: { readonly name: string };
+}
+
+/** An unknown reason is shown as it is. */
+export function explainReview(language: Language, { review, signedIn }: ReviewedJob): string | undefined {
+  if (review === undefined) return undefined;
+  const reason = reviewSentence(language, review) ?? review;
+  if (!signedIn) return reason;
+  const isAnswer = review === "copied-unconfirmed" || review === "copied-denied";
+  const session = fill(language, "unpaid-copies.session", { name: signedIn.name });
+  return `${session} ${isAnswer ? fill(language, `unpaid-copies.${review}`, {}) : reason}`;
+}

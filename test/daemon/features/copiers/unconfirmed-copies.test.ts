@@ -1,0 +1,92 @@
+// Tests whose name copies bear that nobody pays for, and how their maker confirms them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { applyCounterReading } from "#features/copiers/attribution.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import type { CopierSession } from "#features/copiers/sessions.ts";
+import { updateStall } from "#features/copiers/stalls.ts";
+import { needs } from "#test/setup/tools.ts";
+import { startSnmpCopierBox } from "./copier-fixture.ts";
+
+const hall = "hall" as TerminalName;
+
+/** Reads the counter every second, while a copy comes out in each of these seconds. */
+function listRuns(visits: readonly CopierSession[], seconds: readonly number[]) {
+  let record: CopierRecord = { visits, unbooked: [], look: { at: 0, counts: { copy: 0 } } };
+  for (let at = 1_000; at <= 60_000; at += 1_000) {
+    const stall = updateStall(
+      record.stall,
+      [],
+      { since: at - 1_000, until: at },
+      { isStopped: false, hasCopied: false },
+    );
+    const counts = { copy: seconds.filter((second) => second * 1_000 <= at).length };
+    record = applyCounterReading(
+      { ...record, stall },
+      { at, counts, lateMs: 1_000, control: "counted", hasPrinted: false },
+    );
+  }
+  return record.unbooked.map(({ mono, review, signedIn }) => [mono, review, signedIn]);
+}
+
+const printing = (user: string, from: number, to: number): CopierSession => ({
+  user: user as UserId,
+  from: from * 1_000,
+  to: to * 1_000,
+  scansOnly: true,
+});
+
+test("a run keeps the name of the session in which it began, and the next person's run does not get it", () => {
+  assert.deepEqual(listRuns([printing("paul", 0, 10)], [8, 10, 12, 14, 16, 30, 32]), [
+    [5, "copied-unconfirmed", "paul"],
+    [2, "copied-by-nobody", undefined],
+  ]);
+});
+
+test("nobody is asked about a run that began before they signed in", () => {
+  assert.deepEqual(listRuns([printing("paul", 0, 4), printing("samia", 9, 30)], [2, 4, 6, 8, 10, 12]), [
+    [4, "copied-unconfirmed", "paul"],
+    [2, "copied-by-two", "samia"],
+  ]);
+});
+
+test("copies wait for the answer, and only as many as were shown can be confirmed", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const { machine, copiers, signIn, passUntilEqual, booked, call, clock } = await startSnmpCopierBox(
+    t,
+    "kyocera",
+  );
+  const askAbout = async (copy: number) => {
+    const session = await signIn({ scansOnly: true, canBeAsked: true });
+    await machine.advance({ copy });
+    await passUntilEqual("the question", () => copiers.findUnconfirmed(hall)?.pages, copy);
+    session?.end();
+  };
+  await askAbout(10);
+  const wrong = await signIn({ canBeAsked: true });
+  wrong?.confirm(9);
+  wrong?.end();
+  const again = await signIn({ canBeAsked: true });
+  assert.equal(copiers.findUnconfirmed(hall)?.pages, 10);
+  again?.confirm(10);
+  again?.end();
+  await booked(1);
+  await askAbout(4);
+  copiers.leaveUnconfirmed(hall, true);
+  const rows = (await booked(2)) as [string, number, string | undefined, number, string | undefined][];
+  assert.deepEqual(
+    rows.map(([, pages, login, , review]) => [pages, login ?? review]),
+    [
+      [10, "ann"],
+      [4, "copied-denied"],
+    ],
+  );
+
+  const readName = async () => (await call("GET", "jobs?review=true")).json.jobs[0].signedIn?.login;
+  assert.equal(await readName(), "ann");
+  clock.advance(366 * dayMs);
+  assert.equal(await readName(), undefined, "the history keeps names for a year");
+});
