@@ -1,14 +1,15 @@
 // Tests whose name copies bear that nobody pays for, and how their maker confirms them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { JobId, TerminalName, UserId } from "#domain/ids.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { applyCounterReading } from "#features/copiers/attribution.ts";
 import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
 import type { CopierSession } from "#features/copiers/sessions.ts";
 import { updateStall } from "#features/copiers/stalls.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { needs } from "#test/setup/tools.ts";
-import { startSnmpCopierBox } from "./copier-fixture.ts";
+import { library, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const hall = "hall" as TerminalName;
 
@@ -87,6 +88,33 @@ test("copies wait for the answer, and only as many as were shown can be confirme
 
   const readName = async () => (await call("GET", "jobs?review=true")).json.jobs[0].signedIn?.login;
   assert.equal(await readName(), "ann");
-  clock.advance(366 * dayMs);
+  clock.leap(366 * dayMs);
   assert.equal(await readName(), undefined, "the history keeps names for a year");
+});
+
+test("the person whose name copies bear finds them in their export, and an erasure removes that name", async () => {
+  await using it = await startFurnishedApi();
+  const call = (method: string, path: string, body?: unknown) =>
+    requestApi(it.web, method, `/api/v1/${path}`, { body });
+  const { accounting, box } = it.box.deps;
+  await call("POST", "users", { login: "paul", name: "Paul Durand" });
+  await accounting.execute({
+    name: "book-copies",
+    by: { kind: "box", name: box },
+    copier: library,
+    job: "copies-1" as JobId,
+    number: 1,
+    title: "Copies",
+    service: "copy",
+    sides: [{ color: false, size: "a4", count: 3 }],
+    review: "copied-denied",
+    signedIn: accounting.query({ name: "user-by-login", login: "paul" })?.id ?? assert.fail("no Paul"),
+  });
+  const readJob = async () => (await call("GET", "jobs?review=true")).json.jobs[0];
+  assert.deepEqual((await readJob()).signedIn, { login: "paul", name: "Paul Durand" });
+  assert.match((await call("GET", "users/paul/data")).text, /copied-denied/);
+  assert.doesNotMatch((await call("GET", "users/ann/data")).text, /copied-denied/);
+  assert.equal((await call("DELETE", "users/paul/data")).status, 200);
+  const { review, signedIn } = await readJob();
+  assert.deepEqual([review, signedIn], ["copied-denied", undefined]);
 });
