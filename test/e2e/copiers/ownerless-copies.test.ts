@@ -57,7 +57,7 @@ async function bringDocument(box: TestBox, kiosk: Screen): Promise<void> {
 /** Copies without a look at the terminal, until it asks. */
 async function copyUnasked(box: TestBox, copier: Copier, copy: number): Promise<void> {
   await copier.advance({ copy });
-  await passUntilShown(box, new RegExp(`Ces ${copy} copies sont-elles`));
+  await passUntilShown(box, new RegExp(`Are these ${copy} copies yours`));
 }
 
 test("at a counted copier, copies go to the payer on the screen, and after a print only if they are confirmed", {
