@@ -16,6 +16,8 @@ export interface Errand {
   /** A guest has only a code. */
   readonly isGuest?: boolean;
   readonly isCareful?: boolean;
+  /** After a print they start a copier without a lock at once, instead of asking for it. */
+  readonly copiesUnasked?: boolean;
   /** Called when the first print or copy begins. */
   readonly onBegin?: () => void;
 }
@@ -226,7 +228,7 @@ export class Customer {
     if (isShort && waiting > 0 && this.#printTries > 0 && site.chance.is(0.6)) return this.#press("enter");
     this.#printTries = 0;
     if (!this.#copies || sealed || this.#copierTries++ >= maxCopierTries) return this.#leave();
-    if (!box.copier.hasLock && !box.copier.isRunning && this.#slips(0.6))
+    if (!box.copier.hasLock && !box.copier.isRunning && (this.#errand.copiesUnasked || this.#slips(0.6)))
       return this.#copyUnasked(this.#copies);
     site.events.count("copier asked for after a print");
     this.#askForCopier();

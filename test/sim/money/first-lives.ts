@@ -22,6 +22,11 @@ async function copyWhileCut(scene: Scene): Promise<void> {
   await copyAtTerminal(scene);
 }
 
+export function copyAfterPrint(scene: Scene): Promise<void> {
+  const box = scene.site.boxes.find(({ copier }) => !copier.hasLock) ?? scene.box;
+  return printAtTerminal({ ...scene, box }, { copies: { sides: 3, isColor: false }, copiesUnasked: true });
+}
+
 function leaveBeforeJam(scene: Scene): Promise<void> {
   const { printers, terminal } = scene.box;
   printers.planJam();
@@ -74,7 +79,11 @@ export const firstLives: Partial<Record<MoneyBug, Life>> = {
   "a statement takes in rows of the next month": { seed: 5, days: 1 },
   "copies beyond the credit are free, and leave no debt": { seed: 2, days: 1 },
   "copies of nobody are not listed": { seed: 3, days: 1 },
-  "unconfirmed copies are charged to whoever was signed in": { seed: 3, days: 1 },
+  "unconfirmed copies are charged to whoever was signed in": {
+    seed: 3,
+    days: 1,
+    favoured: [topUp, copyAfterPrint],
+  },
   "copies of a cut get the price of the day on which they are booked": { seed: 1, days: 1 },
   "somebody who owes for copies goes on printing": { seed: 2, days: 1 },
   "reports miss the charge of a move": { seed: 2, days: 1 },
