@@ -78,7 +78,11 @@ test("a damaged delivery record of another box's document is logged, and does no
     shutdown: partial({}),
     accounting: partial({ query: answerQueries({ reservations: () => [], job: () => undefined }) }),
   });
-  await recoverSpool(parts, { spool, intake: partial({ recover: async () => {} }), documents: partial({}) });
+  await recoverSpool(parts, {
+    spool,
+    intake: partial({ recover: async () => partial({}) }),
+    documents: partial({}),
+  });
   assert.deepEqual([await spool.ids(), warnings], [[sent.id], ["a delivery record could not be read"]]);
 });
 
