@@ -19,6 +19,7 @@ import { describeBudgets } from "#http/budget-standings.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt } from "#runtime/days.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import { toUpperStart } from "#words/format.ts";
 import { say } from "#words/index.ts";
 import { formatCents } from "#words/money/costs.ts";
 import { purseLabel } from "#words/money/purses.ts";
@@ -88,7 +89,7 @@ function nameRow({ accounting }: Core, { by, language, nameOf }: CostParts, key:
   const owner = by === "department" ? budgetOwnerOf(key) : undefined;
   if (!owner) return nameOf(key);
   const title = accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
-  return purseLabel(language, toBudgetName(owner), title);
+  return toUpperStart(purseLabel(language, toBudgetName(owner), title));
 }
 
 function listNotes(

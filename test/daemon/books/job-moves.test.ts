@@ -34,9 +34,9 @@ import {
 import {
   changeAmelie,
   formatQuotaUsage,
-  person,
   print,
   refund,
+  sendJob,
   setQuota,
 } from "../state/limits/counted-jobs.ts";
 import { addCopier } from "../state/printers/copier-fixtures.ts";
@@ -152,7 +152,7 @@ test("a charge that is moved to an activity's budget takes the job along, as ear
 
 test("what a refund has left to one budget moves to another, or to the establishment", (t) => {
   const { world, readLines, moveCharge } = createFirm(t);
-  setPayer(world, person, { pays: "establishment" });
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   const balances = (): number[] => ["hall", "quay"].map((name) => accountOf(world, activity(name)).balance);
   const first = print(world, 6, 0, { activity: "hall" });
   refund(world, first, 1_000);
@@ -168,7 +168,7 @@ test("what a refund has left to one budget moves to another, or to the establish
 test("by payer, a job and its pages stand under the budget that pays it now, or else under its owner's department", (t) => {
   const { world, readLines, moveAlone, moveCharge } = createFirm(t);
   changeAmelie(world, { department: "History" });
-  setPayer(world, person, { pays: "department:Lettres" });
+  setPayer(world, { kind: "user", name: amelie }, { pays: "department:Lettres" });
   const [own, subject] = [print(world, 1, 0, { purse: "credit" }), print(world, 2)];
   print(world, 4, 0, { activity: "hall" });
   assert.deepEqual(readLines(january, "paidBy"), [
@@ -180,6 +180,13 @@ test("by payer, a job and its pages stand under the budget that pays it now, or 
   refund(world, moveCharge(moveCharge(own, "department:Lettres"), "activity:hall"), 100);
   assert.deepEqual(readLines(january, "paidBy"), ["History 2 1000 1", "activity:hall 5 2400 2"]);
   assert.deepEqual(readLines(january, "department"), ["History 7 3400 3"]);
+});
+
+test("a waiting job that gets another activity leaves the budget of its former one", (t) => {
+  const { world } = createFirm(t);
+  const job = sendJob(world, 2, 0, { purse: "activity:hall" });
+  const change = (to: string) => world.must({ name: "change-job", by: operator, job, activity: to }).purse;
+  assert.deepEqual([change("hall"), change("mill")], ["activity:hall", undefined]);
 });
 
 test("a move counts in the job's month until that is closed, and is then a late line in both activities", (t) => {

@@ -110,13 +110,13 @@ test("a report is mailed monthly, and immediately on request", { skip, timeout }
   await page.getByRole("combobox", { name: "À", exact: true }).fill("head@school.example");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Envoyer par e-mail" }).click();
-  await page.getByText(/Chaque mois · Excel · head@school.example/).waitFor();
+  await page.getByText(/Coût des impressions · Chaque mois · PDF · head@school.example · Lignes/).waitFor();
   await picture("report-mails", true);
   await accessible();
   await page.getByRole("button", { name: "Envoyer maintenant" }).click();
-  assert.match((await server.mail()).text, /\.xlsx/);
+  assert.match((await server.mail()).text, /\.pdf/);
   await page.getByRole("button", { name: "Ne plus envoyer" }).click();
-  await page.getByText(/Chaque mois · Excel/).waitFor({ state: "detached" });
+  await page.getByText(/Chaque mois · PDF/).waitFor({ state: "detached" });
 });
 
 test("clicking a department or a file format in a report opens the job list filtered to it", {

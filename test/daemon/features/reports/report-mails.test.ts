@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "#domain/ids.ts";
-import { noSums } from "#domain/reports/report.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { noSums, type SumsQuery } from "#domain/reports/report.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
 import { addReportMail } from "#features/reports/report-mail-setup.ts";
 import { sendDueReports, sendReportNow } from "#features/reports/report-mails.ts";
@@ -50,6 +51,26 @@ test("the monthly report is mailed once after the month ends, and department hea
   assert.equal(server.mails.length, 2);
   assert.match(first.text, /volume-par-departement-2026-11-01-2026-11-30\.csv/);
   assert.match(second.text, /volume-by-department-2026-11-01-2026-11-30\.csv/, "in the language of its mail");
+});
+
+test("a mailed report has the rows and filters that it was set up with, if the report knows them", async () => {
+  await using server = await startSmtpServer();
+  const { deps, config } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
+  config.mail = mailSettings(server.port);
+  const add = (report: "costs" | "departments") =>
+    addReportMail(
+      deps,
+      { ...monthly, to: [...monthly.to], report, by: "user", group: "staff" },
+      { by, language: "en" },
+    );
+  assert.partialDeepStrictEqual(await add("departments"), { refused: "bad-input", with: { field: "by" } });
+  const mail = await add("costs");
+  assert.ok(!isRefusal(mail));
+  const asked: SumsQuery[] = [];
+  const { report } = deps.books;
+  Object.assign(deps.books, { report: (query: SumsQuery) => asked.push(query) && report(query) });
+  assert.deepEqual(await sendReportNow(deps, mail), { mails: 1 });
+  assert.partialDeepStrictEqual(asked, [{ by: "user", only: { group: "staff" } }]);
 });
 
 test("reports are not mailed to a department head's address set by a site administrator until a full administrator resaves it", async () => {
