@@ -128,20 +128,30 @@ export async function buildReportTable(
   }
   const sumsQuery = { ...range, only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) } };
   if (name === "sizes") return buildSizeTable(context, parts, sumsQuery);
-  if (name !== "costs")
-    return buildJobTable(context, { ...parts, name, lateOf: buildLateQuery }, query, sumsQuery);
+  const jobParts = { ...parts, lateOf: buildLateQuery };
+  return name === "costs"
+    ? buildCostReport(context, jobParts, query, sumsQuery)
+    : buildJobTable(context, { ...jobParts, name }, query, sumsQuery);
+}
+
+/** By department, costs go by who paid. */
+async function buildCostReport(
+  context: ReportSources,
+  { lateOf, ...parts }: TableParts & { readonly lateOf: (last: number) => LateRowsQuery | undefined },
+  { by = "department", limit }: ReportQuery,
+  sumsQuery: Omit<SumsQuery, "by">,
+): Promise<ReportTable | Refusal> {
   // The comparison with the year before needs dates with years of four digits.
-  if (period.from < "1971" || period.to > "9000") return refuse("bad-input", { field: "from" });
-  const { by = "department", limit } = query;
+  if (parts.period.from < "1971" || parts.period.to > "9000") return refuse("bad-input", { field: "from" });
   const payers = by === "department" ? ({ byPayer: true } as const) : {};
   const sumLateJobs = async (last: number) => {
-    const late = buildLateQuery(last);
+    const late = lateOf(last);
     return late ? context.books.lateJobs({ ...late, ...payers }) : noSums;
   };
   const nameOf =
     by === "user"
       ? (id: string) => context.accounting.query({ name: "user", id: id as UserId })?.name ?? "–"
-      : createNameLookup(context, by, language);
+      : createNameLookup(context, by, parts.language);
   const names = { nameOf, keyOf: createKeyLookup(context, by) };
   return buildCostTable(context, { ...parts, ...names, by, limit, sumLateJobs }, { ...sumsQuery, ...payers });
 }

@@ -76,12 +76,9 @@ function SilentBoxLink({ box }: { readonly box: string }) {
 
 function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
   const words = useWords();
-  const { say, money, priceText, when, count, language, printerName, fileSize } = words;
+  const { say } = words;
   const { tone, word } = jobStateLabelOf(words, job);
-  const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const reason = job.sentence ?? explainJobState(words, job);
-  const activity = useActivityLabel(job.held ? undefined : job.activity);
-  const actor = job.by && nameActor(language, job);
   return (
     <Stack>
       <Group>
@@ -93,56 +90,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
       <Allowed to="jobs.change">
         <ApproveChargeButton key={`${job.id} approve`} job={job} />
       </Allowed>
-      <Facts
-        facts={[
-          [
-            say("admin.job.user"),
-            job.login === undefined ? undefined : <Owner key="owner" login={job.login} id={job.userId} />,
-          ],
-          [say("admin.job.sent-as"), job.login === job.named ? undefined : job.named],
-          [say("acts.job.from"), job.address],
-          [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
-          [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
-          [say("admin.job.price"), price === undefined ? undefined : priceText(price)],
-          [say("offer.column"), describeOffer(words, job)],
-          [
-            say("admin.job.charged"),
-            charged === undefined || (charged === 0 && !words.charges) ? undefined : (
-              <ChargeBreakdown key="charged" amount={charged} job={job} />
-            ),
-          ],
-          [say("move.paid-by"), words.charges ? describePayer(words, job) : undefined],
-          [say("admin.job.by"), actor === job.releasedBy ? undefined : actor],
-          [
-            say("admin.job.given-back"),
-            givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),
-          ],
-          [
-            say("acts.job.places"),
-            job.login === undefined
-              ? undefined
-              : job.places && <PrinterPrices key="places" places={job.places} />,
-          ],
-          [say("admin.job.printer"), job.printer && printerName(job.printer)],
-          [say("admin.job.watermark"), job.watermark],
-          [
-            say("admin.job.activity"),
-            job.held ? (job.chosenActivity?.label ?? job.activity) : job.activity && activity,
-          ],
-          [say("admin.job.named-activity"), job.namedActivity],
-          [say("acts.job.file"), job.title || undefined],
-          [say("admin.job.queue"), job.queueTitle ?? job.queue],
-          [say("admin.job.pages"), formatPages(words, job)],
-          [say("admin.job.paper"), formatPapers(language, job.papers) || undefined],
-          [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
-          [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
-          [say("admin.job.sure"), job.service ? undefined : say(`least.${job.strength}`)],
-          [
-            say("sender.steps"),
-            job.senderSteps?.map((step) => <div key={step}>{say(`sender.step.${step}`)}</div>),
-          ],
-        ]}
-      />
+      <JobFacts job={job} />
       <Allowed to="money.refund">
         <ActivityMove key={`${job.id} activity`} job={job} />
         <ChargeMove key={`${job.id} ${job.movable?.charge}`} job={job} />
@@ -152,6 +100,66 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
         <SingleJobActions job={job} close={close} />
       </Allowed>
     </Stack>
+  );
+}
+
+function JobFacts({ job }: { readonly job: JobDetailsView }) {
+  const words = useWords();
+  const { say, money, priceText, when, count, language, printerName, fileSize } = words;
+  const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
+  const activity = useActivityLabel(job.held ? undefined : job.activity);
+  const actor = job.by && nameActor(language, job);
+  return (
+    <Facts
+      facts={[
+        [
+          say("admin.job.user"),
+          job.login === undefined ? undefined : <Owner key="owner" login={job.login} id={job.userId} />,
+        ],
+        [say("admin.job.sent-as"), job.login === job.named ? undefined : job.named],
+        [say("acts.job.from"), job.address],
+        [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
+        [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
+        [say("admin.job.price"), price === undefined ? undefined : priceText(price)],
+        [say("offer.column"), describeOffer(words, job)],
+        [
+          say("admin.job.charged"),
+          charged === undefined || (charged === 0 && !words.charges) ? undefined : (
+            <ChargeBreakdown key="charged" amount={charged} job={job} />
+          ),
+        ],
+        [say("move.paid-by"), words.charges ? describePayer(words, job) : undefined],
+        [say("admin.job.by"), actor === job.releasedBy ? undefined : actor],
+        [
+          say("admin.job.given-back"),
+          givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),
+        ],
+        [
+          say("acts.job.places"),
+          job.login === undefined
+            ? undefined
+            : job.places && <PrinterPrices key="places" places={job.places} />,
+        ],
+        [say("admin.job.printer"), job.printer && printerName(job.printer)],
+        [say("admin.job.watermark"), job.watermark],
+        [
+          say("admin.job.activity"),
+          job.held ? (job.chosenActivity?.label ?? job.activity) : job.activity && activity,
+        ],
+        [say("admin.job.named-activity"), job.namedActivity],
+        [say("acts.job.file"), job.title || undefined],
+        [say("admin.job.queue"), job.queueTitle ?? job.queue],
+        [say("admin.job.pages"), formatPages(words, job)],
+        [say("admin.job.paper"), formatPapers(language, job.papers) || undefined],
+        [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
+        [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
+        [say("admin.job.sure"), job.service ? undefined : say(`least.${job.strength}`)],
+        [
+          say("sender.steps"),
+          job.senderSteps?.map((step) => <div key={step}>{say(`sender.step.${step}`)}</div>),
+        ],
+      ]}
+    />
   );
 }
 
