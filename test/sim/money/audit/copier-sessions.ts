@@ -16,6 +16,8 @@ interface Session {
   isOpen: boolean;
   hasAsked: boolean;
   hasPrinted: boolean;
+  /** Another person's card was shown. The copier stays open until the box has looked that card up. */
+  isEnding?: boolean;
   activeAt: number;
   /** What a visitor has left. A change of it is a sign of life, since they may have paid on their phone. */
   left?: number | undefined;
@@ -39,7 +41,8 @@ export class CopierSessionCheck implements Check {
     if (observation.kind === "input" || session.isOpen) session.activeAt = this.#records.now();
     if (observation.kind !== "input") return;
     const { input, by } = observation;
-    if (input === "card") session.hasAsked = by === session.user;
+    if (input === "card" && session.isOpen && by !== session.user) session.isEnding = true;
+    else if (input === "card") session.hasAsked = by === session.user;
     else
       session.hasAsked ||=
         ["9", "photocopy"].includes(input) || (input === "enter" && session.state === "result");
@@ -75,6 +78,8 @@ export class CopierSessionCheck implements Check {
       session.activeAt = now;
     if (now - session.activeAt > mayStay)
       this.#report(`${session.user} stays signed in at ${box} without a sign of life`);
+    if (session.isEnding && user !== session.user)
+      Object.assign(session, { hasAsked: false, isEnding: false });
     Object.assign(session, { user, state: screen?.state ?? "", isOpen, left: copied?.left });
     if (!user) session.hasPrinted = false;
     if (!user && screen?.state !== "checking") session.hasAsked = false;
