@@ -101,7 +101,7 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
       </Group>
       {preview.isPending && <PreviewSpinner />}
       <ProblemNotice error={sync.error ?? preview.error} />
-      {preview.data && !preview.isPending && <SyncPreview preview={preview.data} />}
+      {preview.data && !preview.isPending && <SyncPreview preview={preview.data} source={source} />}
     </Stack>
   );
 }
@@ -117,7 +117,7 @@ function PreviewSpinner() {
 }
 
 /** Shows what a sync would change, without applying it. */
-function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
+function SyncPreview({ preview, source }: { readonly preview: SourcePreview; readonly source: SourceView }) {
   const { say } = useWords();
   const { problem, renamed, refused } = preview;
   if (problem)
@@ -133,7 +133,12 @@ function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
       {parts.length === 0 && <Text>{say("source.preview.nothing")}</Text>}
       {parts.map((part) => (
         <div key={part}>
-          <Text fw={550}>{say(`source.preview.${part}`, { n: preview[part].n })}</Text>
+          <Text fw={550}>
+            {say(
+              source.list?.holds && part !== "left" ? `source.activities.${part}` : `source.preview.${part}`,
+              { n: preview[part].n },
+            )}
+          </Text>
           <NameList {...preview[part]} />
         </div>
       ))}

@@ -184,6 +184,8 @@ export const sources = {
     "It is not clear who the people of this list are. Bring the file once, and choose its columns and logins.",
   "source.problem.list-no-code":
     "No column of this list is known to hold codes. Give one the heading “Code”.",
+  "source.activities.added": { one: "{n} activity would be added", other: "{n} activities would be added" },
+  "source.activities.changed": { one: "{n} activity would change", other: "{n} activities would change" },
   "source.holds": "This file lists activities",
   "source.holds.hint": "With the columns Code, Name, Client and Status, in place of people.",
   "cli.option.list-holds": "What the list holds, if not people",

@@ -188,6 +188,8 @@ export const sources: Translation<typeof english> = {
     "Les personnes de cette liste ne sont pas reconnues. Apportez le fichier une fois, et choisissez ses colonnes et ses identifiants.",
   "source.problem.list-no-code":
     "Aucune colonne de cette liste ne semble contenir des codes. Donnez à l'une l'en-tête « Code ».",
+  "source.activities.added": { one: "{n} activité serait ajoutée", other: "{n} activités seraient ajoutées" },
+  "source.activities.changed": { one: "{n} activité changerait", other: "{n} activités changeraient" },
   "source.holds": "Ce fichier liste des activités",
   "source.holds.hint": "Avec les colonnes Code, Nom, Client et Statut, au lieu de personnes.",
   "cli.option.list-holds": "Ce que contient la liste, si ce ne sont pas des personnes",

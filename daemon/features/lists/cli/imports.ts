@@ -99,6 +99,7 @@ async function importAccounts(
   const request = { document: await readFileArgument(file), query };
   const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
   const { members, unlimited, credit, missing } = value;
+  const hasMoney = Object.values(credit).some(Boolean);
   if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
     say(dryRun ? "cli.import.would" : "cli.import.done", value),
@@ -106,9 +107,9 @@ async function importAccounts(
     missing?.n && !query.closeMissing
       ? say("cli.import.missing", { n: missing.n, names: missing.names.slice(0, 10).join(", ") })
       : undefined,
-    say("import.accounts.members", { n: members }),
+    (members > 0 || hasMoney) && say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
-    formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),
+    hasMoney && formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),
     formatSkippedInput(say, value),
     !dryRun && (await mentionUnaskedActivities(context)),
   ];
