@@ -157,6 +157,7 @@ const sourceOptionFields = {
   except: option("source.cloud.except"),
   box: option("unit.boxes", { audit: "box" }),
   file: option("source.file"),
+  holds: option("source.holds", { audit: "word", words: "admin.page" }),
   sheet: option("import.sheet"),
   headerRow: option("import.header-row"),
   columns: option("import.columns", { audit: "word", words: "import.field" }),

@@ -306,6 +306,7 @@ const peopleSteps: readonly Step[] = [
       },
     },
   ],
+  ["set-source", { source: { name: "projects", kind: "list", options: { holds: "activities" } } }],
   ["set-source", { source: { name: "pushed", kind: "scim" } }],
   ["set-scim-token", { source: "pushed", hash: "private" }],
   ["set-source", { source: { name: "pushed", kind: "list" } }],
