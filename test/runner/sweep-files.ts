@@ -22,6 +22,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/recovery/nightly-backup.test.ts",
   "test/e2e/recovery/survive.test.ts",
   // The console. The office's tasks, the forms for money and privacy, and the visit to every page stay.
+  "test/e2e/console/activity-statement.test.ts",
   "test/e2e/console/admin.test.ts",
   "test/e2e/console/admin-acts.test.ts",
   "test/e2e/console/admin-api.test.ts",

@@ -17,6 +17,7 @@ import {
   type ReportKey,
   type ReportName,
   type SumsQuery,
+  type TransactionsQuery,
 } from "#domain/reports/report.ts";
 import { toPapersField, toStatementRows } from "#features/credit/index.ts";
 import { withCurrentOrFormerUser } from "#http/find-user.ts";
@@ -108,22 +109,10 @@ export async function buildReportTable(
     const [field] = Object.keys(others);
     if (field !== undefined) return refuse("bad-input", { field });
     const ownerFilter = { ...(reportUser ? { users: [reportUser.id] } : {}), ...defined({ department }) };
-    if (name === "takings")
-      return buildTakingsTable(context, parts, { ...range, ...ownerFilter, ...defined({ after }) });
-    if (name === "owed") {
-      const names = {
-        nameOf: createNameLookup(context, "user", language),
-        keyOf: createKeyLookup(context, "user"),
-      };
-      const owed = { ...range, ...ownerFilter, ...defined({ after }) };
-      return truncateTable(await buildOwedTable(context, { ...parts, ...names }, owed), query.limit);
-    }
-    const result = await context.books.transactions({ ...range, ...ownerFilter });
-    const late = buildLateQuery(result.upTo);
-    return transactionsTable(
-      { ...parts, deviceTills: listDeviceTills(context) },
-      result,
-      late && (await context.books.lateMovements(late)),
+    return buildMoneyTable(
+      context,
+      { ...parts, ...defined({ after, limit: query.limit }) },
+      { ...range, ...ownerFilter },
     );
   }
   const sumsQuery = { ...range, only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) } };
@@ -154,6 +143,31 @@ async function buildCostReport(
       : createNameLookup(context, by, parts.language);
   const names = { nameOf, keyOf: createKeyLookup(context, by) };
   return buildCostTable(context, { ...parts, ...names, by, limit, sumLateJobs }, { ...sumsQuery, ...payers });
+}
+
+async function buildMoneyTable(
+  core: Core,
+  { after, limit, ...parts }: TableParts & { readonly after?: number; readonly limit?: number },
+  query: TransactionsQuery,
+): Promise<ReportTable> {
+  if (parts.name === "takings") return buildTakingsTable(core, parts, { ...query, ...defined({ after }) });
+  if (parts.name === "owed") {
+    const names = {
+      nameOf: createNameLookup(core, "user", parts.language),
+      keyOf: createKeyLookup(core, "user"),
+    };
+    return truncateTable(
+      await buildOwedTable(core, { ...parts, ...names }, { ...query, ...defined({ after }) }),
+      limit,
+    );
+  }
+  const result = await core.books.transactions(query);
+  const late = { before: query.from, upTo: result.upTo, ...defined({ department: query.department }) };
+  return transactionsTable(
+    { ...parts, deviceTills: listDeviceTills(core) },
+    result,
+    after === undefined ? undefined : await core.books.lateMovements({ ...late, after }),
+  );
 }
 
 /** Rows of users are keyed by login, or by user id if the user no longer exists. */

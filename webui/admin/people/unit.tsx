@@ -116,7 +116,7 @@ function UnitTabs({ unit }: Props) {
   const facts = (
     <>
       <UnitProfile unit={unit} />
-      {(kind === "department" || kind === "activity") && may("reports.see") && (
+      {kind === "department" && may("reports.see") && (
         <Allowed to="money.shown">
           <UnitBudget kind={kind} name={name} />
         </Allowed>

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { User } from "#domain/people/user.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { ActivityStatementView } from "#features/reports/routes/activity-statements.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
+import { dayAt } from "#runtime/days.ts";
 import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, type Caller, must } from "#test/daemon/http/safeguards-fixture.ts";
 
@@ -80,6 +82,27 @@ test("a statement shows no title to a director, and no job of another department
   await must(it.socket, "PUT /departments/Arts", { manager: "head" });
   assert.deepEqual((await must(head, "GET /activities/mill/statement")).entries, []);
   assert.deepEqual(await readCsv(head, "of=jobs"), []);
+});
+
+test("a line whose title was deleted gives its person and its pages, and the statement says why", async () => {
+  await using it = await startFirm();
+  const { world } = it.box;
+  const today = world.now;
+  world.now -= 40 * dayMs;
+  const day = dayAt(world.now, it.box.deps.zone);
+  await printPages(it, "ann", "", "mill");
+  world.now = today;
+  const notes = ["For privacy, titles are deleted after 30 days."];
+  assert.partialDeepStrictEqual(
+    await must(it.socket, `GET /activities/mill/statement?month=${day.slice(0, 7)}`),
+    {
+      entries: [{ document: "Print", person: "Ann Martin", items: [{ label: "A4 black", pages: 2 }] }],
+      notes,
+    },
+  );
+  const own: ReportView = await must(it.socket, `GET /reports/statement?user=ann&from=${day}`);
+  assert.deepEqual(own.notes, notes);
+  assert.match(own.rows[0]?.name ?? "", / · 2 × A4 black$/);
 });
 
 test("the amounts to invoice are what credit did not cover, less refunds, with and without VAT", async () => {
