@@ -23,7 +23,7 @@ import { lacksCount } from "#words/printing/rest.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
-import { useActivityLabel } from "../parts/inputs/activity-picker.tsx";
+import { useActivityLabel, useHasActivities } from "../parts/inputs/activity-picker.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { accountUrl, boxUrl } from "../parts/urls.ts";
 import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
@@ -78,6 +78,8 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
   const words = useWords();
   const { say } = words;
   const { tone, word } = jobStateLabelOf(words, job);
+  // Otherwise one button that moves the job would slide under the pointer in place of the other.
+  const isSettled = useHasActivities() !== undefined;
   const reason = job.sentence ?? explainJobState(words, job);
   return (
     <Stack>
@@ -93,7 +95,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
       <JobFacts job={job} />
       <Allowed to="money.refund">
         <ActivityMove key={`${job.id} activity`} job={job} />
-        <ChargeMove key={`${job.id} ${job.movable?.charge}`} job={job} />
+        {isSettled && <ChargeMove key={`${job.id} ${job.movable?.charge}`} job={job} />}
         <JobRefund key={`${job.id} refund`} job={job} />
       </Allowed>
       <Allowed to="jobs.change">

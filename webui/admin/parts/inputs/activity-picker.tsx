@@ -20,10 +20,11 @@ export type PickedActivity = Pick<UnitView, "name" | "title" | "code" | "client"
   readonly closed?: boolean;
 };
 
-/** Says whether the site has activities that the reader may choose from. */
-export function useHasActivities(): boolean {
+/** Says whether the site has activities that the reader may choose from. Undefined until the box has answered. */
+export function useHasActivities(): boolean | undefined {
   const enabled = usePermissions()("people.see");
-  return (useApi("GET /api/v1/activities", { query: { limit: 1 }, enabled }).data?.total ?? 0) > 0;
+  const { data, isLoading } = useApi("GET /api/v1/activities", { query: { limit: 1 }, enabled });
+  return isLoading ? undefined : (data?.total ?? 0) > 0;
 }
 
 /** Returns the label of the activity with this name, or the words for none. */
@@ -90,6 +91,8 @@ export function ActivityPicker({ label, except, chosen, choose }: Props) {
 
 function ActivityLine({ activity, search }: { readonly activity: PickedActivity; readonly search: string }) {
   const { say } = useWords();
+  // An account and sub-account of an imported list read as the firm wrote them.
+  const isNamedByBoth = activity.name === `${activity.code} / ${activity.title}`;
   const marked = {
     highlight: search.split(" "),
     highlightStyles: { all: "unset", fontWeight: 600 },
@@ -98,7 +101,7 @@ function ActivityLine({ activity, search }: { readonly activity: PickedActivity;
     <Group component="span" gap={8} justify="space-between" className="wraps">
       <span>
         <Highlight span size="sm" {...marked}>
-          {unitLabel(activity)}
+          {isNamedByBoth ? activity.name : unitLabel(activity)}
         </Highlight>
         {activity.closed && (
           <Text span size="sm" c="dimmed" ml={8}>
