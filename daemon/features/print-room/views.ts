@@ -106,8 +106,14 @@ export function estimateOrder(
 ) {
   const job = findJobOf(core, order);
   const printer = able[0]?.printer as PrinterName | undefined;
-  const quote = job && core.accounting.query({ name: "quote", job: job.id, ...defined({ printer }) });
-  if (!job || !quote || isRefusal(quote)) return undefined;
+  if (!job) return undefined;
+  // The job of an order that is only rehearsed is still an ordinary one, with its own number of copies.
+  const tried = job.order === undefined && {
+    order: order.id,
+    ticket: { ...job.ticket, copies: order.copies },
+  };
+  const quote = core.accounting.query({ name: "quote", job: job.id, ...defined({ printer }), ...tried });
+  if (isRefusal(quote)) return undefined;
   const room = core.accounting.query({ name: "print-room" }) ?? noPrintRoom;
   const request = job.rest ? { ...order, copies: countCopiesLeft(job) } : order;
   return { ...estimateOrderPrice(quote, request, room), lines: quote.lines, impressions: quote.impressions };

@@ -1,7 +1,17 @@
 // Queries about jobs, their prices and their releases.
 
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
-import type { BoxId, CommandId, JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import { defined } from "#domain/defined.ts";
+import type {
+  BoxId,
+  CommandId,
+  JobId,
+  OrderId,
+  PrinterName,
+  QueueName,
+  ReservationId,
+  UserId,
+} from "#domain/ids.ts";
 import type { Overrun } from "#domain/jobs/charges/overrun.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
@@ -48,6 +58,8 @@ export interface JobQueries {
       ticket?: Ticket;
       /** Prices the job as if it had been moved to this queue. */
       queue?: QueueName;
+      /** Prices the job as if it were this order of the print room. */
+      order?: OrderId;
     };
     answer: Quote | Refusal;
   };
@@ -178,7 +190,8 @@ function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: Print
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const stored = state.jobs.job(query.job);
   if (!stored) return refuse("job-not-found");
-  const job = query.queue ? { ...stored, queue: query.queue } : stored;
+  const { queue, order } = query;
+  const job = queue || order ? { ...stored, ...defined({ queue, order }) } : stored;
   const ticket = query.ticket ?? job.ticket;
   const printers =
     query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];

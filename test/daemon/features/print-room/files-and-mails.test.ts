@@ -80,6 +80,17 @@ test("an order keeps its number and ticket, and its owner is mailed each quote, 
   assert.deepEqual(mails.toSorted(), ["1 printed", "1 quoted", "1 quoted", "2 refused"]);
 });
 
+test("the estimate that a person sees while ordering is the one that the print room gets", async () => {
+  await using it = await startFurnishedApi();
+  const ben = await signInBrowser(it, "ben");
+  const { id, job } = await placeOrder(it, ben);
+  const { estimate } = (await must(it.socket, "GET /orders")).orders[0];
+  await must(ben, `PUT /me/orders/${id}`, {});
+  assert.deepEqual(await must(ben, `GET /me/order-trial?job=${job}&copies=6&binding=Spiral`), {
+    estimate: 3 * estimate,
+  });
+});
+
 test("beside the previous release, an order is stored as before, and the role, place and file wait", async () => {
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben");
