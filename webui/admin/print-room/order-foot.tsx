@@ -151,7 +151,11 @@ function PrintStep({ order }: OrderProps) {
       notice={stopped && rest && <Rest job={order.job} rest={rest} />}
       error={release.error ?? marking.error}
     >
-      {stopped && <StatusBadge tone="needs">{say("orders.stopped", { n: copiesDone })}</StatusBadge>}
+      {stopped && (
+        <StatusBadge tone="needs">
+          {copiesDone > 0 ? say("orders.stopped", { n: copiesDone }) : say("order.state.stopped")}
+        </StatusBadge>
+      )}
       <Allowed to="jobs.change">
         <NativeSelect
           className={classes.inline}

@@ -40,7 +40,7 @@ export function OrderPage() {
   return (
     <div className={classes.page}>
       <div className={classes.head}>
-        <Anchor component={Link} href="/">
+        <Anchor component={Link} href="/" display="flex" mih={48}>
           <IconChevronLeft size={18} aria-hidden />
           {say("order.back")}
         </Anchor>

@@ -128,7 +128,12 @@ function OrderSummary({ order }: { readonly order: MyOrderView }) {
     <div className={classes.summary}>
       <p>{[numbered, size, paper, color, sides, finishing].filter(Boolean).join(" · ")}</p>
       {due && <p>{say("order.for", { day: formatDueDay(language, due) })}</p>}
-      <Anchor inherit {...linkTo(apiUrl("GET /api/v1/me/orders/{order}/file", { order: order.id }))}>
+      <Anchor
+        inherit
+        display="inline-block"
+        py={10}
+        {...linkTo(apiUrl("GET /api/v1/me/orders/{order}/file", { order: order.id }))}
+      >
         {say("order.download")}
       </Anchor>
       <ProblemNotice error={error} />
