@@ -16,7 +16,7 @@ import { listDifferences } from "../views.ts";
 const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-cut-off)/;
 /** Records that any request may touch, or that the box writes by itself. */
 const incidental =
-  /^\/q\/(session|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|job|\w+-backup|count)/;
+  /^\/q\/(session|lock|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|job|\w+-backup|count)/;
 
 /** A box's own work that changes what a preview speaks of. It may fall between the preview and the request's end. */
 const ownChanges = /^(settle|void|book-|refill|close-user)/;

@@ -16,7 +16,7 @@ interface Session {
   isOpen: boolean;
   hasAsked: boolean;
   hasPrinted: boolean;
-  /** Another person's card was shown. The copier stays open until the box has looked that card up. */
+  /** Another person's card was shown. The terminal ignores it for as long as it holds a visitor's coins. */
   isEnding?: boolean;
   activeAt: number;
   /** What a visitor has left. A change of it is a sign of life, since they may have paid on their phone. */

@@ -1,8 +1,8 @@
 // Checks that the credit on a screen is one that the account had during that session: its balance, less what was
 // reserved. A box may add what it has decided alone, and free credit that is due, before the cluster books them.
 import type { UserId } from "#domain/ids.ts";
-import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
 import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { dateOf } from "./calendar.ts";
 import {
   type Answer,
@@ -128,7 +128,11 @@ export class ShownCreditCheck implements Check {
     if (command.name === "reserve")
       this.#holds.set((outcome as ReservationAnswer).id, (outcome as ReservationAnswer).holds);
     if (isCutOff && command.name === "settle")
-      this.#chargedAlone.set(command.reservation, { box, from, charged: (outcome as Settlement).charged });
+      this.#chargedAlone.set(command.reservation, {
+        box,
+        from,
+        charged: (outcome as SettlementAnswer).charged,
+      });
     const isEnd = command.name === "settle" || command.name === "void";
     if (!isCutOff || !(isEnd || command.name === "reserve")) return;
     for (const { account, amount } of this.#holds.get(
