@@ -91,11 +91,11 @@ export function listPriceLines({ books }: Pick<Core, "books">, row: MoneyRow | u
 }
 
 export function toPapersField(job: Pick<JobRow, "service" | "lines" | "report">): {
-  papers?: PrintedPaper[];
+  printedPapers?: PrintedPaper[];
 } {
   const papers = listPrintedPapers(job).map((each) => ({
     ...each,
     size: toShownSize(each.size, job.service),
   }));
-  return papers.length > 0 ? { papers } : {};
+  return papers.length > 0 ? { printedPapers: papers } : {};
 }

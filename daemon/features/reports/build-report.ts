@@ -25,7 +25,7 @@ import { toTimeRange } from "#http/report-period.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
-import { fill, isKey, type Language, say } from "#words/index.ts";
+import { fill, isKey, type Language } from "#words/index.ts";
 import { formatPapers } from "#words/printing/papers.ts";
 import { buildCostTable } from "./cost-report.ts";
 import { explainDeletedTitles } from "./deleted-titles.ts";
@@ -309,7 +309,7 @@ async function buildStatement(core: Core, parts: TableParts, user: User): Promis
 function describeJob({ books }: Core, language: Language, { job: id, kind }: MoneyRow): string | undefined {
   const job = id && books.endedJob(id);
   if (!job) return undefined;
-  return job.title || (kind === "charge" ? formatPapers(language, toPapersField(job).papers) : "");
+  return job.title || (kind === "charge" ? formatPapers(language, toPapersField(job).printedPapers) : "");
 }
 
 /** Reads an account's rows in batches, until there are more than a statement can have. */

@@ -56,7 +56,7 @@ export interface ReportDefinition {
   /** Show only printers with fewer pages than this, including unused ones. */
   readonly fewerThan?: number;
   /** The notes printed below the table. */
-  readonly notes?: readonly Extract<Key, `report.note.${string}`>[];
+  readonly notes?: readonly "report.note.environment"[];
 }
 
 const pages = pagesOf;

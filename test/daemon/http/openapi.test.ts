@@ -170,7 +170,7 @@ type UnsharedKey =
   | Unshared<Item<ReturnType<typeof listOpenShortages>>, Omit<ShortageTask, "kind">>
   | Unshared<ReportTable, Omit<ReportView, "zone" | "site">>
   | Unshared<Omit<ReportTableRow, "csvName">, Item<ReportView["rows"]>>
-  | Unshared<Omit<ReportTableColumn, "isExact">, Item<ReportView["columns"]>>
+  | Unshared<Omit<ReportTableColumn, "isExact" | "width">, Item<ReportView["columns"]>>
   | Unshared<LoopDelays, z.output<typeof statusView>["loop"]>
   | Unshared<StoreSize, Item<AnswerOf<"GET /api/v1/cluster">["boxes"]>["storage"]>;
 ((key: UnsharedKey) => key) satisfies (key: UnsharedKey) => never;

@@ -56,7 +56,8 @@ test("an activity without a budget has a statement by paper, which follows a mov
 
   const { page, picture, assertAccessible } = await openConsole(t, box, {}, "/admin/activities/mill");
   await page.getByRole("heading", { name: "2417 Logements du Moulin" }).waitFor();
-  await page.getByRole("row", { name: /^A1 noir 3 2,00\s€ 6,00\s€/ }).waitFor();
+  await page.getByRole("heading", { name: "2 impressions" }).waitFor();
+  assert.equal(await page.getByRole("row", { name: /^A1 noir 3 2,00\s€ 6,00\s€/ }).count(), 1);
   await picture("activity");
   await assertAccessible();
   await page
@@ -67,7 +68,8 @@ test("an activity without a budget has a statement by paper, which follows a mov
   await page.getByText("Ce que cela change").waitFor();
   await picture("activity-move");
   await page.getByRole("button", { name: /^Déplacer 2 pages · 4,00/ }).click();
-  await page.getByRole("row", { name: /^A1 noir 1 2,00\s€ 2,00\s€/ }).waitFor();
+  await page.getByRole("heading", { name: "1 impression" }).waitFor();
+  assert.equal(await page.getByRole("row", { name: /^A1 noir 1 2,00\s€ 2,00\s€/ }).count(), 1);
   assert.equal(await page.getByRole("row", { name: /^Total 5 2,25\s€/ }).count(), 2);
   const download = async (name: string, role: "link" | "menuitem") =>
     (await Promise.all([page.waitForEvent("download"), page.getByRole(role, { name }).click()]))[0];

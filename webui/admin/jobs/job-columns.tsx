@@ -151,7 +151,7 @@ function buildAmountColumns({ say, money, language }: Words) {
     paper: {
       key: "paper",
       head: say("admin.job.paper"),
-      text: ({ papers }) => formatPapers(language, papers),
+      text: ({ printedPapers }) => formatPapers(language, printedPapers),
       seldom: true,
       appended: true,
     },

@@ -152,7 +152,7 @@ function JobFacts({ job }: { readonly job: JobDetailsView }) {
         [say("acts.job.file"), job.title || undefined],
         [say("admin.job.queue"), job.queueTitle ?? job.queue],
         [say("admin.job.pages"), formatPages(words, job)],
-        [say("admin.job.paper"), formatPapers(language, job.papers) || undefined],
+        [say("admin.job.paper"), formatPapers(language, job.printedPapers) || undefined],
         [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
         [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
         [say("admin.job.sure"), job.service ? undefined : say(`least.${job.strength}`)],

@@ -94,7 +94,7 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
-    papers: z
+    printedPapers: z
       .array(printedPaper)
       .exactOptional()
       .describe(

@@ -32,7 +32,7 @@ const readCsv = async (caller: Caller, query: string): Promise<string[]> =>
 test("two prices make two lines of a statement and refunds one, and its files name no other activity", async () => {
   await using it = await startFirm();
   const jobs = [await printPages(it, "ann", "Plans", "mill"), await printPages(it, "ann", "Sections", "gym")];
-  assert.deepEqual((await must(it.socket, `GET /jobs/${jobs[0]}`)).papers, [
+  assert.deepEqual((await must(it.socket, `GET /jobs/${jobs[0]}`)).printedPapers, [
     { size: "a4", color: false, pages: 2 },
   ]);
   await must(it.socket, `PUT /jobs/${jobs[1]}/payer`, { activity: "mill" });
