@@ -57,7 +57,7 @@ export const statements = {
   "billing.item.sheets": "Sheets",
   "billing.item.finishing": "Finishing",
   "billing.item.factor": "Discount or surcharge",
-  "billing.item.other": "Not itemised",
+  "billing.item.other": "No details",
   "billing.item.refund": "Refunds",
   "billing.entry.print": "Print",
   "billing.entry.copy": "Photocopies",
