@@ -161,13 +161,17 @@ function pinPages(screen: ScreenOf<"pin">, viewer: Viewer): TwoLines[] {
     : [prompt];
 }
 
+/** Pages that show a name above the keys, as many as the name needs. */
+const withKeys = (name: string, keys: string): TwoLines[] =>
+  wrapToCells(sanitizeText(name), padColumns).map((line): TwoLines => [line, keys]);
+
 const copyQuestionPages = (screen: ScreenOf<"copy-question">, viewer: Viewer): TwoLines[] => [
-  [sanitizeText(screen.person), say(viewer.language, "pad.copy-question")],
+  ...withKeys(screen.person, say(viewer.language, "pad.copy-question")),
   ...copyQuestionSentences(wordingOf(viewer), screen).flatMap(sentencePages),
 ];
 
 const confirmationPages = (awaited: AwaitedConfirmation, viewer: Viewer): TwoLines[] => [
-  [payerLabel(viewer.language, awaited.payer), say(viewer.language, "pad.copy-question.next")],
+  ...withKeys(payerLabel(viewer.language, awaited.payer), say(viewer.language, "pad.copy-question.next")),
   ...sentencePages(sanitizeText(confirmationSentence(wordingOf(viewer), awaited))),
 ];
 

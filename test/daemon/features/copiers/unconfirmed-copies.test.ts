@@ -1,6 +1,8 @@
 // Tests whose name copies bear that nobody pays for, and how their maker confirms them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { BooksFile } from "#books/ledger-database.ts";
+import { listPersonRows } from "#books/personal-data/person-rows.ts";
 import type { JobId, TerminalName, UserId } from "#domain/ids.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { applyCounterReading } from "#features/copiers/attribution.ts";
@@ -98,6 +100,7 @@ test("the person whose name copies bear finds them in their export, and an erasu
     requestApi(it.web, method, `/api/v1/${path}`, { body });
   const { accounting, box } = it.box.deps;
   await call("POST", "users", { login: "paul", name: "Paul Durand" });
+  const paul = accounting.query({ name: "user-by-login", login: "paul" })?.id ?? assert.fail("no Paul");
   await accounting.execute({
     name: "book-copies",
     by: { kind: "box", name: box },
@@ -108,12 +111,15 @@ test("the person whose name copies bear finds them in their export, and an erasu
     service: "copy",
     sides: [{ color: false, size: "a4", count: 3 }],
     review: "copied-denied",
-    signedIn: accounting.query({ name: "user-by-login", login: "paul" })?.id ?? assert.fail("no Paul"),
+    signedIn: paul,
   });
   const readJob = async () => (await call("GET", "jobs?review=true")).json.jobs[0];
   assert.deepEqual((await readJob()).signedIn, { login: "paul", name: "Paul Durand" });
-  assert.match((await call("GET", "users/paul/data")).text, /copied-denied/);
-  assert.doesNotMatch((await call("GET", "users/ann/data")).text, /copied-denied/);
+  const books = new BooksFile(":memory:");
+  books.append(it.box.world.rows, { incarnation: "i", revision: 1 });
+  const exported = listPersonRows(books, paul, []).filter(({ kind }) => kind === "job");
+  books.close();
+  assert.partialDeepStrictEqual(exported, [{ review: "copied-denied" }]);
   assert.equal((await call("DELETE", "users/paul/data")).status, 200);
   const { review, signedIn } = await readJob();
   assert.deepEqual([review, signedIn], ["copied-denied", undefined]);

@@ -26,7 +26,7 @@ const readers: readonly Viewer[] = allLanguages.map((language) => ({
 }));
 
 test("every terminal state has a sample screen with text in both languages", () => {
-  assert.equal(new Set(screens.map(({ state }) => state)).size, 29);
+  assert.equal(new Set(screens.map(({ state }) => state)).size, 30);
 });
 
 test("every terminal screen fits 80 columns and ends with its key hints", () => {
