@@ -9,6 +9,7 @@ import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   browserTestMs,
   openBrowser,
@@ -114,7 +115,7 @@ async function bringNextList(window: Window): Promise<void> {
   await press(page, "Les fermer");
   await press(page, "Importer 5 changements");
   await page.getByRole("link", { name: "Médiathèque" }).waitFor();
-  await page.getByRole("row", { name: /^Total 3 (?!0,00)/ }).waitFor();
+  await waitForAmount(page.getByRole("row", { name: /^Total 3 (?!0,00)/ }));
   await show(window, "activities");
 }
 
