@@ -12,9 +12,8 @@ import { blankLast } from "#test/fixtures/pdf-bytes.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { mainBoxOf } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
-import { followToMainBox, openConsole } from "../support/browser/console.ts";
+import { openConsole } from "../support/browser/console.ts";
 import { fetchHeldJobs, startHallInOwnProcess } from "../support/hall.ts";
 
 const skip = needs("chromium-headless-shell", "dovecot", "submission-login", "root", "openssl");
@@ -126,9 +125,7 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
     client.call("POST /api/v1/mail/trial", { body: { to: "it@school.example" } }),
     /secret/,
   );
-  // The page was opened before there was a mailbox, and so has no link to the box that reads it yet.
-  if (mainBoxOf(box) !== box) await page.reload();
-  await followToMainBox(page, box);
+  // An ordinary box that sends by OAuth has the secret too, so it tests the mailbox itself.
   await page.getByRole("button", { name: "Tester la boîte" }).click();
   await page.getByRole("status").getByText("Le secret a expiré.").nth(1).waitFor();
   await picture("mail-secret-expired");

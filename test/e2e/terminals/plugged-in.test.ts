@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
+import { findPair } from "../support/box-pair.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, openConsolePage } from "../support/browser/console.ts";
 import { startHall } from "../support/hall.ts";
@@ -58,8 +59,12 @@ test("one click in the console adds a newly plugged-in card reader to a terminal
     await page.getByText(text, { exact: true }).waitFor();
   await picture("plugged-in", true);
   await accessible();
-  await page.getByRole("button", { name: "Installer ici" }).first().click();
   const beside = page.getByRole("dialog");
+  // Among several boxes, a terminal without any device stands at none, so the console asks for the place.
+  if (findPair(box.data)) {
+    await page.getByRole("link", { name: "Nouveau lecteur" }).click();
+    await beside.getByRole("button", { name: "Installer", exact: true }).click();
+  } else await page.getByRole("button", { name: "Installer ici" }).first().click();
   await beside.getByRole("button", { name: "Apprendre d'une carte" }).click();
   await beside.getByRole("button", { name: "Lire la carte" }).waitFor();
   await picture("reader-learning", true);
