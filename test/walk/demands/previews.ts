@@ -71,7 +71,8 @@ export const previews: Demand = {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
       if (codes.some((code) => safeguard.test(code))) return;
       const isDerived = findRoute(route)?.rehearsable;
-      if (isDerived && codes[0] !== codes[1])
+      // A run is only begun by its request, and finds later that it cannot read its source.
+      if (isDerived && codes[0] !== codes[1] && codes.join() !== "source-unread,done")
         complain(`${route} is previewed as ${codes.join(" and ends as ")}`, [
           preview.json,
           answer.json.detail,
