@@ -17,7 +17,7 @@ const reachesAllPattern = /\b(search|names|after|before|limit: 1)\b/;
 const pagedRoutes = Object.entries(contract).flatMap(([name, route]) => {
   const query = "query" in route ? route.query : undefined;
   if (!(query instanceof z.ZodObject) || !("search" in query.shape)) return [];
-  const { limit } = query.shape;
+  const { limit }: Partial<Record<string, z.ZodType>> = query.shape;
   return limit === undefined || z.safeParse(limit, undefined).data !== undefined ? [name] : [];
 });
 

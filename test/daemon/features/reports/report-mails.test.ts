@@ -12,7 +12,6 @@ import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
-import { partial } from "#test/fakes/partial.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const monthly = {
@@ -261,11 +260,7 @@ test("a report that a department's administrator ordered reads only that departm
 
 test("a report mail is stored with a language in which reports are written", async () => {
   const { deps } = fakeBox(new ManualClock());
-  const request = partial<Parameters<typeof addReportMail>[1]>({
-    ...monthly,
-    to: [...monthly.to],
-    printer: undefined,
-  });
+  const request = { ...monthly, to: [...monthly.to] };
   assert.partialDeepStrictEqual(await addReportMail(deps, request, { by, language: "es" }), {
     language: "en",
   });
