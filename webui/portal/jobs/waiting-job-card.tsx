@@ -6,17 +6,15 @@ import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
-import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { ErrorAlert, Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "#shared/layout/states.tsx";
 import { OfferNotice } from "#shared/money/offer-notice.tsx";
 import { sanitizeName } from "#shared/names.ts";
-import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
+import { priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { phaseOfView, phaseRules } from "#words/printing/job-phase.ts";
 import { DeleteButton } from "./delete-button.tsx";
 import {
-  formatPrinterLabel,
   type PrinterPlace,
   scannedCodeOf,
   toKnownPrinterState,
@@ -58,6 +56,11 @@ const JobActivity = lazySection(() => import("./print-questions.tsx").then((file
 const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => file.JobPayer), 67);
 const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
 const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
+const OtherPrinterChoice = lazySection(
+  () => import("./ways-out.tsx").then((file) => file.OtherPrinterChoice),
+  74,
+);
+const JobWarnings = lazySection(() => import("./job-warnings.tsx").then((file) => file.JobWarnings), 0);
 const JobRest = lazySection(() => import("./job-rest.tsx").then((file) => file.JobRest), 42);
 const PrintingStatus = lazySection(
   () => import("./printing-status.tsx").then((file) => file.PrintingStatus),
@@ -84,6 +87,8 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const [showsMore, setShowsMore] = useState(false);
   useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;
+  const mayWarn =
+    job.away ?? job.later ?? job.question ?? job.sentTwice ?? job.senderSteps?.includes("unsigned-mail");
   const isLost = job.problem === "document-lost";
   const title = sanitizeName(job.title) || say("portal.untitled");
   return (
@@ -132,7 +137,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
           )}
         </Group>
         {hasMore && showsMore && <MoreActions remove={remove} disown={disown} />}
-        <JobWarnings job={job} />
+        {mayWarn && <JobWarnings job={job} />}
         {isLost && <ErrorAlert>{job.sentence}</ErrorAlert>}
         <JobBody job={job} isEditing={isEditing} isLost={isLost} fixed={fixed} />
       </Stack>
@@ -167,42 +172,6 @@ function JobBody({ job, isEditing, isLost, fixed }: JobBodyProps): ReactElement 
     case "canceled":
       return null;
   }
-}
-
-const waitReasons = ["copier-code-missing", "job-waited-too-long", "pool-stopped", "watermark-unavailable"];
-
-/**
- * Warnings about a job: its document is stored on an unreachable box, its printing is postponed, it was sent
- * twice or by an unverified mail, or it waits for a reason that its printers do not show.
- */
-function JobWarnings({ job }: { readonly job: MyJobView }) {
-  const { say, away } = useWords();
-  return (
-    <>
-      {job.away && (
-        <div>
-          <StatusBadge tone="unknown">{away(job.away)}</StatusBadge>
-          {job.held && <Text size="sm">{say("refused.job-not-here.named", { box: job.away.box })}</Text>}
-        </div>
-      )}
-      {job.later && (
-        <div>
-          <StatusBadge tone="waiting">{say(`job.later.${job.later}`)}</StatusBadge>
-          <Text size="sm">{say("job.later.why")}</Text>
-        </div>
-      )}
-      {waitReasons.includes(job.question?.code ?? "") && <Text size="sm">{job.question?.sentence}</Text>}
-      {job.held && job.senderSteps?.at(-1) === "unsigned-mail" && (
-        <Text size="sm">{say("sender.step.unsigned-mail")}</Text>
-      )}
-      {job.sentTwice && (
-        <div>
-          <StatusBadge tone="needs">{say("job.twice")}</StatusBadge>
-          <Text size="sm">{say("refused.job-sent-twice")}</Text>
-        </div>
-      )}
-    </>
-  );
 }
 
 interface ToggleProps {
@@ -439,38 +408,5 @@ function RefusedJob({
       />
       {place && <WaysOut job={job} place={place} fixed={fixed} />}
     </>
-  );
-}
-
-interface OtherPrinterChoiceProps {
-  readonly job: MyJobView;
-  readonly wanted: string;
-  readonly place: PrinterPlace | undefined;
-  readonly choose: (printer: string) => void;
-}
-
-/** Explains why the selected printer cannot print this job, and lets the user pick another. */
-function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoiceProps) {
-  const { say, priceText, printerName } = useWords();
-  const others = job.places.filter(({ price }) => price !== undefined);
-  return (
-    <Stack gap="sm">
-      <Text size="sm">
-        {place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}
-      </Text>
-      <LongSelect
-        aria-label={say("portal.where")}
-        size="md"
-        value=""
-        change={choose}
-        data={[
-          { value: "", label: say("portal.printer.choose"), disabled: true },
-          ...others.map(({ printer, price = 0, state }) => ({
-            value: printer,
-            label: withPrice(formatPrinterLabel(printerName(printer), state, say), priceText(price)),
-          })),
-        ]}
-      />
-    </Stack>
   );
 }

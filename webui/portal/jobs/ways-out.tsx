@@ -2,12 +2,14 @@
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import type { MyJobView, WayView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { defined } from "#words/defined.ts";
+import { withPrice } from "#words/money/offered-pages.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
-import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
+import { formatPrinterLabel, type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 
 interface Props {
   readonly job: MyJobView;
@@ -80,3 +82,36 @@ export function WaysOut({ job, place, fixed }: Props) {
 /** During an outage, somebody who has the money may be refused too. */
 const awaitsPayment = ({ lacks, missing }: Props["place"]): boolean =>
   lacks?.code === "account-limit-reached" && missing !== undefined;
+
+interface OtherPrinterChoiceProps {
+  readonly job: MyJobView;
+  readonly wanted: string;
+  readonly place: PrinterPlace | undefined;
+  readonly choose: (printer: string) => void;
+}
+
+/** Explains why the selected printer cannot print this job, and lets the user pick another. */
+export function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoiceProps) {
+  const { say, priceText, printerName } = useWords();
+  const others = job.places.filter(({ price }) => price !== undefined);
+  return (
+    <Stack gap="sm">
+      <Text size="sm">
+        {place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}
+      </Text>
+      <LongSelect
+        aria-label={say("portal.where")}
+        size="md"
+        value=""
+        change={choose}
+        data={[
+          { value: "", label: say("portal.printer.choose"), disabled: true },
+          ...others.map(({ printer, price = 0, state }) => ({
+            value: printer,
+            label: withPrice(formatPrinterLabel(printerName(printer), state, say), priceText(price)),
+          })),
+        ]}
+      />
+    </Stack>
+  );
+}
