@@ -272,7 +272,10 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
 
   const amelie = await signIn(boxes.at(1), "amelie");
   await sendThesis(boxes.at(1), 1);
-  const job = await until("her document", async () => (await amelie("GET", "me/jobs")).jobs[0]?.id);
+  const job = await until("her document", async () => {
+    const [first] = (await amelie("GET", "me/jobs")).jobs;
+    return first?.price === undefined ? undefined : first.id;
+  });
   const { id } = await amelie("POST", "me/orders", { job, copies: 1 });
   await phone.page.close();
   await boxes.at(1).stop();

@@ -70,8 +70,8 @@ export function OrdersPage() {
 
 const fold = (text: string): string => text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
 
-function matches({ title, name, login, number = "" }: OrderView, search: string): boolean {
-  const text = fold(`${title} ${name} ${login} ${number}`);
+function matches({ title, name, login, number }: OrderView, search: string): boolean {
+  const text = fold(`${title} ${name} ${login} ${number ?? ""}`);
   return fold(search)
     .split(/\s+/)
     .every((word) => text.includes(word));
@@ -164,7 +164,7 @@ const buildPastColumns = ({ say }: Words): Column<OrderView>[] => [
     text: ({ title }) => title || say("portal.untitled"),
     link: orderUrl,
   },
-  { key: "number", head: say("orders.number"), text: ({ number = "" }) => String(number) },
+  { key: "number", head: say("orders.number"), text: ({ number }) => String(number ?? "") },
   { key: "name", head: say("payments.person") },
   { key: "at", head: say("payments.at"), time: ({ changedAt }) => changedAt },
   { key: "state", head: say("payments.state"), text: (order) => say(orderStateKeyOf(order)) },

@@ -95,7 +95,7 @@ test("beside the previous release, an order is stored as before, and the role, p
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben");
   const { world } = it.box;
-  world.records.set(keys.meta, { value: { ...world.get(keys.meta), level: 5 }, revision: 1 });
+  world.records.set(keys.meta, { value: { ...(world.get(keys.meta) as object), level: 5 }, revision: 1 });
   const { id } = await placeOrder(it, ben);
   assert.deepEqual(
     Object.keys(world.get(keys.order(id)) ?? {}).filter((field) => /number|ticket/.test(field)),

@@ -5,7 +5,7 @@ import type { Budget } from "#domain/limits/budget.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
-import { establishmentFields } from "#state/fields/establishment.ts";
+import { establishmentFields, printRoomFields } from "#state/fields/establishment.ts";
 import { type AnyTable, namesNewField, withoutEdited } from "#state/fields/field-facts.ts";
 import type { ReleaseTable } from "#state/fields/field-table.ts";
 import { budgetFields } from "#state/fields/limits.ts";
@@ -66,6 +66,7 @@ test("only the tables whose command and route ask namesNewField mark a field as 
     priceProfileFields,
     unitFields,
     establishmentFields,
+    printRoomFields,
   ];
   const unasked = auditedRecords.filter(
     ({ table }) => !asked.includes(table) && namesNewField(table as AnyTable, table),

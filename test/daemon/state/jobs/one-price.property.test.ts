@@ -74,7 +74,7 @@ function estimateOrder(world: World, job: JobId): number {
   world.must({ name: "place-order", by: asAmelie, user: amelie, order: "o1" as OrderId, job, wish });
   const quote = coreOf(world).accounting.query({ name: "quote", job });
   assert.ok(!isRefusal(quote));
-  return estimateOrderPrice(quote, wish, room);
+  return estimateOrderPrice(quote, wish, room).total;
 }
 
 test("the quote, the trial, an order's estimate, the reservation and the charge of a print agree", () => {

@@ -322,7 +322,7 @@ test("a print-room order is refused for lack of credit, an unknown option, anoth
 
 test("a print-room estimate includes printing, paper per sheet and binding per copy", () => {
   assert.equal(
-    estimateOrderPrice({ total: money(4_500), sheets: 9 }, orderOptions, { ...room }),
+    estimateOrderPrice({ total: money(4_500), sheets: 9 }, orderOptions, { ...room }).total,
     4_500 + 9 * 200 + 3 * 10_000,
   );
 });

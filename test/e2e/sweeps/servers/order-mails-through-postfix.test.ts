@@ -1,7 +1,7 @@
 // Mails the quote, the refusal and the readiness of print-room orders through a real Postfix.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hallConfig } from "#test/e2e/support/box-process.ts";
+import { hallConfig, until } from "#test/e2e/support/box-process.ts";
 import { password, signIn } from "#test/e2e/support/erased-person.ts";
 import { sendThesis } from "#test/e2e/support/finish-fixture.ts";
 import { startHall } from "#test/e2e/support/hall.ts";
@@ -25,25 +25,28 @@ test("an order's mails arrive in its owner's language, with its number, place an
   await client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await client.call("PATCH /api/v1/users/{login}", {
     params,
-    body: { email: "amelie@school.example", language: "de" },
+    body: { email: "amelie@school.example" },
   });
   await client.call("PUT /api/v1/print-room", {
-    body: { open: true, papers: [], bindings: [], place: "Raum 12", hours: "8 bis 17 Uhr" },
+    body: { open: true, papers: [], bindings: [], place: "Salle 12", hours: "De 8 h 30 au soir" },
   });
   const amelie = await signIn(box, "amelie");
+  await amelie("PATCH", "me", { language: "de" });
   const answer = async (pages: number, body: { price?: number; answer: string }): Promise<string> => {
     const { id: order } = await amelie("POST", "me/orders", { job: await sendThesis(box, pages), copies: 2 });
     await client.call("PUT /api/v1/orders/{order}/quote", { params: { order }, body });
     return order;
   };
-  const order = await answer(1, { price: 1_000, answer: "Morgen fertig" });
-  await answer(2, { answer: "Kein Papier" });
+  const order = await answer(1, { price: 1_000, answer: "Pour demain" });
+  await answer(2, { answer: "Plus de papier" });
   await amelie("PUT", `me/orders/${order}`, { price: 1_000 });
   await client.call("PUT /api/v1/orders/{order}/state", { params: { order }, body: { state: "printed" } });
-  for (const [subject, body] of [
-    ["Ihr Angebot", /Bestellung Nr\. 1\s+Morgen fertig/],
-    ["Die Druckerei kann", /Bestellung Nr\. 2/],
-    ["Ihre Bestellung ist abholbereit", /Bestellung Nr\. 1\s+Raum 12\s+8 bis 17 Uhr/],
-  ] as const)
-    assert.match((await inbox.mail(({ text }) => text.includes(`Subject: ${subject}`))).text, body);
+  await until("three mails", async () => inbox.mails[2]);
+  const texts = inbox.mails.map(({ text }) => text.replaceAll(/=\r?\n/g, ""));
+  for (const expected of [
+    /Subject: Ihr Angebot.*Bestellung Nr\. 1\s+Pour demain/s,
+    /Subject: Die Druckerei kann.*Plus de papier.*Bestellung Nr\. 2/s,
+    /Subject: Ihre Bestellung ist abholbereit.*Bestellung Nr\. 1\s+Salle 12\s+De 8 h 30 au soir/s,
+  ])
+    assert.equal(texts.filter((text) => expected.test(text)).length, 1, String(expected));
 });
