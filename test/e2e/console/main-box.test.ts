@@ -20,18 +20,18 @@ test("an ordinary box shows a link to the same page at the main box in place of 
   const window = await openWindow(t, await openBrowser(t), {});
   const { page } = window;
   await signInDirectly(window, boxes.at(1), params.login);
-  const link = page.getByRole("link", { name: "Ouvrir cette page sur box1" });
+  const links = page.getByRole("link", { name: "Ouvrir cette page sur box1" });
   for (const [path, button, picture] of [
     ["/admin/backup", /Télécharger une sauvegarde/, "main-box-backup"],
     ["/admin/sources?open=pupils", /Lire maintenant/, "main-box-source"],
   ] as const) {
     await page.goto(new URL(path, boxes.at(1).ready.http).href);
     const { http, https = http } = boxes.at(0).ready;
-    assert.equal(await link.getAttribute("href"), new URL(path, https).href);
+    assert.equal(await links.first().getAttribute("href"), new URL(path, https).href);
     assert.equal(await page.getByRole("button", { name: button }).count(), 0);
     await window.picture(picture, true);
   }
   await page.getByLabel("Nom du fichier").waitFor();
-  assert.equal(await link.count(), 1, "one link stands for reading now and for sending a file");
+  assert.equal(await links.count(), 1, "one link stands for reading now and for sending a file");
   await window.assertAccessible();
 });
