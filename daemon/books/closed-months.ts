@@ -94,11 +94,11 @@ export const readClosedMonth = (
     const range = findMonthRange(books, stored, earlier);
     const openings = sumOpeningBalances(books, range);
     const lines = sumLines(books, range, closing.zone);
-    const others = closing.skipsUnused ? [] : [...budgets.map(budgetAccount), ...openings.keys()];
+    const listed = closing.skipsUnused ? [] : budgets.map(budgetAccount);
     const names = new Map(
       [...(earlier?.closing.budgets ?? []), ...budgets].map((budget) => [budgetAccount(budget), budget]),
     );
-    const accounts = [...new Set([...others, ...lines.keys()])].sort();
+    const accounts = [...new Set([...listed, ...openings.keys(), ...lines.keys()])].sort();
     const statements = accounts.flatMap((account, i): BudgetStatement[] => {
       const own = formatStatementNumber(stored.closing, i + 1);
       if (number !== undefined && number !== own) return [];

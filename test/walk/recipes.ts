@@ -255,8 +255,7 @@ const ownBudget: Recipe = async (walk, as) => {
 
 const closedMonth: Recipe = async (walk) => {
   const { closable, month } = (await walk.send("GET /budget-statements")).json;
-  if (closable && !month)
-    await walk.send("PUT /closed-months/{month}", { params: { month: closable }, query: { unused: "true" } });
+  if (closable && !month) await walk.send("PUT /closed-months/{month}", { params: { month: closable } });
   return (month ?? closable) ? { params: { month: month ?? closable } } : {};
 };
 
@@ -545,7 +544,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ),
   "PUT /closed-months/{month}": async (walk) => {
     const { closable } = (await walk.send("GET /budget-statements")).json;
-    return closable ? { params: { month: closable }, query: { unused: "true" } } : {};
+    return closable ? { params: { month: closable } } : {};
   },
   ...forRoutes("GET /closed-months/{month}/journal, GET /closed-months/{month}/entries", closedMonth),
   "GET /closed-months/{month}/entries/file": async (walk, as) => {

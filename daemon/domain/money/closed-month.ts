@@ -27,7 +27,7 @@ export interface MonthClosing {
   readonly more?: { readonly list: string; readonly rows: number };
   /** The names of the boxes that had not reported since before the month's end. */
   readonly silentBoxes: readonly string[];
-  /** Set if a budget in which nothing moved has no statement. Earlier releases gave one to each. */
+  /** Set if a budget with neither a balance nor a movement has no statement. */
   readonly skipsUnused?: true;
 }
 

@@ -319,7 +319,10 @@ const monthClosing = z.object({
     .describe(
       "The boxes that had not reported when it was closed. Their charges stand in a later statement.",
     ),
-  skipsUnused: z.literal(true).exactOptional().describe("A budget in which nothing moved has no statement."),
+  skipsUnused: z
+    .literal(true)
+    .exactOptional()
+    .describe("A budget with neither a balance nor a movement has no statement."),
 });
 
 const auditRow = z.object({

@@ -114,27 +114,6 @@ test("closing a month gives every budget a statement, whose amounts stay the sam
   ]);
 });
 
-test("a budget in which nothing moved gets no number, and its balance opens its next statement", () => {
-  const world = createBudgetSchool(50_000);
-  allocate(world, theatre, 7_000);
-  world.now = Date.UTC(2026, 1, 2);
-  print(world, 4);
-  world.now = Date.UTC(2026, 2, 2);
-  allocate(world, theatre, 1_000);
-  world.now = Date.UTC(2026, 3, 2);
-  const expected = {
-    "2026-02": { budget: letters, opening: 50_000, closing: 48_000 },
-    "2026-03": { budget: theatre, opening: 7_000, closing: 8_000 },
-  };
-  for (const [month, statement] of Object.entries(expected)) {
-    world.must({ name: "close-month", by: operator, closing: { ...closingOf(month), skipsUnused: true } });
-    const [first, ...others] = readStatements(world.rows, month);
-    assert.partialDeepStrictEqual(first, statement);
-    assert.match(first?.number ?? "", /-001$/);
-    assert.deepEqual(others, []);
-  }
-});
-
 test("accounting months are closed once, in order, and only when over", () => {
   const world = createBudgetSchool();
   const refused = (facts: { next?: string; running?: string; old?: string }) =>

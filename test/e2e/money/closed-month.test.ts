@@ -99,7 +99,7 @@ async function downloadFec({
   return readDownloadText(file);
 }
 
-test("a closed accounting month has a numbered statement for each budget that was used, and an accounting export with the ledger's sums", {
+test("a closed accounting month has a numbered statement for each budget, and an accounting export with the ledger's sums", {
   skip,
   timeout,
 }, async (t) => {
@@ -182,6 +182,7 @@ test("a closed accounting month has a numbered statement for each budget that wa
   await page.getByText(new RegExp(`^${nextMonth(month)}-[A-Z]{3}-001$`)).waitFor();
   assert.partialDeepStrictEqual((await restored.quoin("month", "show"))["statements"], [
     { code: "other", opening: 4_991_000, refunded: 3_000, lateRows: 1, closing: 4_994_000 },
+    { opening: 200_035, closing: 200_035 },
   ]);
   assert.equal((await restored.quoin("ledger", "verify"))["ok"], true);
 });

@@ -283,8 +283,7 @@ test("a unit that was named after an erased person goes by a title without the n
   await office("PATCH", "users/amelie", { groups: [tutees, "choir"] });
   await office("PUT", `activities/${path}`, {});
   await office("POST", `budgets/activity/${path}/allocations`, { amount: 10_000, reason: "Paper" });
-  const month = previousMonth(previousMonth(new Date().toISOString().slice(0, 7)));
-  await office("PUT", `closed-months/${month}?unused=true`);
+  await office("PUT", `closed-months/${previousMonth(previousMonth(new Date().toISOString().slice(0, 7)))}`);
   await office("DELETE", `users/${person.login}/data`);
   await untilEqual(
     "the new title",

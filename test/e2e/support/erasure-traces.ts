@@ -94,7 +94,7 @@ export async function nameThingsAfterHer(her: Send, month: string): Promise<void
     await her("POST", `budgets/${kind}/choir/allocations`, { amount: 10_000, reason: title });
   }
   await her("PATCH", "bookkeeping", { preset: "french", siren: "732829320" });
-  await her("PUT", `closed-months/${month}?unused=true`);
+  await her("PUT", `closed-months/${month}`);
   await her("PUT", "queues/annex", { mode: "pull", printers: ["hall"], title });
   await her("PUT", "tills/annex", { title });
   await her("PUT", "establishment", { name: "School", subtitle: title });

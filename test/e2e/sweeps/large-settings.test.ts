@@ -64,10 +64,7 @@ test("with 100,000 printer permissions and 200 rules, a box loses none in a cras
   const hall = await startHallInOwnProcess(t, { printer: { pageMs: 0 } });
   await furnish(hall.box, hall.printer.uri);
   const { closable: month = "" } = await hall.box.client.call("GET /api/v1/budget-statements", {});
-  await hall.box.client.call("PUT /api/v1/closed-months/{month}", {
-    params: { month },
-    query: { unused: "true" },
-  });
+  await hall.box.client.call("PUT /api/v1/closed-months/{month}", { params: { month } });
 
   await hall.box.kill();
   const box = await restartBoxProcess(t, hall.box.data);

@@ -118,7 +118,11 @@ interface MonthClosingProps {
 /** Asks first, because a month cannot be reopened. */
 function MonthClosing({ month, isFirst, awaitedBoxes, unconfirmedTime, onClosed }: MonthClosingProps) {
   const { say, date } = useWords();
-  const close = useApiAction("PUT /api/v1/closed-months/{month}", { params: { month } }, onClosed);
+  const close = useApiAction(
+    "PUT /api/v1/closed-months/{month}",
+    { params: { month }, query: { skipUnused: "true" } },
+    onClosed,
+  );
   const { data } = useApi("GET /api/v1/budgets");
   const uncoded = data?.budgets.flatMap(({ code, title }) => (code ? [] : [title])) ?? [];
   return (

@@ -1,4 +1,4 @@
-// Closed months: a numbered statement for each budget that was used, and one journal file.
+// Closed months: a numbered statement for each budget, and one journal file.
 import { z } from "zod";
 import { budgetKinds } from "#domain/limits/purse.ts";
 import { monthPattern } from "#domain/money/closed-month.ts";
@@ -67,16 +67,18 @@ const file = {
 export const budgetStatementRoutes = defineRoutes("books", {
   "PUT /api/v1/closed-months/{month}": {
     summary: {
-      en: "Close a past month permanently, giving every budget that was used a numbered statement. Repeating the request has no effect",
-      fr: "Clôturer un mois écoulé, définitivement : chaque budget utilisé reçoit un relevé numéroté. La même demande répétée ne change rien",
+      en: "Close a past month permanently, giving every budget a numbered statement. Repeating the request has no effect",
+      fr: "Clôturer un mois écoulé, définitivement : chaque budget reçoit un relevé numéroté. La même demande répétée ne change rien",
     },
     permission: "prices.change",
     ...usualSafeguards,
     params: z.object({ month }),
-    query: z.strictObject({
-      unused: queryBoolean
+    query: z.object({
+      skipUnused: queryBoolean
         .exactOptional()
-        .describe("Also gives a statement to the budgets in which nothing moved."),
+        .describe(
+          "Gives no statement to a budget with neither a balance nor a movement. Ignored until every box is updated.",
+        ),
     }),
     answer: statementsView,
   },

@@ -32,7 +32,7 @@ export interface AsHead {
 
 export async function closeMonth(
   context: ReportSources,
-  { month, unused = false }: { readonly month: string; readonly unused?: boolean },
+  { month, skipUnused }: { readonly month: string; readonly skipUnused?: boolean },
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<BudgetStatementsView | Refusal> {
   const { accounting, currency } = context;
@@ -48,7 +48,7 @@ export async function closeMonth(
     site: await getReportSiteName(context),
     silentBoxes: await listAwaitedBoxes(context, month, language),
     // A box of the previous release would number the same statements differently.
-    ...(!unused && accounting.query({ name: "every-box-updated" }) ? { skipsUnused: true as const } : {}),
+    ...(skipUnused && accounting.query({ name: "every-box-updated" }) ? { skipsUnused: true as const } : {}),
   };
   const [budgets = [], ...further] = divideBudgets(
     accounting.query({ name: "budgets" }).map(({ owner, code }) => {

@@ -44,10 +44,10 @@ export const statements = {
     "This is the first closing. Earlier months will never get a statement or an export.",
   "statement.close.confirm": "Close for good",
   "statement.close.hint":
-    "Every budget that was used gets a numbered statement, which never changes. What comes later stands in the next one. A closed month cannot be reopened.",
+    "Every budget with a balance or a movement gets a numbered statement, which never changes. What comes later stands in the next one. A closed month cannot be reopened.",
   "statement.none.hint": "Once a month has ended, an administrator closes it here.",
   "statement.no-budget": "No budget has a statement for this month.",
-  "statement.no-budget.hint": "A budget gets a statement for each month in which it is used.",
+  "statement.no-budget.hint": "A budget gets a statement once it has a balance or a movement.",
   "statement.hint":
     "For each closed month: a numbered statement for each budget, and one journal by budget code.",
   "admin.page.budget-statements": "Statements of budgets",

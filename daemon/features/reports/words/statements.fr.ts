@@ -45,10 +45,10 @@ export const statements = {
     "C'est la première clôture. Les mois précédents n'auront jamais de relevé ni d'export.",
   "statement.close.confirm": "Clôturer définitivement",
   "statement.close.hint":
-    "Chaque budget utilisé reçoit un relevé numéroté, qui ne change plus. Ce qui arrive ensuite figure sur le suivant. Un mois clôturé ne peut pas être rouvert.",
+    "Chaque budget qui a un solde ou un mouvement reçoit un relevé numéroté, qui ne change plus. Ce qui arrive ensuite figure sur le suivant. Un mois clôturé ne peut pas être rouvert.",
   "statement.none.hint": "Une fois le mois écoulé, un administrateur le clôture ici.",
   "statement.no-budget": "Aucun budget n'a de relevé pour ce mois.",
-  "statement.no-budget.hint": "Un budget reçoit un relevé pour chaque mois où il a servi.",
+  "statement.no-budget.hint": "Un budget reçoit un relevé dès qu'il a un solde ou un mouvement.",
   "statement.hint":
     "Pour chaque mois clôturé : un relevé numéroté par budget, et un journal par code budgétaire.",
   "admin.page.budget-statements": "Relevés des budgets",

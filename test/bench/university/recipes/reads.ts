@@ -24,7 +24,7 @@ export const waitingJob: Recipe = async (campus) => ({ params: { job: (await lis
 /** Closes the first month, so that several remain for the case that closes one. */
 export const closeMonth = onceFor(async ({ owner }) => {
   const { closable = "", month = closable } = await owner.call("GET /budget-statements");
-  return owner.call("PUT /closed-months/{month}", { params: { month }, query: { unused: "true" } });
+  return owner.call("PUT /closed-months/{month}", { params: { month } });
 });
 
 const statement: Recipe = async (campus) => {

@@ -22,18 +22,8 @@ test("a budget's manager can read only that budget's statements, with or without
   await must(it.socket, "PUT /activities/theatre", { manager: "ann" });
   for (const name of ["department/Lettres", "activity/theatre"])
     await must(it.socket, `PATCH /budgets/${name}`, { code: "6064" });
-  await must(it.socket, "PUT /activities/idle", {});
-  await must(it.socket, "PATCH /budgets/activity/idle", { code: "6065" });
   const run = (...words: string[]) => runQuoinInProcess([...words, "--data", it.data]);
   const { closable: month } = await must(it.socket, "GET /budget-statements");
-  const { world } = it.box;
-  const today = world.now;
-  world.now = Date.parse(`${month}-15`);
-  for (const owner of [letters, { kind: "activity", name: "theatre" } as const]) {
-    const id = `term-${owner.kind}` as CommandId;
-    world.must({ name: "allocate-budget", by, id, owner, amount: money(10_000), reason: "term" });
-  }
-  world.now = today;
   assert.match((await run("month", "show")).stdout, /No month is closed yet\.\n.* can be closed\./);
   assert.equal((await ask(head, `PUT /closed-months/${month}`)).status, 403);
   assert.match((await run("month", "close", month)).stdout, /is closed\.[\s\S]*001 +theatre +6064/);
@@ -120,6 +110,26 @@ test("an operator who moves a job's charge to a department's budget refunds the 
   assert.equal((await must(it.socket, "GET /budgets/department/Lettres")).balance, 5_000);
   assert.equal((await must(it.socket, `PUT /jobs/${job}/refund`, { reason: "stain" })).balance, 50_000);
   assert.match((await recharge()).stderr, /already refunded or moved/);
+});
+
+test("asked to skip unused budgets, a closing still numbers one that holds money and did not move", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const { closable: last } = await must(it.socket, "GET /budget-statements");
+  const first = previousMonth(last);
+  const today = world.now;
+  world.now = Date.parse(`${first}-15`);
+  for (const owner of [letters, { kind: "activity", name: "idle" } as const])
+    setBudget(world, owner, { pays: true });
+  const id = "term" as CommandId;
+  world.must({ name: "allocate-budget", by, id, owner: letters, amount: money(10_000), reason: "term" });
+  world.now = today;
+  const close = async (path: string): Promise<string[]> =>
+    (await must(it.socket, `PUT /closed-months/${path}`)).statements.map(
+      ({ number, name, closing }: BudgetStatementView) => `${number.slice(-3)} ${name} ${closing}`,
+    );
+  assert.deepEqual(await close(first), ["001 idle 0", "002 Lettres 10000"]);
+  assert.deepEqual(await close(`${last}?skipUnused=true`), ["001 Lettres 10000"]);
 });
 
 test("closing a month first books the refill that was due in it", async () => {

@@ -98,7 +98,7 @@ export const stagedTrials: Trials = {
   }),
   "GET /budget-statements/{number}/file": async ({ asOwner, department }) => {
     const { closable } = await asOwner("GET budget-statements");
-    if (closable) await asOwner(`PUT closed-months/${closable}?unused=true`);
+    if (closable) await asOwner(`PUT closed-months/${closable}`);
     const { statements } = await asOwner("GET budget-statements");
     const { number } = statements.find((each: object) => JSON.stringify(each).includes(department));
     return { params: { number }, query: "as=csv", only: "departments" };
