@@ -14,6 +14,7 @@ const toKey = (kind: UnitKind, name: string): string =>
 
 export class ListedUnits {
   readonly #byName = new Map<string, Unit>();
+  readonly #byCode: ReadonlyMap<string, Unit>;
   readonly #byTitle: ReadonlyMap<string, readonly Unit[]>;
 
   /** A large site has thousands of each kind, so each kind is read in a turn of its own. */
@@ -28,6 +29,7 @@ export class ListedUnits {
 
   private constructor(units: readonly Unit[]) {
     for (const unit of units) this.#byName.set(toKey(unit.kind, unit.name), unit);
+    this.#byCode = new Map(units.flatMap((unit) => (unit.code ? [[foldForSearch(unit.code), unit]] : [])));
     this.#byTitle = Map.groupBy(
       units.filter(({ title }) => title),
       ({ kind, title = "" }) => `${kind} ${foldForSearch(title)}`,
@@ -35,11 +37,13 @@ export class ListedUnits {
   }
 
   /**
-   * A unit's stored name comes first, as scripts send it. Then the title that the console shows, if only one has it.
+   * A unit's stored name comes first, as scripts send it. Then an activity's code, or a title that only one has.
    * An accent may be saved as a character of its own, which looks the same and must not make a second unit.
    */
   toName(kind: UnitKind, listed: string): string {
     if (this.#byName.has(toKey(kind, listed))) return listed;
+    const coded = kind === "activity" && this.#byCode.get(foldForSearch(listed));
+    if (coded) return coded.name;
     const composed = listed.normalize("NFC");
     if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, composed))) return composed;
     const [unit, another] = this.#byTitle.get(`${kind} ${foldForSearch(listed)}`) ?? [];

@@ -82,6 +82,13 @@ test("the heading of a list of one column becomes no activity", async () => {
   assert.equal((await preview("Chess", "Project", "Choir")).added, 3);
 });
 
+test("a list of people names an activity by its code", async () => {
+  await using school = await openSchool();
+  await school.setUnit({ kind: "activity", name: "Library", code: "2421" });
+  await school.send("imports", "Login;Activities", "ann;2421");
+  assert.deepEqual(school.user("ann")?.activities, ["Library"]);
+});
+
 test("chosen columns are recalled by their headings in any order, and a new heading is named", async () => {
   await using school = await openSchool();
   const { send, user } = school;
