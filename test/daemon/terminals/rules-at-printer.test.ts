@@ -107,6 +107,19 @@ test("a billing code is chosen at a terminal by digit, paging or search, and sav
   );
 });
 
+test("a terminal names the typed code that is unknown or closed, and offers the others", async () => {
+  for (const [why, sentence] of [
+    [{ unknown: 1 }, /“2412” is unknown/],
+    [{ isClosed: 1 }, /“2412” is closed/],
+  ] as const) {
+    const { service, keys, text } = await startSession({}, ["2421"]);
+    service.refuseNext.push(refuse("activity-needed", { account: "2412", ...why }));
+    await keys("##");
+    assert.match(text(), sentence);
+    assert.match(text(), /1 2421/);
+  }
+});
+
 /** Hugo answers "ERC" to what his poster of 0.20 is for, and the release then finds these terms. */
 async function answerWithGrant(terms: { total: number; effect: string }) {
   const session = await startSession({}, ["ERC"]);

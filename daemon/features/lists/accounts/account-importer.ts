@@ -29,7 +29,6 @@ import {
   type AccountRemark,
   type AccountUnit,
   parseAccountList,
-  sharedAccountFields,
 } from "./shared-accounts.ts";
 
 export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
@@ -177,7 +176,7 @@ export class AccountImporter {
     const takesCodes = kind === "activity" && accounting.query({ name: "every-box-updated" });
     const unread: readonly AccountField[] = [
       ...(takesCodes ? [] : (["code", "client"] as const)),
-      ...(isSource ? sharedAccountFields.filter((field) => field !== "part") : []),
+      ...(isSource ? (["credit", "limited", "users", "groups"] as const) : []),
     ];
     const list = await finishInTurns(parseAccountList(sheet.rows, currency, fields, unread));
     if (isSource && !list.codes) return badInput("file", "list-no-code");

@@ -59,14 +59,24 @@ export function* planAccounts(list: AccountList, existing: ExistingAccounts): Lo
   const { accounts, refused, amounts } = list;
   const { kind } = existing;
   const { matches, missing } = yield* matchAccounts(list, existing.units);
+  const kept: AccountRemark[] = [];
   const units = yield* mapInSteps(matches, ({ account, unit, name }): AccountStep => {
     const { row, code, client, comment, closed } = account;
     const title = account.title === name ? undefined : account.title;
     const step = { row, kind, name, isNew: !unit, ...planMoney(account, name, existing) };
     if (!unit)
       return { ...step, fields: defined({ title, code, client, comment, closed: closed || undefined }) };
+    // An old export that is imported again neither reopens what was closed here, nor closes a department.
+    const follows = code !== undefined || (kind === "activity" && closed);
+    if (!follows && closed === !unit.closed)
+      kept.push({ row, why: closed ? "kept-open" : "kept-closed", what: name });
     // Without a code, another name is another account. A code keeps the spelling that it has here.
-    const listed = { title: code && account.title, code: unit.code ?? code, client, closed };
+    const listed = {
+      title: code && account.title,
+      code: unit.code ?? code,
+      client,
+      closed: follows ? closed : undefined,
+    };
     return { ...step, ...planChange(unit, defined(listed)) };
   });
   const closing = (existing.closesMissing ? missing : []).map((unit): AccountStep => {
@@ -75,6 +85,7 @@ export function* planAccounts(list: AccountList, existing: ExistingAccounts): Lo
   });
   const remarks = [
     ...refused,
+    ...kept,
     ...units.flatMap(({ row, name, remark }) => (remark ? [{ row, why: remark, what: name }] : [])),
   ];
   const members = yield* planMemberships(accounts, units, existing, (remark) => remarks.push(remark));

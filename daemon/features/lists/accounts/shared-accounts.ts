@@ -15,6 +15,7 @@ import {
   parseYesNoCell,
   unwrapCode,
 } from "#runtime/sheets/cells.ts";
+import { findDamage } from "#runtime/sheets/damage.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
@@ -26,6 +27,7 @@ import {
   type ImportTable,
   parseTableRows,
   type RefusedCell,
+  repeatsHeader,
 } from "#runtime/sheets/table.ts";
 import { readRowAmount } from "../credit/credit-sums.ts";
 
@@ -47,18 +49,25 @@ export type AccountField = (typeof accountFields)[number];
 export const accountUnits = ["activity", "department"] as const;
 export type AccountUnit = (typeof accountUnits)[number];
 
-const headersByField: Readonly<Record<AccountField, string>> = {
-  code: "code codes codeprojet codeduprojet codeactivite codedactivite codedelactivite codeaffaire codeanalytique n no num numero nprojet noprojet ndeprojet nduprojet numeroprojet numerodeprojet numeroduprojet naffaire ndaffaire numerodaffaire ref reference number projectcode projectno projectnumber projectid projectref activitycode costcode jobcode jobno jobnumber matterno matternumber",
-  client:
-    "client clients nomduclient maitredouvrage maitrisedouvrage donneurdordre customer clientname customername",
-  name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter costcentre name nomduprojet nomdelactivite nomdelaffaire affaire intitule libelle designation titre projectname activityname jobname matter title",
+/** The headings of another product's shared accounts. Scripts rely on how a list with two of them is read. */
+const accountHeaders = {
+  name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter name",
   part: "souscompte nomdusouscompte subaccount subaccountname",
-  enabled: "actif active enabled statut etat ouvert ouverte status state projectstatus open",
+  enabled: "actif active enabled",
   credit: "credit solde balance creditbalance creditrestant accountbalance budget montant amount",
   limited: "limite restricted restrictedstatus restriction limited",
   users: "utilisateurs personnes membres identifiants users members allowedusers logins",
   groups: "groupes groups allowedgroups",
   comment: "commentaire commentaires remarque notes note comment comments",
+};
+
+/** The further headings of a firm's list of projects. */
+const projectHeaders = {
+  code: "code codes codeprojet codeduprojet codeactivite codedactivite codedelactivite codeaffaire codeanalytique nprojet noprojet ndeprojet nduprojet numeroprojet numerodeprojet numeroduprojet naffaire ndaffaire numerodaffaire projectcode projectno projectnumber projectid projectref activitycode costcode jobcode jobno jobnumber matterno matternumber",
+  client:
+    "client clients nomduclient maitredouvrage maitrisedouvrage donneurdordre customer clientname customername",
+  name: "costcentre nomduprojet nomdelactivite nomdelaffaire affaire intitule libelle designation titre projectname activityname jobname matter title",
+  enabled: "statut etat ouvert ouverte status state projectstatus open",
 };
 
 /**
@@ -119,6 +128,8 @@ export type AccountProblem =
   | "too-many"
   | "kept-budget"
   | "kept-quota"
+  | "kept-open"
+  | "kept-closed"
   | "debt"
   | "not-now";
 
@@ -144,35 +155,34 @@ export function* parseAccountList(
   chosen?: readonly (AccountField | undefined)[],
   unread: readonly AccountField[] = [],
 ): LongWork<AccountList> {
-  const fieldOf = (head: string): AccountField | undefined =>
-    findFieldOf(headersByField, normalizeAmountHeader(head, currency));
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  // "N" and "No" are also answers, in a list without headers.
-  const headAt = findHeaderRow(rows, (head) => (/^no?$/i.test(head) ? undefined : fieldOf(head)), isAmount);
-  const heads = rows[headAt]?.cells.map((head, i) =>
-    countsRows(head, () => cellsInColumn(rows.slice(headAt + 1), i)) ? undefined : fieldOf(head),
+  const { headAt, heads, former } = readHeadings(rows, currency, !unread.includes("code"));
+  const fields = (chosen ?? heads ?? papercutColumns).map((field) =>
+    field && !unread.includes(field) ? field : undefined,
   );
-  const fields = (
-    chosen ??
-    (heads && withCodeOfTwoNames(heads, rows.slice(headAt + 1))) ??
-    papercutColumns
-  ).map((field) => (field && !unread.includes(field) ? field : undefined));
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     !unread.includes("credit") &&
     /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
     cells.some(isAmount);
-  const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const whole = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const table = former && !chosen ? yield* withoutUnusableCells(whole, former) : whole;
   const codeField = unread.includes("code") ? undefined : findCodeField(table);
+  const naming: Naming = {
+    codeField,
+    needsCode: codeField === "code" && !former,
+    isKeyCode: codeField === "code" && (!former || former[fields.indexOf("code")] === "name"),
+  };
   const { items: accounts, refused: found } = yield* parseTableRows(
     table,
-    (row) => parseAccountRow(table, row, currency, codeField),
+    (row) => parseAccountRow(table, row, currency, naming),
     ({ code, name }: SharedAccount) => foldForSearch(code ?? name),
   );
   const refused = found.map(
-    (each): AccountRemark => (codeField && each.why === "name-twice" ? { ...each, why: "code-twice" } : each),
+    (each): AccountRemark =>
+      naming.needsCode && each.why === "name-twice" ? { ...each, why: "code-twice" } : each,
   );
-  const codes = codeField && table.rows.flatMap((row) => cellsOfField(table, row, codeField).map(unwrapCode));
+  const codes = codeField && whole.rows.flatMap((row) => cellsOfField(table, row, codeField).map(unwrapCode));
   const problems = new Map(refused.map(({ row, why }) => [row, why]));
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
@@ -180,22 +190,80 @@ export function* parseAccountList(
   return { table, accounts, refused, amounts, ...defined({ codes }) };
 }
 
-/** A column "No." that runs 1, 2, 3 holds no codes: next week its numbers stand for other rows. */
-const countsRows = (head: string, readCells: () => readonly string[]): boolean =>
-  /^(n|no|num|numero|number)$/.test(normalizeHeader(head)) &&
-  readCells().every((cell, i) => cell === String(i + 1));
+type Fields = readonly (AccountField | undefined)[];
 
-/** Whether a column has another code in every row, such as 2421 or P-12. */
+/**
+ * Finds the header row and its fields. `former` is set if the headings of shared accounts alone make a list: it has
+ * their fields, to which the other headings only add a code, a client and a status.
+ */
+function readHeadings(
+  rows: readonly SheetRow[],
+  currency: string,
+  takesCodes: boolean,
+): { readonly headAt: number; readonly heads?: Fields; readonly former?: Fields } {
+  const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
+  const ofAccounts = (head: string) => findFieldOf(accountHeaders, normalizeAmountHeader(head, currency));
+  const ofProjects = (head: string) => findFieldOf(projectHeaders, normalizeHeader(head));
+  const formerAt = findHeaderRow(rows, ofAccounts, isAmount);
+  const former = rows[formerAt]?.cells.map(ofAccounts);
+  if (former?.includes("name")) {
+    if (!takesCodes) return { headAt: formerAt, heads: former, former };
+    const added = rows[formerAt]?.cells.map(ofProjects) ?? [];
+    const heads = former.map(
+      (field, i) => field ?? (former.some((each) => each === added[i] && each) ? undefined : added[i]),
+    );
+    return { headAt: formerAt, heads: withCodeOfTwoNames(heads, rows.slice(formerAt + 1)), former };
+  }
+  const isNumber = (head: string): boolean =>
+    /^(n|no|num|numero|number|ref|reference)$/.test(normalizeHeader(head));
+  const fieldOf = (head: string) => ofAccounts(head) ?? ofProjects(head);
+  // "N" and "No" are also answers, in a list without headers.
+  const headAt = findHeaderRow(
+    rows,
+    (head) => fieldOf(head) ?? (isNumber(head) && !/^no?$/i.test(head) ? "code" : undefined),
+    isAmount,
+  );
+  const below = rows.slice(headAt + 1);
+  // A column that runs 1, 2, 3 holds no codes: next week its numbers stand for other rows.
+  const countsRows = (column: number): boolean =>
+    cellsInColumn(below, column).every((cell, i) => cell === String(i + 1));
+  const heads = rows[headAt]?.cells.map(
+    (head, i) => fieldOf(head) ?? (isNumber(head) && !countsRows(i) ? "code" : undefined),
+  );
+  if (!heads || (!former && !heads.includes("name") && !heads.includes("code"))) return { headAt: -1 };
+  return { headAt, heads: takesCodes ? withCodeOfTwoNames(heads, below) : heads };
+}
+
+/** No row of shared accounts is refused for its code, client or status. A code that several rows share is none. */
+function* withoutUnusableCells(
+  table: ImportTable<AccountField>,
+  former: Fields,
+): LongWork<ImportTable<AccountField>> {
+  const toCode = (cell: string): string => foldForSearch(unwrapCode(cell));
+  const byCode = Map.groupBy(table.rows, (row) => toCode(cellsOfField(table, row, "code")[0] ?? ""));
+  const isUsable = (cell: string, i: number): boolean => {
+    const field = table.columns[i]?.field;
+    if (field === undefined || former[i] !== undefined) return true;
+    if (findDamage(cell, rules.identifying[field] ?? "other", table.unrounded.has(i))) return false;
+    if (field === "code") return cell.length <= maxNameLength && (byCode.get(toCode(cell))?.length ?? 0) < 2;
+    return field === "client" ? cell.length <= maxTitleLength : parseStatusCell(cell) !== undefined;
+  };
+  const rows = yield* mapInSteps(table.rows, (row) =>
+    repeatsHeader(table, row)
+      ? row
+      : { ...row, cells: row.cells.map((cell, i) => (isUsable(cell, i) ? cell : "")) },
+  );
+  return { ...table, rows };
+}
+
+/** Whether a column has another code in every row, such as 2421 or P-120. A class such as 6A is none. */
 function holdsCodes(cells: readonly string[]): boolean {
-  const isCode = (cell: string): boolean => /^[\w.-]{1,20}$/.test(cell) && /\d/.test(cell);
+  const isCode = (cell: string): boolean => /^[\w.-]{1,20}$/.test(cell) && /\d{3}/.test(cell);
   return cells.length > 0 && cells.every(isCode) && new Set(cells).size === cells.length;
 }
 
 /** Under headings such as "Project" and "Name", the first column holds the codes if it reads like them. */
-function withCodeOfTwoNames(
-  fields: readonly (AccountField | undefined)[],
-  rows: readonly SheetRow[],
-): readonly (AccountField | undefined)[] {
+function withCodeOfTwoNames(fields: Fields, rows: readonly SheetRow[]): Fields {
   const first = fields.indexOf("name");
   const isDoubled = first !== fields.lastIndexOf("name") && !fields.includes("code");
   return isDoubled && holdsCodes(cellsInColumn(rows, first)) ? fields.with(first, "code") : fields;
@@ -213,9 +281,6 @@ function findCodeField(table: ImportTable<AccountField>): "code" | "name" | unde
 /** Removes commas and equals signs, which are separators in name lists and group prices. */
 export const toUnitName = (text: string): string => text.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
 
-/** The fields that only another product's shared accounts have. Those keep the name that they had there. */
-export const sharedAccountFields: readonly AccountField[] = ["part", "credit", "limited", "users", "groups"];
-
 const openWords = /^(encours|inprogress|ongoing|live|current)$/;
 const closedWords =
   /^(terminee?|archivee?|achevee?|soldee?|annulee?|completed?|finished|done|archived|ended|cancell?ed)$/;
@@ -227,12 +292,18 @@ function parseStatusCell(cell: string): boolean | undefined {
   return parseYesNoCell(cell) ?? parseOpenClosedCell(cell);
 }
 
+interface Naming {
+  readonly codeField: "code" | "name" | undefined;
+  readonly needsCode: boolean;
+  /** Otherwise a new account's short name is its name. */
+  readonly isKeyCode: boolean;
+}
+
 type AccountNames = Pick<SharedAccount, "name" | "key" | "title" | "code" | "client">;
 
 function parseNames(
-  table: ImportTable<AccountField>,
   cell: (field: AccountField) => string,
-  codeField: "code" | "name" | undefined,
+  { codeField, needsCode, isKeyCode }: Naming,
 ): AccountNames | Omit<AccountRemark, "row"> {
   const hasLetters = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
   const typedCode = codeField ? unwrapCode(cell(codeField)) : "";
@@ -240,11 +311,10 @@ function parseNames(
   if (!hasLetters(cell("name")) && !code) return { why: "unnamed", what: "" };
   const isBare = cell("users") + cell("groups") + cell("enabled") === "";
   if (isBare && isTotalLabel(code ?? cell("name"))) return { why: "total", what: "" };
-  const isShared = table.columns.some(({ field }) => field && sharedAccountFields.includes(field));
-  if (codeField && !code && !isShared) return { why: "no-code", what: "" };
+  if (needsCode && !code) return { why: "no-code", what: "" };
   const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
   const name = toUnitName(fullName);
-  const key = code && (!isShared || name === "") ? toUnitName(code) : name;
+  const key = code && (isKeyCode || name === "" || name.length > maxNameLength) ? toUnitName(code) : name;
   const client = cell("client");
   const tooLong =
     [key, code ?? ""].find(({ length }) => length > maxNameLength) ??
@@ -267,7 +337,7 @@ function parseAccountRow(
   table: ImportTable<AccountField>,
   each: SheetRow,
   currency: string,
-  codeField: "code" | "name" | undefined,
+  naming: Naming,
 ): SharedAccount | AccountRemark {
   const { row } = each;
   const cell = (field: AccountField): string =>
@@ -277,7 +347,7 @@ function parseAccountRow(
       .split(/[,;|]/)
       .map((each) => each.trim())
       .filter((each) => each !== "");
-  const names = parseNames(table, cell, codeField);
+  const names = parseNames(cell, naming);
   if ("why" in names) return { row, ...names };
   // Reject a file without headers that has only names and amounts. It cannot be in PaperCut's format, whose
   // second column is a name.

@@ -123,6 +123,8 @@ export const imports = {
   "cli.option.close-missing": "With --accounts: close the activities whose codes the list lacks",
   "import.account.code": "Code",
   "import.account.client": "Client",
+  "import.account.kept-open": "“{what}” stays open. Close it on its own page.",
+  "import.account.kept-closed": "“{what}” stays closed. Reopen it on its own page.",
   "import.account.no-code": "No code.",
   "import.account.code-twice": "This code is already on row {what}.",
   "import.account.name": "Name",

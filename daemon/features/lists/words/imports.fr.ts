@@ -127,6 +127,8 @@ export const imports: Translation<typeof english> = {
   "cli.option.close-missing": "Avec --accounts : fermer les activités dont le code manque dans la liste",
   "import.account.code": "Code",
   "import.account.client": "Client",
+  "import.account.kept-open": "Le compte « {what} » reste ouvert. Fermez-le sur sa page.",
+  "import.account.kept-closed": "Le compte « {what} » reste fermé. Rouvrez-le sur sa page.",
   "import.account.no-code": "Pas de code.",
   "import.account.code-twice": "Ce code est déjà à la ligne {what}.",
   "import.account.name": "Nom",

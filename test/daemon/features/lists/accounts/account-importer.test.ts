@@ -19,6 +19,7 @@ import { systemRandom as random } from "#runtime/random.ts";
 import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
 import { fakeBookedCredit } from "#test/fakes/booked-credit.ts";
 import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { buildWorkbook } from "#test/fixtures/workbooks.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const list = (rows: readonly string[]) =>
@@ -396,4 +397,78 @@ test("neither the answer N nor a column that counts the rows is taken for codes"
   assert.deepEqual(read(["Chess", "", "N", "", "", "N"]), [["Chess", undefined]]);
   assert.deepEqual(read(["N°", "Nom"], ["1", "Chess"]), [["Chess", undefined]]);
   assert.deepEqual(read(["N°", "Nom"], ["24", "Chess"]), [["24", "24"]]);
+});
+
+test("a list of shared accounts keeps its names and loses no row for a code, a client or a status", async (t) => {
+  const { bring, stored } = await setUpFirm(t);
+  const lists = [
+    ["Code,Title,Name,Status,Notes", "11,Mr,Chess,pending,", ",Ms,Choir,closed,"],
+    ["Code,Account,Active,Status,Client", "7061,Arts,yes,closed,#N/A", "7061,Music,yes,,Town"],
+    ["Ref,Account,Balance", "12,Drama,"],
+    ["Project,Name,Balance", "2421,Library,"],
+    ["Account,Sub-account", "6A,Maths"],
+    ["Account,Sub-account", "6A,French"],
+    ["Clients", "Garden"],
+  ];
+  for (const rows of lists) assert.deepEqual((await bring(rows)).refused, []);
+  await bring(["Code,Name,Notes", "11,Chess club,"]);
+  assert.deepEqual(stored(), [
+    "2421|2421|Library",
+    "6A / French",
+    "6A / Maths",
+    "Arts",
+    "Chess|11|Chess club",
+    "Choir|closed",
+    "Clients",
+    "Drama",
+    "Garden",
+    "Music|Town",
+  ]);
+});
+
+test("a list without codes reopens nothing and closes no department, and says so", async (t) => {
+  const { accounting, accounts } = await setUp(t);
+  for (const [kind, closed, remarks] of [
+    ["department", ["2402"], ["kept-open", "kept-closed"]],
+    ["activity", ["2401", "2402"], ["kept-closed"]],
+  ] as const) {
+    await accounts.run(list(["Account,Active", "2401,yes", "2402,no"]), by, { kind });
+    const again = await accounts.run(list(["Account,Active", "2401,no", "2402,yes"]), by, { kind });
+    assert.ok(!isRefusal(again));
+    const units = accounting.query({ name: "units", kind });
+    assert.deepEqual(
+      [units.flatMap(({ unit }) => (unit.closed ? unit.name : [])), again.refused.map(({ why }) => why)],
+      [closed, remarks],
+    );
+  }
+});
+
+test("a department keeps the first of two columns of names, though it reads like codes", () => {
+  const rows = [
+    ["Department", "Name"],
+    ["2401", "Arts"],
+  ].map((cells, i) => ({ row: i + 1, cells }));
+  const { accounts } = finishAtOnce(parseAccountList(rows, "EUR", undefined, ["code", "client"]));
+  assert.partialDeepStrictEqual(accounts, [{ key: "2401" }]);
+});
+
+test("a workbook's numeric codes are read as they are shown", async () => {
+  const text = (cell: string) => `<c t="inlineStr"><is><t>${cell}</t></is></c>`;
+  const cells = [
+    text("Code") + text("Nom"),
+    `<c s="1"><v>0</v></c>${text("Frais")}`,
+    `<c><v>2421</v></c>${text("Bibliothèque")}`,
+  ];
+  const styles =
+    '<numFmts><numFmt numFmtId="164" formatCode="0000"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs>';
+  const sheet = cells.map((row, i) => `<row r="${i + 1}">${row}</row>`).join("");
+  const rows = await readSheetRows(buildWorkbook(sheet, undefined, styles));
+  assert.ok(typeof rows !== "string");
+  assert.deepEqual(
+    finishAtOnce(parseAccountList(rows, "EUR")).accounts.map(({ key, code }) => [key, code]),
+    [
+      ["0000", "0000"],
+      ["2421", "2421"],
+    ],
+  );
 });
