@@ -12,16 +12,25 @@ import type { BooksFile } from "../ledger-database.ts";
 import { findActionRows, listJobCharges } from "../queries.ts";
 import { buildFactsSql, buildFilter, readLastSeq, toRowRange } from "./report-queries.ts";
 
-/** The refund with which a charge changed its payer belongs to the job, and cancels against the new charge. */
+/**
+ * The refund with which a charge changed its payer belongs to the job, and cancels against the new charge. A print
+ * that only its charge tells of is an entry of its own. Its pages and its money are two facts of one row.
+ */
 const buildEntriesSql = (facts: string, where: string): string => `
-  SELECT activity, json ->> 'job' AS job, kind = 'refund' AND json ->> 'movedTo' IS NULL AS isRefund,
-    min(own.at) AS at, min(seq) AS seq, max(user) AS user, sum(pages) AS pages, sum(amount) AS amount
-  FROM (SELECT seq, at, activity, user, mono + color AS pages, charged + unpaid + establishment AS amount
-    FROM ${facts} ${where}) AS own CROSS JOIN row USING (seq)
-  WHERE activity IS NOT NULL
+  SELECT activity, kind = 'refund' AND json ->> 'movedTo' IS NULL AS isRefund,
+    min(own.at), min(seq), max(user), sum(pages), sum(amount)
+  FROM (SELECT seq, activity, min(at) AS at, max(user) AS user, sum(mono + color) AS pages,
+      sum(charged + unpaid + establishment) AS amount
+    FROM ${facts} ${where} GROUP BY seq, activity HAVING activity IS NOT NULL) AS own CROSS JOIN row USING (seq)
   GROUP BY activity, coalesce(json ->> 'job', seq), isRefund, iif(kind = 'charge' AND own.pages <> 0, seq, 0)
   HAVING sum(pages) <> 0 OR sum(amount) <> 0
-  ORDER BY activity, min(own.at), min(seq) LIMIT :maxLines OFFSET :skip`;
+  ORDER BY activity, min(own.at), min(seq)`;
+
+const emptyEntriesSql = `CREATE TEMP TABLE IF NOT EXISTS activity_entry (activity, isRefund, at, seq, user, pages, amount);
+  DELETE FROM activity_entry`;
+
+/** The query whose entries a connection holds in `activity_entry`, so that its later pages need not sum them again. */
+const heldQueries = new WeakMap<BooksFile, string>();
 
 /** Returns one page of entries, by activity and then by date. */
 export const listActivityEntries = (
@@ -29,12 +38,23 @@ export const listActivityEntries = (
   { maxLines, skip = 0, ...query }: ActivityEntriesQuery,
 ): { readonly entries: readonly ActivityEntry[]; readonly upTo: number } =>
   books.guard(() => {
+    const { database } = books;
     const range = toRowRange(query);
     const upTo = Math.min(range.upTo, readLastSeq(books));
     const { where, given } = buildFilter(query);
-    const found = books.database
-      .prepare(buildEntriesSql(buildFactsSql(books, range), where))
-      .all({ ...range, ...given, upTo, maxLines, skip });
+    const values = { ...range, ...given, upTo };
+    const id = JSON.stringify([where, values]);
+    if (skip === 0 || heldQueries.get(books) !== id) {
+      heldQueries.delete(books);
+      database.exec(emptyEntriesSql);
+      database
+        .prepare(`INSERT INTO activity_entry ${buildEntriesSql(buildFactsSql(books, range), where)}`)
+        .run(values);
+      heldQueries.set(books, id);
+    }
+    const found = database
+      .prepare("SELECT * FROM activity_entry WHERE rowid > ? ORDER BY rowid LIMIT ?")
+      .all(skip, maxLines);
     return { entries: found.map((sums) => toEntry(books, sums)), upTo };
   });
 

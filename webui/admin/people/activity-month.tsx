@@ -129,7 +129,8 @@ function MoveButton({ name, entry: { job: id, isRefund, document, items } }: Ent
   const { say } = useWords();
   const [isOpen, { toggle, close }] = useDisclosure();
   const impressions = items.reduce((sum, { pages }) => sum + pages, 0);
-  if (id === undefined || isRefund || impressions < 0) return null;
+  const amount = items.reduce((sum, item) => sum + item.amount, 0);
+  if (id === undefined || isRefund || impressions < 0 || amount < 0) return null;
   return (
     <Popover opened={isOpen} onDismiss={close} trapFocus returnFocus position="bottom" shadow="md">
       <Popover.Target>

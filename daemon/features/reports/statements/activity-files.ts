@@ -17,13 +17,13 @@ import { maxPdfRows, reportMediaTypes, streamReportFile } from "../files.ts";
 import type { ReportSources } from "../report-sources.ts";
 import type { ActivityFileQuery } from "../routes/activity-statements.ts";
 import { streamSheet } from "../sheet-file.ts";
-import { describeMissingBoxes } from "../silent-boxes.ts";
 import { getReportSiteName } from "../site-name.ts";
 import type { PrintedStatement, ReportTableColumn, SheetRow } from "../table.ts";
 import {
   type ActivityStatement,
   describeEntry,
   explainEntries,
+  explainMissingJobs,
   findActivity,
   labelItem,
   planReading,
@@ -67,7 +67,7 @@ export async function exportActivityStatements(
     hasJobRows ? "billing.file.jobs" : activity ? "billing.file.one" : "billing.file.all",
   );
   const name = `${toFileName(`${title} ${subject}`.trim())}-${month}`;
-  const notes = await describeMissingBoxes(context, reading.to, language);
+  const notes = await explainMissingJobs(context, reading);
   if (as === "pdf") return exportPdf(context, reading, statements, { name, notes });
   const ofJob = hasJobRows ? (["date", "person", "document"] as const) : [];
   const sheet = {

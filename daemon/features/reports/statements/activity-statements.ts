@@ -132,13 +132,22 @@ export function describeEntry(
   const owner = user && isNamed ? accounting.query({ name: "user", id: user }) : undefined;
   const hasTitle = service === "print" && title !== "" && title !== hiddenTitle;
   const document = hasTitle ? title : say(language, `billing.entry.${service}`);
-  const month = formatMonth(language, dayAt(endedAt, zone).slice(0, 7));
+  const markLate = (): string =>
+    `${document} · ${say(language, "statement.late", { month: formatMonth(language, dayAt(endedAt, zone).slice(0, 7)) })}`;
   return {
-    document:
-      endedAt < from && !isRefund ? `${document} · ${say(language, "statement.late", { month })}` : document,
+    document: endedAt < from && !isRefund ? markLate() : document,
     ...(owner && owner.erasedAt === undefined ? { person: owner.name || owner.login } : {}),
   };
 }
+
+/** Says which jobs a statement may lack, so that nobody bills a part as the whole. */
+export const explainMissingJobs = async (
+  context: ReportSources,
+  { to, language }: StatementReading,
+): Promise<string[]> => [
+  ...(context.scope ? [say(language, "billing.note.limited")] : []),
+  ...(await describeMissingBoxes(context, to, language)),
+];
 
 /** Says why titles are gone among these entries. */
 export const explainEntries = (
@@ -190,9 +199,6 @@ export async function showActivityStatement(
       items: entry.items.map(toItemView),
     })),
     ...(earlier.n > 0 ? { earlier } : {}),
-    notes: [
-      ...(await describeMissingBoxes(context, reading.to, language)),
-      ...explainEntries(context, language, entries),
-    ],
+    notes: [...(await explainMissingJobs(context, reading)), ...explainEntries(context, language, entries)],
   };
 }

@@ -72,6 +72,7 @@ export const statements = {
   "billing.by-paper": "By paper and colour",
   "billing.of-client": "Client: {client}",
   "billing.jobs": { one: "{n} job", other: "{n} jobs" },
+  "billing.note.limited": "Only the jobs of some sites or departments are counted here.",
   "billing.note.too-many-jobs": "The jobs are too many for a PDF. They can be exported to Excel.",
   "billing.statement.of": "Statement for {month}",
   "billing.statement.download": "Download the statement",

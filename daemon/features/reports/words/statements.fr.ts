@@ -73,6 +73,7 @@ export const statements = {
   "billing.by-paper": "Par papier et couleur",
   "billing.of-client": "Client : {client}",
   "billing.jobs": { one: "{n} impression", other: "{n} impressions" },
+  "billing.note.limited": "Seules les impressions de certains sites ou départements sont comptées ici.",
   "billing.note.too-many-jobs":
     "Les impressions sont trop nombreuses pour un PDF. Elles s'exportent vers Excel.",
   "billing.statement.of": "Relevé : {month}",

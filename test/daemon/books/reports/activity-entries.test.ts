@@ -90,6 +90,32 @@ test("of an uncharged job of an earlier release, the papers are known but not th
   assert.deepEqual(readItems(rows).toSorted(), under("mill", unpriced));
 });
 
+test("a print that only its charge tells of is one entry, with its prices", () => {
+  const world = createFirm("credit");
+  printFolder(world);
+  const rows = world.rows.flatMap((row): Row[] => {
+    if (row.kind === "job") return [];
+    return [row.kind === "charge" ? { ...row, standalone: true } : row];
+  });
+  assert.deepEqual(readItems(rows).toSorted(), under("mill", folder).toSorted());
+});
+
+test("pages of entries follow each other, also when another reader comes between them", () => {
+  const world = createFirm("credit");
+  for (const [i, activity] of ["mill", "gym", "mill", "gym", "mill"].entries())
+    print(world, i + 1, 0, { activity });
+  const books = openLedger(world.rows);
+  const readPage = (skip: number, only = {}): number[] =>
+    listActivityEntries(books, { ...january, only, skip, maxLines: 2 }).entries.map(
+      ({ items }) => sumItems(items).pages,
+    );
+  assert.deepEqual(
+    [readPage(0), readPage(2), readPage(2, { activity: "mill" }), readPage(2), readPage(4)],
+    [[2, 4], [1, 3], [5], [1, 3], [5]],
+  );
+  books.close();
+});
+
 test("a moved job leaves no trace in its first activity, and after a closed month it is a line in both", () => {
   const world = createFirm("credit");
   const reservation = print(world, 2, 0, { activity: "mill" });

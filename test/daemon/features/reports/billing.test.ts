@@ -80,7 +80,11 @@ test("a statement shows no title to a director, and no job of another department
   assert.match((await readCsv(director, "of=jobs")).join(), /Ann Martin,Print,A4/);
   const head = await signInBrowser(it, "head", ["department-head"]);
   await must(it.socket, "PUT /departments/Arts", { manager: "head" });
-  assert.deepEqual((await must(head, "GET /activities/mill/statement")).entries, []);
+  const limited: ActivityStatementView = await must(head, "GET /activities/mill/statement");
+  assert.deepEqual(
+    [limited.entries, limited.notes],
+    [[], ["Only the jobs of some sites or departments are counted here."]],
+  );
   assert.deepEqual(await readCsv(head, "of=jobs"), []);
 });
 
