@@ -58,13 +58,13 @@ function listPayerColumns(total: ReportSums, hasBudgets: boolean): readonly Paye
 
 const listColumns = (
   { by, language }: CostParts,
-  hasBudgets: boolean,
+  hasBudgetColumns: boolean,
   payers: readonly PayerColumn[],
 ): ReportTable["columns"] => [
   { head: say(language, `report.column.${by}`), kind: "text" },
   ...[
     ...costColumns,
-    ...(hasBudgets ? budgetColumns : []),
+    ...(hasBudgetColumns ? budgetColumns : []),
     ...payers.map(([name]) => [name, "money"] as const),
   ].map(([name, kind]) => ({ head: say(language, `report.column.${name}`), key: name, kind })),
 ];
@@ -150,24 +150,26 @@ export async function buildCostTable(
   const late = await parts.sumLateJobs(result.upTo);
   const total = [result.total, result.unknown, late].reduce(addSums);
   const payers = listPayerColumns(total, budgets.size > 0);
+  // Scripts read columns by position, so those of the payers never take the places of the budget's.
+  const hasBudgetColumns = budgets.size > 0 || payers.length > 0;
 
   const toValues = (sums: ReportSums, before?: number, budget?: BudgetFigures): (number | null)[] => [
     ...toCostValues(sums, before),
-    ...(budgets.size === 0 ? [] : toBudgetValues(budget)),
+    ...(hasBudgetColumns ? toBudgetValues(budget) : []),
     ...payers.map(([, measure]) => measure(sums)),
   ];
   const toRestRows = (name: string, sums: ReportSums): ReportTableRow[] =>
     isReportLineShown(sums) ? [{ key: "", isRest: true, name, values: toValues(sums) }] : [];
   const sumBudgets = (figure: "spent" | "left"): number =>
     sumBy([...budgets.values()], (each) => each[figure]);
-  const allBudgets = { spent: sumBudgets("spent"), left: sumBudgets("left") };
+  const allBudgets = budgets.size > 0 ? { spent: sumBudgets("spent"), left: sumBudgets("left") } : undefined;
   return {
     title: say(language, "report.costs"),
     ...period,
     currency: parts.currency,
     upTo: result.upTo,
     by,
-    columns: listColumns(parts, budgets.size > 0, payers),
+    columns: listColumns(parts, hasBudgetColumns, payers),
     rows: [
       ...lines.map(({ key, ...sums }) => ({
         key: key === "" ? "" : parts.keyOf(key),

@@ -113,6 +113,20 @@ test("the CSV reports of pages per department and of savings have fixed column h
   ]);
 });
 
+test("without budgets, the columns of the payers leave those of a budget empty and in their places", async () => {
+  await using it = await startFurnishedApi();
+  const total = { ...noSums, mono: 10, charged: 3 * euro, establishment: 2 * euro };
+  Object.assign(it.box.deps.books, {
+    report: async () => ({ lines: [{ ...total, key: "Lettres" }], total, unknown: noSums, upTo: 1 }),
+  });
+  const report: ReportView = await must(it.socket, "GET /reports/costs");
+  assert.deepEqual(
+    report.columns.slice(6).map(({ key }) => key),
+    ["budget", "budget-spent", "budget-left", "paid-by-people", "paid-by-establishment"],
+  );
+  assert.deepEqual(report.total.values.slice(5), [null, null, null, 3 * euro, 2 * euro]);
+});
+
 test("a department head sees only their own department's costs, even without an explicit scope", async () => {
   await using it = await startFurnishedApi();
   const asked: Pick<SumsQuery, "users" | "departments">[] = [];
