@@ -13,6 +13,7 @@ import type {
   UserId,
 } from "#domain/ids.ts";
 import type { AttemptRow, JobRow, MoneyRow, Row, TillRow } from "#domain/money/ledger.ts";
+import { listActivitiesUsedSince } from "./job-moves.ts";
 import { BooksFile, type OpenOptions } from "./ledger-database.ts";
 import {
   type PauseBetweenSlices,
@@ -22,7 +23,7 @@ import {
   verifyLedger,
   verifyLedgerInSlices,
 } from "./ledger-verification.ts";
-import { hasPrintedSince, listActivitiesUsedSince } from "./personal-data/person-rows.ts";
+import { hasPrintedSince } from "./personal-data/person-rows.ts";
 import {
   type AccountSum,
   type ArchiveRow,

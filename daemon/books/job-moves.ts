@@ -16,26 +16,28 @@ const buildOwnerSql = (field: "user" | "department"): string =>
 const rankedPurseSql =
   "iif(kind = 'charge', format('%015d%s', seq, coalesce(json ->> 'purse', 'credit')), NULL)";
 
-/** SQL table of all moves, each with what held before it. `nth` counts the moves of one job from 1. */
-const movesSql = `(SELECT seq, at, job, activity, row_number() OVER through AS nth, lag(activity) OVER through AS formerActivity,
+/** Builds the SQL table of the moves that meet `where`, each with what held before it. `nth` counts a job's moves from 1. */
+const buildMovesSql = (
+  where: string,
+): string => `(SELECT seq, at, job, activity, row_number() OVER through AS nth, lag(activity) OVER through AS formerActivity,
     substr(max(purse) OVER through, 16) AS purse, substr(max(purse) OVER earlier, 16) AS formerPurse,
     max(user) OVER through AS user, max(user) OVER earlier AS formerUser,
     max(department) OVER through AS department, max(department) OVER earlier AS formerDepartment
   FROM (SELECT seq, at, ${movedJobSql} AS job, ${activitySql} AS activity, ${rankedPurseSql} AS purse,
-      ${buildOwnerSql("user")} AS user, ${buildOwnerSql("department")} AS department FROM row WHERE ${isMoveSql})
+      ${buildOwnerSql("user")} AS user, ${buildOwnerSql("department")} AS department FROM row WHERE ${isMoveSql} AND ${where})
   WINDOW through AS (PARTITION BY job ORDER BY seq), earlier AS (through ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING))`;
 
 /**
- * SQL table with two lines for each move of a job and each of that job's rows (`rowSeq`): its end, its refunds and its
+ * Builds the SQL table with two lines for each move of a job and each of that job's rows (`rowSeq`): its end, its refunds and its
  * separate charges. The line with `sign` -1 takes the row from where it stood, and that with 1 puts it where it goes.
  * Both count from ledger row `seq` on. They bear the row's own date, unless its month was closed before the move: then
  * they are `late`, and bear the date of the move. Read the activity with {@link buildMovedActivitySql}. The purse,
  * user and department are NULL where the row's own hold.
  */
-export const movedRowsSql = `(WITH
+const buildMovedRowsSql = (where = "true"): string => `(WITH
   closing AS MATERIALIZED (SELECT seq, json ->> '$.closing.to' AS until FROM row
     WHERE id > '${closingIdPrefix}' AND id < '${closingIdPrefix}~'),
-  move AS MATERIALIZED ${movesSql},
+  move AS MATERIALIZED ${buildMovesSql(where)},
   pair AS (SELECT *, rowSeq < seq AND EXISTS (SELECT 1 FROM closing WHERE closing.seq < own.seq AND until > rowAt) AS late
     FROM (SELECT move.*, row.seq AS rowSeq, row.at AS rowAt FROM move CROSS JOIN row ON row.id = 'job.' || move.job || '/0'
       UNION ALL SELECT move.*, row.seq, row.at FROM move CROSS JOIN row ON json_extract(json, '$.job') = move.job
@@ -46,7 +48,27 @@ export const movedRowsSql = `(WITH
     iif(sign < 0, formerUser, user) AS user, iif(sign < 0, formerDepartment, department) AS department
   FROM pair CROSS JOIN (SELECT -1 AS sign UNION ALL SELECT 1))`;
 
-/** Builds the SQL for the activity of a line `moved` of {@link movedRowsSql}, given the one that its row names. */
+/** Deriving the lines of one move takes about as long as reading the job's id from so many rows. */
+const rowsPerMove = 5;
+
+/**
+ * Returns a table like {@link buildMovedRowsSql}'s, with the parameters of `range`, that has at least the lines in that
+ * range. A report asks about dozens of short ranges, which must not each cost as much as all moves ever made.
+ */
+export function findMovedRowsSql(
+  { database }: Pick<BooksFile, "database">,
+  range: { readonly from: number; readonly to: number } | { readonly after: number; readonly upTo: number },
+): string {
+  const rows = `row WHERE ${"from" in range ? "at >= :from AND at < :to" : "seq > :after AND seq <= :upTo"}`;
+  const isLong = database
+    .prepare(
+      `SELECT 1 FROM ${rows} LIMIT 1 OFFSET (SELECT ${rowsPerMove} * count(*) FROM row WHERE ${isMoveSql})`,
+    )
+    .get({ ...range });
+  return buildMovedRowsSql(isLong ? "true" : `${movedJobSql} IN (SELECT ${movedJobSql} FROM ${rows})`);
+}
+
+/** Builds the SQL for the activity of a line `moved` of {@link buildMovedRowsSql}, given the one that its row names. */
 export const buildMovedActivitySql = (written: string): string =>
   `iif(moved.isAsWritten, ${written}, moved.activity)`;
 
@@ -83,7 +105,7 @@ export function buildJobsUnderSql(fact: keyof typeof movableFacts): string {
   const [written, moved] = movableFacts[fact];
   return `SELECT seq FROM (
       SELECT seq, 1 AS sign FROM job_report WHERE ${written} IS nullif(?, '') AND at >= ? AND at < ?
-      UNION ALL SELECT rowSeq, sign FROM ${movedRowsSql} AS moved CROSS JOIN job_report ON job_report.seq = rowSeq
+      UNION ALL SELECT rowSeq, sign FROM ${buildMovedRowsSql()} AS moved CROSS JOIN job_report ON job_report.seq = rowSeq
       WHERE ${moved} IS nullif(?, '') AND moved.at >= ? AND moved.at < ?)
     GROUP BY seq HAVING sum(sign) > 0`;
 }
@@ -92,6 +114,19 @@ export function buildJobsUnderSql(fact: keyof typeof movableFacts): string {
 export const buildNamedJobsSql = (users: string): string =>
   `SELECT (SELECT job.seq FROM row AS job WHERE job.id = row.json ->> 'corrects') FROM row
    WHERE ${isMoveSql} AND ${buildOwnerSql("user")} IN (${users})`;
+
+/** Lists the activities that a job was printed for, or moved to, at or after `since`. */
+export const listActivitiesUsedSince = (books: BooksFile, since: number): string[] =>
+  books
+    .guard(() =>
+      books.database
+        .prepare(
+          `SELECT DISTINCT activity FROM job_report WHERE at >= :since
+           UNION SELECT ${activitySql} FROM row WHERE ${isMoveSql} AND +at >= :since`,
+        )
+        .all({ since }),
+    )
+    .flatMap(({ activity }) => (activity ? String(activity) : []));
 
 const buildLastMoveSql = (job: string): string =>
   `SELECT ${activitySql} AS activity FROM row AS move WHERE ${isMoveSql} AND ${movedJobSql} = ${job} ORDER BY seq DESC LIMIT 1`;

@@ -93,12 +93,3 @@ export const hasPrintedSince = (books: BooksFile, user: UserId, since: number): 
       .prepare("SELECT 1 FROM job_report WHERE user = ? AND at >= ? AND mono + color > 0 LIMIT 1")
       .get(user, since),
   ) !== undefined;
-
-export const listActivitiesUsedSince = (books: BooksFile, since: number): string[] =>
-  books
-    .guard(() =>
-      books.database
-        .prepare("SELECT DISTINCT activity FROM job_report WHERE at >= ? AND activity IS NOT NULL")
-        .all(since),
-    )
-    .map((row) => String(row["activity"]));

@@ -14,7 +14,7 @@ import {
   type TransactionsQuery,
 } from "#domain/reports/report.ts";
 import { dayMs } from "#domain/time-units.ts";
-import { movedRowsSql } from "../job-moves.ts";
+import { findMovedRowsSql } from "../job-moves.ts";
 import { addFoldedFunction } from "../schema.ts";
 import type { LedgerTables } from "./charge-sums.ts";
 import { findFirstJob, listBudgetLines } from "./cost-queries.ts";
@@ -277,12 +277,13 @@ export class ReportSumsFile {
   }
 
   #count(after: number, upTo: number): void {
+    const moved = findMovedRowsSql(this.#books, { after, upTo });
     const found = this.#books.database
       .prepare(
         `SELECT min(at) AS first, max(at) AS last
-         FROM (SELECT seq, at FROM row UNION ALL SELECT seq, at FROM ${movedRowsSql}) WHERE seq > ? AND seq <= ?`,
+         FROM (SELECT seq, at FROM row UNION ALL SELECT seq, at FROM ${moved}) WHERE seq > :after AND seq <= :upTo`,
       )
-      .get(after, upTo);
+      .get({ after, upTo });
     const insert = this.#books.database.prepare(
       `INSERT INTO span_sum VALUES (?, ?, ?, '', '', ${sumFields.map(() => "?").join(", ")}) ${buildAddToSumsSql()}`,
     );

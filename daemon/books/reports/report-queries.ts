@@ -18,7 +18,7 @@ import {
 } from "#domain/reports/report.ts";
 import { type SavingCause, savingCauses } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
-import { buildMovedActivitySql, buildPayerSql, movedRowsSql, writtenPurseSql } from "../job-moves.ts";
+import { buildMovedActivitySql, buildPayerSql, findMovedRowsSql, writtenPurseSql } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { isSeparateChargeSql } from "../schema.ts";
 import { buildLineSumSql, type LedgerTables, paidSql, printsWithoutJobSql } from "./charge-sums.ts";
@@ -154,8 +154,8 @@ const buildRowFactsSql = (where: (table: string) => string): string => `
   FROM ${printsWithoutJobSql} AS row ${joinChargeSql} WHERE ${where("row")}`;
 
 /** Builds the SQL for what moves take from one activity and add to another. */
-const buildMovedFactsSql = (by: IndexColumn): string => `
-  WITH moved AS MATERIALIZED (SELECT * FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}),
+const buildMovedFactsSql = (lines: string): string => `
+  WITH moved AS MATERIALIZED (${lines}),
     own AS MATERIALIZED (${buildRowFactsSql((table) => `${table}.seq IN (SELECT rowSeq FROM moved)`)})
   SELECT own.seq, moved.at, coalesce(own.user, moved.user), printer, coalesce(own.department, moved.department),
     ${buildMovedActivitySql("own.activity")}, format, source, groups, coalesce(moved.purse, own.purse),
@@ -167,11 +167,12 @@ const buildMovedFactsSql = (by: IndexColumn): string => `
  * of. It is a subquery, because in a WITH clause SQLite would also compute the unused columns.
  */
 export function buildFactsSql(books: LedgerTables, range: RowRange, by: IndexColumn = "at"): string {
+  const { from, to, after, upTo } = range;
+  const near = findMovedRowsSql(books, by === "at" ? { from, to } : { after, upTo });
+  const lines = `SELECT * FROM ${near} AS moved WHERE ${buildRangeSql("moved", by)}`;
   // Most periods have no move, and SQLite takes twice as long to prepare a statement that looks for them.
-  const hasMoves = books.database
-    .prepare(`SELECT 1 FROM ${movedRowsSql} AS moved WHERE ${buildRangeSql("moved", by)}`)
-    .get({ ...range });
-  const moved = hasMoves ? `UNION ALL SELECT * FROM (${buildMovedFactsSql(by)})` : "";
+  const hasMoves = books.database.prepare(`SELECT 1 FROM (${lines})`).get({ ...range });
+  const moved = hasMoves ? `UNION ALL SELECT * FROM (${buildMovedFactsSql(lines)})` : "";
   return `(${buildRowFactsSql((table) => buildRangeSql(table, by))} ${moved}) AS facts`;
 }
 
