@@ -217,8 +217,8 @@ export async function moveCharge(
   { body, by }: { readonly body: MoveBody; readonly by: Actor },
 ): Promise<MovedChargeView | Refusal> {
   const { purse, reason } = body;
-  if (body.activity !== undefined && (purse ?? body.login) !== undefined)
-    return badInput("activity", "alone", { name: purse ? "purse" : "login" });
+  const other = (["purse", "login", "charge"] as const).find((field) => body[field] !== undefined);
+  if (body.activity !== undefined && other) return badInput("activity", "alone", { name: other });
   const activity = body.activity ?? findActivityWithoutBudget(core, body);
   if (activity !== undefined) return moveToActivity(core, job, { activity, ...defined({ reason }) }, by);
   if (purse === undefined) return badInput("purse", "missing");

@@ -4,12 +4,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { listActivitiesUsedSince } from "#books/job-moves.ts";
 import { BooksFile } from "#books/ledger-database.ts";
 import { verifyLedger } from "#books/ledger-verification.ts";
 import { findEndedJobs, findJob } from "#books/queries.ts";
 import { ReportSumsFile } from "#books/reports/report-cache.ts";
 import { computeReport } from "#books/reports/report-queries.ts";
 import {
+  type CommandId,
   copyReservationId,
   type JobId,
   jobOfCharge,
@@ -132,7 +134,44 @@ test("a job moves between activities without budgets with its refund, and no mon
     ["gym", "mill"].map((search) => findEndedJobs(books, { search, limit: 9 }).total),
     [1, 0],
   );
-  assert.partialDeepStrictEqual(moveAlone(late, "nowhere"), { refused: "no-such-thing" });
+  assert.deepEqual(listActivitiesUsedSince(books, 0).sort(), ["gym", "mill"]);
+  for (const unknown of ["nowhere", "HALL"])
+    assert.partialDeepStrictEqual(moveAlone(late, unknown), { refused: "no-such-thing" });
+});
+
+test("the audit row of a move names the owner's login of that day, and nobody once they are erased", (t) => {
+  const { world, moveAlone } = createFirm(t);
+  const charge = print(world, 1, 0, { activity: "mill" });
+  changeAmelie(world, { login: "amy" });
+  moveAlone(charge, "gym");
+  const amount = money(-accountOf(world).balance);
+  world.must({
+    name: "adjust",
+    by: operator,
+    id: "emptied" as CommandId,
+    user: amelie,
+    amount,
+    reason: "left",
+  });
+  world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
+  const traces = { marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] };
+  world.must({ name: "erase-user", by: operator, user: amelie, ...traces });
+  moveAlone(charge, "");
+  assert.deepEqual(
+    world.rows.flatMap((row) => (row.kind === "audit" && row.move ? [row.detail] : [])),
+    ["amy", undefined],
+  );
+});
+
+test("a period of few rows counts the moves of its own jobs, and the late moves of earlier ones", (t) => {
+  const { world, readLines, moveAlone } = createFirm(t);
+  const charge = print(world, 1, 0, { activity: "mill" });
+  for (let nth = 0; nth < 21; nth++) moveAlone(charge, nth % 2 === 0 ? "gym" : "mill");
+  world.now = Date.UTC(2026, 1, 2);
+  world.must({ name: "close-month", by: operator, closing: closingOf("2026-01") });
+  assert.deepEqual(readLines(), ["gym 1 500 1"]);
+  moveAlone(charge, "mill");
+  assert.deepEqual([readLines(), readLines(february)], [["gym 1 500 1"], ["gym -1 -500 0", "mill 1 500 1"]]);
 });
 
 test("a charge that is moved to an activity's budget takes the job along, as earlier releases stored it too", (t) => {

@@ -1,6 +1,5 @@
 // Moves an ended job to another activity while its payer stays. No money moves: one audit row says where the job
 // stands from now on. A move that changes the payer too is in `charge-move.ts`.
-import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, jobOfCharge, type OrderId, type ReservationId } from "#domain/ids.ts";
 import { budgetOwnerOf, isSameBudget } from "#domain/limits/purse.ts";
@@ -23,7 +22,13 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
 import { recountQuotas, withQuotaOfActivity } from "../limits/moved-quotas.ts";
-import { countedUseOf, findChargeRows, findRefundRow, listActivityMoves } from "./refund.ts";
+import {
+  countedUseOf,
+  describeAuditedJob,
+  findChargeRows,
+  findRefundRow,
+  listActivityMoves,
+} from "./refund.ts";
 
 export interface ActivityMoveCommands {
   /** `reservation` and `order` name the job's charge, as for a refund. `activity` is "" for none. */
@@ -41,10 +46,12 @@ type Command = CommandOf<ActivityMoveCommands>;
 
 /** An activity may be closed, and need not be one of the job's owner. One that only people name has no record. */
 export function checkActivityExists(view: View, name: string, user: User | undefined): Refusal | undefined {
+  // A budget is found in any spelling, and each spelling would get a line of its own in reports.
   const exists =
-    view.get(keys.unit("activity", name)) ??
-    budgetOf(view, { kind: "activity", name }) ??
-    (name === "" || (name !== everyActivity && user?.activities?.includes(name)));
+    name === "" ||
+    view.get(keys.unit("activity", name)) !== undefined ||
+    budgetOf(view, { kind: "activity", name })?.owner.name === name ||
+    (name !== everyActivity && user?.activities?.includes(name));
   return exists ? undefined : notFound("activity", name);
 }
 
@@ -54,7 +61,7 @@ function moveToActivity(command: Command, view: View): Done | Refusal {
   const rows = findChargeRows(view, command);
   if (!job || jobOfCharge(reservation) !== job.job || !(rows.charge ?? rows.ending))
     return refuse("job-not-possible");
-  const { user: owner, login } = rows.charge ?? job;
+  const { user: owner } = rows.charge ?? job;
   const user = owner && view.get(keys.user(owner));
   const unknown = checkActivityExists(view, activity, user);
   if (unknown) return unknown;
@@ -67,8 +74,7 @@ function moveToActivity(command: Command, view: View): Done | Refusal {
   view.append(activityMoveId(reservation, listActivityMoves(view, reservation).length + 1), {
     kind: "audit",
     act: "job moved to an activity",
-    subject: formatLoggedJobNumber(job.number, view.get(keys.box(job.spoolBox))),
-    ...(login ? { detail: login } : {}),
+    ...describeAuditedJob(view, job, owner),
     move: { job: job.job, activity, ...defined({ from, counted }) },
     by,
   });

@@ -59,6 +59,7 @@ import { findJobEndRow } from "../jobs/job-ending.ts";
 import { refundToBudget } from "../limits/budget-refunds.ts";
 import { countUnreservedQuotaUse, quotasOfAccounts } from "../limits/quota-counts.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { loginOf } from "../users.ts";
 import { settlementActionId } from "./charge.ts";
 import { type MovementRequest, moveCredit } from "./movement.ts";
 import { answerRefundRequest } from "./refund-answer.ts";
@@ -213,6 +214,19 @@ function carriedQuotas(
   });
 }
 
+/** Names a job and its owner in an audit row. An erasure finds that row only by the login that they had on its day. */
+export function describeAuditedJob(
+  view: View,
+  { number, spoolBox }: JobRow,
+  owner: UserId | undefined,
+): Pick<AuditRow, "subject" | "detail"> {
+  const login = owner && loginOf(view, owner);
+  return {
+    subject: formatLoggedJobNumber(number, view.get(keys.box(spoolBox))),
+    ...(login ? { detail: login } : {}),
+  };
+}
+
 export function approveCharge(
   { job, by }: Pick<Command<"approve-charge">, "job" | "by">,
   view: View,
@@ -224,8 +238,7 @@ export function approveCharge(
     view.append(actionId, {
       kind: "audit",
       act: "charge approved",
-      subject: formatLoggedJobNumber(ended.number, view.get(keys.box(ended.spoolBox))),
-      ...(ended.login ? { detail: ended.login } : {}),
+      ...describeAuditedJob(view, ended, ended.user),
       by,
     });
   return done;
