@@ -8,6 +8,7 @@ import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { addAdministrator, params } from "../support/browser/console.ts";
 import { shareConsole, withPreparation } from "../support/browser/shared-console.ts";
@@ -122,8 +123,8 @@ test("a job changes its activity in the console and at a terminal, and moves to 
     const form = page.getByRole("form", { name: /^Déplacer/ });
     await form.getByRole("searchbox").fill(search);
     await form.getByRole("radio", { name: new RegExp(name) }).check();
-    await form.getByText(/0,10.*→.*0,00/).waitFor();
-    await form.getByText(/0,00.*→.*0,10/).waitFor();
+    await waitForAmount(form.getByText(/0,10.*→.*0,00/));
+    await waitForAmount(form.getByText(/0,00.*→.*0,10/));
     await picture(`move-${size}`);
     await assertAccessible();
     await form.getByRole("button", { name: /^Déplacer 2 pages/ }).click();
