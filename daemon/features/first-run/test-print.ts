@@ -52,7 +52,7 @@ export async function releaseTestPrint(
     return !document?.facts && !document?.problem && !accounting.query({ name: "ended-job", id: job });
   };
   while (isBeingPriced() && clock.monotonic() < until) await clock.sleep(pollMs);
-  const outcome = await release({ id: `test-print.${job}` as CommandId, job, printer, by });
+  const outcome = await release({ id: `test-print.${job}` as CommandId, job, printer, by, isTest: true });
   const live = accounting.query({ name: "job", id: job });
   // A direct or tracked queue may have released the job first.
   const isReleased = live ? !isHeld(live) : accounting.query({ name: "ended-job", id: job })?.impressions;

@@ -43,6 +43,8 @@ export interface ReleaseRequest {
   readonly effect?: string;
   /** Set if an operator releases the job without having seen how it prints at this printer. */
   readonly unseen?: true;
+  /** Set for the test print of the first run, which is for no activity. */
+  readonly isTest?: true;
   /**
    * Set if the user asked for the print by typing the job's PIN or password, before the job's price was
    * known. The job prints even if the user has left since.

@@ -31,8 +31,11 @@ test("a test print that a direct queue prints by itself is no error", async (t) 
   assert.partialDeepStrictEqual(await waitForEndedJobs(box), [{ impressions: 3 }]);
 });
 
-test("the box itself releases a test print, and leaves nothing waiting if the printer is refused", async (t) => {
+test("the box itself releases a test print, for no activity, and leaves nothing waiting if the printer is refused", async (t) => {
   const { box } = await startHall(t);
+  await box.client.call("PUT /api/v1/establishment", {
+    body: { activityGroups: ["*"], needsActivity: true },
+  });
   const printTest = (printer: string) =>
     box.client.call("POST /api/v1/first-run/test-print", { body: { login: "amelie", printer } });
   await printTest("hall");

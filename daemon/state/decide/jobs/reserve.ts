@@ -69,6 +69,8 @@ export interface ReleaseCommands {
       effect?: string;
       /** Set if an operator releases the job without having seen how it prints at this printer. */
       unseen?: true;
+      /** Set for the test print of the first run, which is for no activity. */
+      isTest?: true;
       settler: BoxId;
       attempt?: number;
       engines?: readonly ConversionEngine[];
@@ -193,9 +195,9 @@ export function markBegun(command: Command<"begin-print">, view: View): Done {
 }
 
 /** A terminal or a page asks about an optional activity before it releases. Scripts and queues cannot answer. */
-function withoutOptionalQuestion(view: View, quoted: PricedJob): PricedJob {
+function withoutOptionalQuestion(view: View, quoted: PricedJob, { isTest }: Command<"reserve">): PricedJob {
   const { question: _optional, ...unasked } = quoted;
-  return quoted.payer && waitsForActivity(view, quoted.payer) ? quoted : unasked;
+  return !isTest && quoted.payer && waitsForActivity(view, quoted.payer) ? quoted : unasked;
 }
 
 /** Refuses if the requester may not release the job or change its ticket, or has a question to answer first. */
@@ -212,7 +214,7 @@ function checkRequester(
       : (refuseIfOwnerOnly(job) ?? refuse("account-authorization-failed"));
   const inputRefusal =
     checkSizeAgreed(quoted.quote, command) ??
-    findOpenQuestion(view, withoutOptionalQuestion(view, quoted), job) ??
+    findOpenQuestion(view, withoutOptionalQuestion(view, quoted, command), job) ??
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
   const isOwner = by.kind !== "user" || !quoted.payer || isUser(by, quoted.payer);
