@@ -29,7 +29,9 @@ export class ListedUnits {
 
   private constructor(units: readonly Unit[]) {
     for (const unit of units) this.#byName.set(toKey(unit.kind, unit.name), unit);
-    this.#byCode = new Map(units.flatMap((unit) => (unit.code ? [[foldForSearch(unit.code), unit]] : [])));
+    this.#byCode = new Map(
+      units.flatMap((unit) => (unit.code ? [[foldForSearch(unit.code), unit] as const] : [])),
+    );
     this.#byTitle = Map.groupBy(
       units.filter(({ title }) => title),
       ({ kind, title = "" }) => `${kind} ${foldForSearch(title)}`,

@@ -42,3 +42,18 @@ test("a job's required custom field is asked for, validated and kept in the hist
   const ended = (await requestApi(it.web, "GET", "/api/v1/jobs?ended=true")).json.jobs[0];
   assert.deepEqual(ended.fields, { order: "PO-4711" });
 });
+
+test("a waiting document says which typed code is unknown, and asks for an activity", async () => {
+  await using it = await startFurnishedApi();
+  const { accounting } = it.box.deps;
+  const by = { kind: "operator", name: "cli" } as const;
+  const description = { activityGroups: ["*"], needsActivity: true };
+  await accounting.execute({ name: "set-establishment", by, description });
+  await accounting.execute({ name: "set-unit", by, unit: { kind: "activity", name: "2421", code: "2421" } });
+  const ann = await signInBrowser(it, "ann");
+  const user = (accounting.query({ name: "user-by-login", login: "ann" }) as User).id as UserId;
+  await accounting.execute({ name: "change-job", by, job: it.box.hold("Plans", user).id, activity: "2412" });
+  const { asked } = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
+  assert.match(asked.doubt, /“2412” is unknown/);
+  assert.deepEqual(asked.activities, ["2421"]);
+});
