@@ -32,6 +32,8 @@ function skipEarlyDoubts(sides: readonly CopiedSide[], count: number): readonly 
 export class CopyCheck implements Check {
   /** The sides that no job has yet, oldest first. */
   #unclaimed: CopiedSide[] = [];
+  /** Sides in doubt that a job without a person has taken, each with the time of that job's last side. */
+  readonly #listed: { side: CopiedSide; readonly madeAt: number }[] = [];
   /** A box's first answer to the request to book each job. */
   readonly #answers = new Map<string, { readonly at: number; readonly isRefusal: boolean }>();
   readonly #records: Records;
@@ -85,9 +87,32 @@ export class CopyCheck implements Check {
     );
   }
 
+  /**
+   * A box may list a person's later sides before it books their earlier ones. The list has then taken the oldest,
+   * and gives them back for later ones that it covers too.
+   */
+  #exchangeListed(box: string, user: UserId, madeAt: number): void {
+    const isOwn = (side: CopiedSide): boolean => side.box === box && side.user === user;
+    for (const listed of this.#listed) {
+      const { side: early } = listed;
+      if (!isOwn(early) || early.at > madeAt) continue;
+      const place = this.#unclaimed.findIndex(
+        (side) =>
+          isOwn(side) &&
+          side.isInDoubt &&
+          side.isColor === early.isColor &&
+          side.at > madeAt &&
+          side.at <= listed.madeAt,
+      );
+      listed.side = this.#unclaimed[place] ?? early;
+      if (place >= 0) this.#unclaimed = this.#unclaimed.with(place, early).toSorted((a, b) => a.at - b.at);
+    }
+  }
+
   #claim(box: string, command: Command<"book-copies">): void {
     const { job, user, runOn = [], madeAt = this.#records.now() } = command;
     const sides = [...command.sides, ...runOn];
+    if (user) this.#exchangeListed(box, user, madeAt);
     const candidates = this.#unclaimed
       .filter(
         (side) => side.box === box && side.at <= madeAt && (side.user === user || (!user && side.isInDoubt)),
@@ -101,6 +126,7 @@ export class CopyCheck implements Check {
     const [first] = claimed;
     if (!first) return this.#report("paper", `${job} books copies that ${user ?? "nobody"} did not make`);
     this.#unclaimed = this.#unclaimed.filter((side) => !claimed.includes(side));
+    if (!user) this.#listed.push(...claimed.map((side) => ({ side, madeAt })));
     const runOnSides = sum(runOn.map(({ count }) => count));
     if (runOnSides > (first.sitePaysRunOn ? 2 : 0))
       this.#report("payers", `${job} has the site pay for ${runOnSides} sides`);
