@@ -16,7 +16,7 @@ export interface Errand {
   /** A guest has only a code. */
   readonly isGuest?: boolean;
   readonly isCareful?: boolean;
-  /** After a print they start a copier without a lock at once, instead of asking for it. */
+  /** They start a copier without a lock, instead of asking for it. */
   readonly copiesUnasked?: boolean;
   /** Called when the first print or copy begins. */
   readonly onBegin?: () => void;
@@ -29,6 +29,7 @@ const keys: readonly TerminalKey[] = ["0", "1", "2", "3", "4", "5", "6", "7", "8
 const patienceMs = 150_000;
 /** The terminal asks about copies once the counters have rested. */
 const questionMs = 7_000;
+const firstCopyDelays = [0, 3_000, 25_000];
 const maxSignIns = 3;
 const maxPrintTries = 3;
 const maxCopierTries = 8;
@@ -223,21 +224,27 @@ export class Customer {
   }
 
   async #readResult({ waiting, ended, sealed }: ScreenOf<"result">): Promise<void> {
-    const { site, box } = this.#scene;
+    const { site } = this.#scene;
     const isShort = ended.some(({ rest, waits }) => rest || waits);
     if (isShort && waiting > 0 && this.#printTries > 0 && site.chance.is(0.6)) return this.#press("enter");
     this.#printTries = 0;
     if (!this.#copies || sealed || this.#copierTries++ >= maxCopierTries) return this.#leave();
-    if (!box.copier.hasLock && !box.copier.isRunning && (this.#errand.copiesUnasked || this.#slips(0.6)))
-      return this.#copyUnasked(this.#copies);
+    if (this.#skipsAsking()) return this.#copyUnasked(this.#copies);
     site.events.count("copier asked for after a print");
     this.#askForCopier();
   }
 
-  /** The copier works anyway, so they just press Start, and look at the screen afterwards. */
+  #skipsAsking(): boolean {
+    const { copier } = this.#scene.box;
+    return !copier.hasLock && !copier.isRunning && (this.#errand.copiesUnasked || this.#slips(0.6));
+  }
+
+  /** The copier works anyway, so they just press Start, some only after the goodbye, and look at the screen afterwards. */
   async #copyUnasked(run: CopyRun): Promise<void> {
     const { site, box } = this.#scene;
     this.#copies = undefined;
+    await site.clock.sleep(site.chance.pick(firstCopyDelays));
+    if (box.copier.isRunning) return;
     await box.copier.run(run);
     await site.clock.sleep(questionMs);
     if (box.terminal.screen?.state === "copy-question") await this.#answer(box.terminal.screen);
@@ -270,7 +277,8 @@ export class Customer {
   async #copy(screen: ScreenOf<"list" | "copying">, run: CopyRun): Promise<void> {
     const { site, box } = this.#scene;
     const { chance, clock } = site;
-    if (screen.state === "list" && screen.copier?.key) return this.#askForCopier();
+    if (screen.state === "list" && screen.copier?.key)
+      return this.#skipsAsking() ? this.#copyUnasked(run) : this.#askForCopier();
     if (!screen.copied || screen.copied.obstacle === "busy" || box.copier.isRunning) return;
     if (screen.state === "list" && screen.payer?.keys && this.#slips(0.3)) return this.#choosePayer(screen);
     this.#copies = this.#slips(0.2) ? { ...run, sides: 1 + chance.below(3) } : undefined;

@@ -22,7 +22,7 @@ async function copyWhileCut(scene: Scene): Promise<void> {
   await copyAtTerminal(scene);
 }
 
-function copyAfterPrint(scene: Scene): Promise<void> {
+export function copyAfterPrint(scene: Scene): Promise<void> {
   const box = scene.site.boxes.find(({ copier }) => !copier.hasLock) ?? scene.box;
   return printAtTerminal({ ...scene, box }, { copies: { sides: 3, isColor: false }, copiesUnasked: true });
 }

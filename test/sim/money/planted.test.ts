@@ -5,10 +5,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { isSweep } from "#test/runner/sweeps.ts";
+import { topUp } from "./actions/credit.ts";
 import { rules } from "./audit/observations.ts";
 import { type MoneyBug, moneyBugs } from "./bugs.ts";
 import { EventCounts } from "./events.ts";
-import { firstLives } from "./first-lives.ts";
+import { copyAfterPrint, firstLives } from "./first-lives.ts";
 import { MoneySimulation } from "./simulation.ts";
 
 const maxSimulations = 100;
@@ -36,7 +37,6 @@ const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "the rest of a stopped order is free if it is finished by hand",
   "copies of a cut get the payer of the day on which they are booked",
   "copies of a cut count in the quota of the day on which they are booked",
-  "unconfirmed copies are charged to whoever was signed in",
   "copies bear another rate of VAT than prints",
   "a forgiven debt is booked as cash",
   "copies ignore a member's share",
@@ -80,6 +80,13 @@ test("the simulation's accounting checker imports only types from the product", 
     imports.filter((line) => !line.startsWith("import type ") && !/ from "\.\/[\w-]+\.ts";$/.test(line)),
     [],
   );
+});
+
+test("copies that people confirm after a print break no rule", async () => {
+  const life = { seed: 3, days: 1, terminalDays: 1, hasPayers: true, favoured: [topUp, copyAfterPrint] };
+  const { violations, events } = await new MoneySimulation(life).run();
+  assert.deepEqual(violations, []);
+  assert.ok(!events.missing().includes("copies confirmed after a print"));
 });
 
 test("the same seed replays the same simulation, row by row", async () => {
