@@ -67,15 +67,17 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
         <Stack gap="xl">
           <UnclaimedJobs />
           <UnpaidCopies jobs={unpaid} />
-          <Section title={say("admin.review.unconfirmed")} isBare>
-            <Hint>{say("admin.review.hint")}</Hint>
-            <JobTable
-              {...table}
-              rows={data?.jobs.filter((job) => !isUnpaidCopy(job))}
-              total={data && data.total - unpaid.length}
-              actions={(chosen, done) => <ApproveChargesButton chosen={chosen} done={done} />}
-            />
-          </Section>
+          {(unpaid.length === 0 || data?.total !== unpaid.length) && (
+            <Section title={say("admin.review.unconfirmed")} isBare>
+              <Hint>{say("admin.review.hint")}</Hint>
+              <JobTable
+                {...table}
+                rows={data?.jobs.filter((job) => !isUnpaidCopy(job))}
+                total={data && data.total - unpaid.length}
+                actions={(chosen, done) => <ApproveChargesButton chosen={chosen} done={done} />}
+              />
+            </Section>
+          )}
         </Stack>
       )}
       <JobAside number={aside.open} close={aside.close} />

@@ -6,7 +6,7 @@ import { DataTable, type TableProps } from "#shared/tables/table.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { formatJobTitle } from "./job-words.ts";
 
-interface Props extends Pick<TableProps<JobView>, "columns" | "rows" | "error" | "total"> {
+interface Props extends Pick<TableProps<JobView>, "name" | "columns" | "rows" | "error" | "total"> {
   readonly which: "waiting" | "unclaimed" | "ended" | "review";
   /** The buttons of the selection bar. */
   readonly actions?: ((chosen: JobView[], done: () => void) => ReactNode) | undefined;
@@ -25,8 +25,8 @@ export function JobTable({ which, actions, ...table }: Props) {
   const buttons = mayChange && actions?.(chosen, () => select(new Set()));
   return (
     <DataTable
-      {...table}
       name={say(which === "waiting" ? "admin.page.jobs" : `admin.page.${which}`)}
+      {...table}
       keyOf={({ id }) => id}
       empty={`admin.${which}.none`}
       {...(buttons ? { selection: { selected, select, label, actions: buttons } } : {})}

@@ -3,7 +3,7 @@ import type { JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, RowLink } from "#shared/tables/table.tsx";
@@ -31,17 +31,24 @@ export function UnpaidCopies({ jobs }: { readonly jobs: readonly JobView[] }) {
     {
       key: "copies",
       head: say("admin.job.pages"),
-      text: describe,
+      text: (job) => `${describe(job)}. ${explainJobState(words, job) ?? ""}`,
       sort: ({ impressions = 0 }) => impressions,
-      show: (job) => <RowLink to={addressOf(job.id)}>{describe(job)}</RowLink>,
+      show: (job) => (
+        <>
+          <RowLink to={addressOf(job.id)}>{describe(job)}</RowLink>{" "}
+          <Hint style={{ whiteSpace: "normal" }}>{explainJobState(words, job)}</Hint>
+        </>
+      ),
     },
-    { key: "session", head: say("admin.job.user"), text: (job) => explainJobState(words, job) ?? "" },
-    ...buildJobColumns(words, addressOf, ["printer", "ended"]),
+    ...buildJobColumns(words, addressOf, ["printer", "ended"]).map((column) => ({
+      ...column,
+      spare: true as const,
+    })),
   ];
   const remedy: Column<JobView> = {
     key: "payer",
     head: say("payer.head.payer"),
-    text: () => "",
+    act: true,
     show: (job) => <Remedy job={job} />,
   };
   return (
@@ -52,6 +59,7 @@ export function UnpaidCopies({ jobs }: { readonly jobs: readonly JobView[] }) {
     >
       <JobTable
         which="review"
+        name={say("unpaid-copies")}
         columns={mayCharge ? [...columns, remedy] : columns}
         rows={jobs}
         actions={(chosen, done) => <ApproveChargesButton chosen={chosen} done={done} />}
