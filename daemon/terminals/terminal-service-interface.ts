@@ -53,7 +53,8 @@ export interface OpenCopier {
   payBy(purse: Purse): void;
   /** Makes the copies in question this session's, if there are still as many. */
   confirm(pages: number): void;
-  end(): void;
+  /** `isTimedOut` says that the terminal ended the session by itself, so its person may still stand there. */
+  end(isTimedOut?: boolean): void;
 }
 
 /**

@@ -368,6 +368,7 @@ class TerminalShell implements TerminalHandle {
   #process(input: Input): void {
     const effects = this.#step(input);
     this.#effects.reserved.keepOnly(listBusyJobs(this.#runs));
+    if (input.name === "tick" && !this.#visit) this.#closeCopier({ isTimedOut: true });
     for (const effect of effects) this.#perform(effect);
     this.#effects.noteConfirmed(listConfirmations(this.#session));
     this.#updateDevices();
@@ -487,8 +488,8 @@ class TerminalShell implements TerminalHandle {
     this.#closeCopier();
   }
 
-  #closeCopier(): void {
-    this.#copier?.end();
+  #closeCopier({ isTimedOut = false } = {}): void {
+    this.#copier?.end(isTimedOut);
     this.#copier = undefined;
   }
 

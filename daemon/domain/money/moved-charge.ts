@@ -62,7 +62,9 @@ export function withoutRefund(
 
 /** Says whether a copier counted these pages without knowing whose they are. An operator can name their payer. */
 export const isOwnerless = ({ user, review = "", price }: JobRow): boolean =>
-  user === undefined && price !== undefined && /^copied-(by|unchecked|unconfirmed|denied)/.test(review);
+  user === undefined &&
+  price !== undefined &&
+  /^copied-(by|unchecked|unconfirmed|after-session|denied)/.test(review);
 
 type FindCharge = (id: RowId) => MoneyRow | undefined;
 

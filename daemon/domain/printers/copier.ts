@@ -282,12 +282,14 @@ export type CopierService = (typeof copierServices)[number];
 
 /**
  * Why a copier's pages need review: nobody was signed in, two users could have made them, the user had not opened
- * the copier and did not confirm them or denied them, the user lacked the credit or the right, or the count is doubtful.
+ * the copier and did not confirm them (in the session or just after it) or denied them, the user lacked the credit or
+ * the right, or the count is doubtful.
  */
 export type CopierReview =
   | "copied-by-nobody"
   | "copied-by-two"
   | "copied-unconfirmed"
+  | "copied-after-session"
   | "copied-denied"
   | "copied-beyond-credit"
   | "copied-without-right"

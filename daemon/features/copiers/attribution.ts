@@ -33,10 +33,15 @@ export interface CounterReading extends CounterSnapshot {
   readonly hasLock?: boolean;
   /** The result of testing the copier's counters with real A3 copies, if that test was run. */
   readonly a3?: TrialResult;
+  /** Somebody whom the terminal has just signed out by itself, and who may still stand at the copier. */
+  readonly timedOut?: UserId;
 }
 
 /** The user who pays for some pages, or the reason why they need review. */
-type PageOwner = Pick<UnbookedPages, "user" | "activity" | "purse" | "review" | "signedIn">;
+type PageOwner = Pick<
+  UnbookedPages,
+  "user" | "activity" | "purse" | "review" | "signedIn" | "isAfterSession"
+>;
 
 const unchecked: PageOwner = { review: "copied-unchecked" };
 const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const satisfies Record<
@@ -100,26 +105,30 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
 
 /**
  * Adds to copies that are nobody's in whose session they came out. A run stays with the session in which it began,
- * also after its end. Only a run that met no other session, and did not begin before it, awaits a confirmation.
+ * also after its end, or with the one that had just timed out. Only a run that met no other session, and did not
+ * begin before it, awaits a confirmation.
  */
 function nameSession(
   owner: PageOwner,
   { visits, stall }: CopierRecord,
   before: CounterSnapshot,
-  { at, lateMs, control }: CounterReading,
+  { at, lateMs, control, timedOut }: CounterReading,
 ): { readonly owner: PageOwner; readonly run: Pick<Stall, "user" | "signedIn"> } {
   const present = filterUnsettledSessions(visits, before.at, lateMs).filter(({ from }) => from < at);
-  const starter = stall?.user ?? stall?.signedIn;
-  const signedIn = present.at(-1)?.user ?? stall?.signedIn;
+  const starter = stall ? (stall.user ?? stall.signedIn) : timedOut;
+  const signedIn = present.at(-1)?.user ?? (stall ? stall.signedIn : timedOut);
   if (owner.user !== undefined || signedIn === undefined) return { owner, run: owner };
   if (owner.review === unchecked.review) return { owner: { ...owner, signedIn }, run: {} };
   const interval = { since: before.at, until: at, lateMs, isLocked: control === "locked" };
-  const isAlone = stall
-    ? starter === signedIn && present.every(({ user }) => user === signedIn)
-    : typeof findSessionForPages(visits, interval) !== "string";
+  const beginsInSession = !stall && typeof findSessionForPages(visits, interval) !== "string";
+  const isAlone = beginsInSession || (starter === signedIn && present.every(({ user }) => user === signedIn));
   const isUnconfirmed = isAlone && (owner.review === reviews.nobody || stall?.signedIn !== undefined);
   return {
-    owner: { review: isUnconfirmed ? "copied-unconfirmed" : reviews.two, signedIn },
+    owner: {
+      review: isUnconfirmed ? "copied-unconfirmed" : reviews.two,
+      signedIn,
+      ...(isUnconfirmed && !stall && !beginsInSession && { isAfterSession: true }),
+    },
     run: isAlone ? { signedIn } : {},
   };
 }
@@ -217,6 +226,13 @@ function mergePages(all: readonly UnbookedPages[], pages: UnbookedPages): readon
   const last = all.findLastIndex(isSame);
   if (last < 0) return [...all, pages];
   return all.map((entry, place) =>
-    place === last ? { ...entry, ...addSides(entry, pages), at: pages.at } : entry,
+    place === last
+      ? {
+          ...entry,
+          ...addSides(entry, pages),
+          at: pages.at,
+          ...defined({ isAfterSession: pages.isAfterSession }),
+        }
+      : entry,
   );
 }

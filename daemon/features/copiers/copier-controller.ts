@@ -49,6 +49,8 @@ const idlePollMs = 30_000;
 /** For this long after a session, its person may go on copying, and is to be warned within `watchPollMs`. */
 const watchMs = 5 * 60_000;
 const watchPollMs = 5_000;
+/** The time to collect a print, lay an original on the glass and get a first copy, after the terminal's goodbye. */
+const firstCopyMs = 60_000;
 const responseTimeoutMs = 3_000;
 /**
  * The box normally waits for the copier's counters to stop rising before it processes them. If they keep
@@ -73,6 +75,8 @@ export class CopierPoint {
   #session: ActiveSession | undefined;
   /** The last person who signed in, also after their session. */
   #lastUser: CopierUser | undefined;
+  /** When that person's session timed out with the copier shut. Cleared once they have been asked about copies. */
+  #timedOutAt: number | undefined;
   /** The last session that was written down. Pages from before that would not be its person's. */
   #begun: ActiveSession | undefined;
   /** The counters at the last reading (possibly still moving), and when they first had these values. */
@@ -152,6 +156,7 @@ export class CopierPoint {
     };
     this.#session = session;
     this.#lastUser = visitor;
+    this.#timedOutAt = undefined;
     void this.#enqueue(() => this.#begin(session));
     return {
       copyFor: (activity) => {
@@ -163,8 +168,10 @@ export class CopierPoint {
         void this.#enqueue(() => this.#applyChoices(session));
       },
       confirm: (pages) => void this.#enqueue(() => this.#confirm(session, pages)),
-      end: () => {
+      end: (isTimedOut) => {
         if (this.#session === session) this.#session = undefined;
+        if (isTimedOut && visitor.scansOnly && visitor.canBeAsked)
+          this.#timedOutAt = this.#parts.clock.monotonic();
         this.#watchedUntil = this.#parts.clock.monotonic() + watchMs;
         void this.#enqueue(() => this.#end());
       },
@@ -175,6 +182,7 @@ export class CopierPoint {
   leaveUnconfirmed(isDenied: boolean): void {
     const asked = this.copiesInQuestion;
     if (!asked) return;
+    this.#timedOutAt = undefined;
     void this.#enqueue(async () => {
       await this.#write((record) => leaveCopies(record, asked, isDenied));
       this.#noteOwnerless();
@@ -300,6 +308,13 @@ export class CopierPoint {
       : undefined;
   }
 
+  /** Who may be making the copies that begin now: for a while after their goodbye, and until they have been asked. */
+  get #timedOutUser(): UserId | undefined {
+    if (this.#timedOutAt === undefined) return undefined;
+    const isRecent = this.#parts.clock.monotonic() - this.#timedOutAt < firstCopyMs;
+    return isRecent || this.#unconfirmed ? this.#lastUser?.user : undefined;
+  }
+
   /** Copies that came out after the question may be the next person's, so the number has to be the one shown. */
   async #confirm(session: ActiveSession, pages: number): Promise<void> {
     const copies = this.#unconfirmed;
@@ -418,7 +433,7 @@ export class CopierPoint {
               control: controlOf(copier),
               hasPrinted,
               hasLock: meter.open !== undefined,
-              ...defined({ a3: copier.trial?.a3 }),
+              ...defined({ a3: copier.trial?.a3, timedOut: this.#timedOutUser }),
             },
           ),
         ),

@@ -30,6 +30,8 @@ const unbookedPages = z
     review: storedText<CopierReview>().exactOptional(),
     /** For copies without a `user`: in whose session they came out. */
     signedIn: storedText<UserId>().exactOptional(),
+    /** Set if some of them began only after that session had timed out. */
+    isAfterSession: z.literal(true).exactOptional(),
     /** Set once the terminal has stopped asking that person about them. */
     wasAsked: z.literal(true).exactOptional(),
     /** Further sides, which followed the lock and which the establishment pays. */

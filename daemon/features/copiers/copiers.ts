@@ -180,9 +180,9 @@ export class Copiers {
         const name = this.#findAsking(terminal)?.copier.name;
         if (name) visit.handles.get(name)?.confirm(pages);
       },
-      end: () => {
+      end: (isTimedOut) => {
         this.#sessions.delete(visit);
-        for (const handle of visit.handles.values()) handle.end();
+        for (const handle of visit.handles.values()) handle.end(isTimedOut);
       },
     };
   }

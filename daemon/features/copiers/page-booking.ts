@@ -118,10 +118,17 @@ export class PageBooking {
   }
 
   /** A box of the previous release knows nothing of sessions, and would not let an operator charge such copies. */
-  #describeDoubt({ review, signedIn }: UnbookedPages): Pick<UnbookedPages, "review" | "signedIn"> {
-    return signedIn === undefined || this.#parts.accounting.query({ name: "every-box-updated" })
-      ? defined({ review, signedIn })
-      : { review: review === "copied-unchecked" ? review : "copied-by-two" };
+  #describeDoubt({
+    review,
+    signedIn,
+    isAfterSession,
+  }: UnbookedPages): Pick<UnbookedPages, "review" | "signedIn"> {
+    if (signedIn === undefined) return defined({ review });
+    if (!this.#parts.accounting.query({ name: "every-box-updated" }))
+      return { review: review === "copied-unchecked" ? review : "copied-by-two" };
+    return isAfterSession && review === "copied-unconfirmed"
+      ? { review: "copied-after-session", signedIn }
+      : defined({ review, signedIn });
   }
 }
 

@@ -33,7 +33,7 @@ export function confirmCopies(
   { user, activity, purse }: ActiveSession,
   now: number,
 ): CopierRecord {
-  const { review: _review, signedIn: _signedIn, ...made } = copies;
+  const { review: _review, signedIn: _signedIn, isAfterSession: _after, ...made } = copies;
   const others = record.unbooked.filter((each) => each !== copies);
   return { ...record, unbooked: addUnbookedPages(others, [made], defined({ user, activity, purse }), now) };
 }

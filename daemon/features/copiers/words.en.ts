@@ -56,7 +56,7 @@ export const copiers = {
   "copy-payer.budget": "the {name} budget",
   "copy-payer.credit": "your credit",
   "copy-question": { one: "Is this copy yours?", other: "Are these {n} copies yours?" },
-  "copy-question.when": "The copier ran during your session.",
+  "copy-question.when": "The copier ran during your session, or just after.",
   "copy-question.silence": "[[Without an answer, nothing is charged. ]]Your name is noted with these copies.",
   "copy-question.yes": "Yes, for {name}",
   "copy-question.yes.credit": "Yes, for me",
@@ -133,12 +133,15 @@ export const copiers = {
   "review.copied-by-nobody": "Nobody was signed in at the copier.[[ Nobody was charged.]]",
   "review.copied-unconfirmed":
     "Somebody was signed in, and did not confirm these copies.[[ Nobody was charged.]]",
+  "review.copied-after-session":
+    "A session had just ended, and these copies were not confirmed.[[ Nobody was charged.]]",
   "review.copied-denied":
-    "Somebody was signed in, and the answer about these copies was no.[[ Nobody was charged.]]",
+    "The terminal asked about these copies, and the answer was no.[[ Nobody was charged.]]",
   "unpaid-copies": "[[Copies that nobody pays for|Copies that are nobody's]]",
   "unpaid-copies.session": "Session of {name}.",
-  "unpaid-copies.copied-unconfirmed": "Not confirmed.",
-  "unpaid-copies.copied-denied": "The answer was “No”.",
+  "unpaid-copies.copied-unconfirmed": "Session of {name}. Not confirmed.",
+  "unpaid-copies.copied-after-session": "Session of {name}, or just after. Not confirmed.",
+  "unpaid-copies.copied-denied": "Session of {name}, or just after. The answer was “No”.",
   "unpaid-copies.charge": "Charge {name}",
   "unpaid-copies.reason": "Copies made in their session",
   "review.copied-by-two": "Two people could have made these pages.[[ Nobody was charged.]]",

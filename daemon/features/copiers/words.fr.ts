@@ -60,7 +60,7 @@ export const copiers: Translation<typeof english> = {
   "copy-payer.budget": "le budget {name}",
   "copy-payer.credit": "votre crédit",
   "copy-question": { one: "Cette copie est-elle à vous ?", other: "Ces {n} copies sont-elles à vous ?" },
-  "copy-question.when": "Le copieur a tourné pendant votre session.",
+  "copy-question.when": "Le copieur a tourné pendant votre session, ou juste après.",
   "copy-question.silence": "[[Sans réponse, rien n'est débité. ]]Votre nom est noté avec ces copies.",
   "copy-question.yes": "Oui, pour {name}",
   "copy-question.yes.credit": "Oui, pour moi",
@@ -141,12 +141,15 @@ export const copiers: Translation<typeof english> = {
   "review.copied-by-nobody": "Personne n'était connecté au copieur.[[ Personne n'a été débité.]]",
   "review.copied-unconfirmed":
     "Une session était ouverte, mais ces copies n'ont pas été confirmées.[[ Personne n'a été débité.]]",
+  "review.copied-after-session":
+    "Une session venait de finir, et ces copies n'ont pas été confirmées.[[ Personne n'a été débité.]]",
   "review.copied-denied":
-    "Une session était ouverte, et la réponse sur ces copies a été non.[[ Personne n'a été débité.]]",
+    "Le terminal a demandé à qui sont ces copies, et la réponse a été non.[[ Personne n'a été débité.]]",
   "unpaid-copies": "[[Copies que personne ne paie|Copies sans auteur]]",
   "unpaid-copies.session": "Session de {name}.",
-  "unpaid-copies.copied-unconfirmed": "Pas de confirmation.",
-  "unpaid-copies.copied-denied": "Réponse : « Non ».",
+  "unpaid-copies.copied-unconfirmed": "Session de {name}. Pas de confirmation.",
+  "unpaid-copies.copied-after-session": "Session de {name}, ou juste après. Pas de confirmation.",
+  "unpaid-copies.copied-denied": "Session de {name}, ou juste après. Réponse : « Non ».",
   "unpaid-copies.charge": "Débiter {name}",
   "unpaid-copies.reason": "Copies faites pendant sa session",
   "review.copied-by-two": "Deux personnes ont pu faire ces pages.[[ Personne n'a été débité.]]",

@@ -12,7 +12,8 @@ export function explainReview(language: Language, { review, signedIn }: Reviewed
   if (review === undefined) return undefined;
   const reason = reviewSentence(language, review) ?? review;
   if (!signedIn) return reason;
-  const isAnswer = review === "copied-unconfirmed" || review === "copied-denied";
-  const session = fill(language, "unpaid-copies.session", { name: signedIn.name });
-  return `${session} ${isAnswer ? fill(language, `unpaid-copies.${review}`, {}) : reason}`;
+  const { name } = signedIn;
+  return review === "copied-unconfirmed" || review === "copied-after-session" || review === "copied-denied"
+    ? fill(language, `unpaid-copies.${review}`, { name })
+    : `${fill(language, "unpaid-copies.session", { name })} ${reason}`;
 }

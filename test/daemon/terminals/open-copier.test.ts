@@ -33,6 +33,7 @@ async function signIn({
   const copier = {
     payer: undefined as string | undefined,
     report: (_totals: CopierSessionTotals): void => undefined,
+    isTimedOut: undefined as boolean | undefined,
     answers: [] as (string | number)[],
     unconfirmed: undefined as UnconfirmedCopies | undefined,
     changed: (): void => undefined,
@@ -52,7 +53,7 @@ async function signIn({
         copyFor: () => undefined,
         payBy: (purse) => void copier.answers.push(purse),
         confirm: (pages) => void copier.answers.push(pages),
-        end: () => void (copier.payer = undefined),
+        end: (isTimedOut) => void Object.assign(copier, { payer: undefined, isTimedOut }),
       };
     },
   };
@@ -240,6 +241,14 @@ test("a phone at the reader ends the previous person's session, unless it came w
   await wait(5);
   terminal.refuseCard(refuse("card-random-number"));
   assert.deepEqual([terminal.screen().state, terminal.signedIn()], ["message", undefined]);
+});
+
+test("the copier learns whether a session ended by its goodbye or by a key", async () => {
+  const [waited, left] = [await signIn(), await signIn()];
+  for (const { press, endPrint } of [waited, left]) await press("##").then(endPrint);
+  await waited.wait(10);
+  await left.terminal.touch({ on: "leave" });
+  assert.deepEqual([waited.copier.isTimedOut, left.copier.isTimedOut], [true, false]);
 });
 
 /** Hugo has printed, and ten copies have followed. */

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { onePagePdf } from "#test/bench/one-page.ts";
 import { startCopier } from "#test/fakes/copiers/copier.ts";
-import { passDeviceTime, skipTimeDuring } from "#test/fakes/device-time.ts";
+import { pace, passDeviceTime, skipTimeDuring } from "#test/fakes/device-time.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, printJob, type TestBox, until } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
@@ -82,6 +82,8 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   await bringDocument(box, kiosk);
   await kiosk.press(/^Imprimer 1 page/);
   await kiosk.waitForElement(kiosk.page.getByRole("heading", { name: /^Au revoir/ }));
+  await passUntilShown(box, /Présentez votre carte/);
+  await passDeviceTime(pace.firstCopyMs);
   await copyUnasked(box, copier, 10);
   await kiosk.shows(/^Ces 10 copies sont-elles à vous/, "copy-question");
   await kiosk.press(/^Oui, pour Lettres 0,40/);

@@ -55,6 +55,46 @@ test("nobody is asked about a run that began before they signed in", () => {
   ]);
 });
 
+test("copies that begin soon after a session has timed out are asked about, but not after somebody has left", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const { machine, copiers, signIn, passUntil, passUntilEqual, booked, jobs, clock, ann } =
+    await startSnmpCopierBox(t, "kyocera");
+  const copyAfter = async (seconds: number, isTimedOut: boolean, copy: number) => {
+    (await signIn({ scansOnly: true, canBeAsked: true }))?.end(isTimedOut);
+    const startAt = clock.now() + seconds * 1_000;
+    await passUntil("the first copy", () => clock.now() >= startAt);
+    await machine.advance({ copy });
+  };
+  const awaitQuestion = (pages: number) =>
+    passUntilEqual("the question", () => copiers.findUnconfirmed(hall)?.pages, pages);
+  await copyAfter(25, true, 6);
+  await awaitQuestion(6);
+  await machine.advance({ copy: 4 });
+  await awaitQuestion(10);
+  const again = await signIn({ canBeAsked: true });
+  again?.confirm(10);
+  again?.end();
+  await booked(1);
+  await copyAfter(25, true, 4);
+  await awaitQuestion(4);
+  copiers.leaveUnconfirmed(hall, false);
+  await booked(2);
+  await copyAfter(25, false, 3);
+  await booked(3);
+  await copyAfter(65, true, 2);
+  await booked(4);
+  assert.deepEqual(
+    jobs().map(({ impressions, login, review, signedIn }) => [impressions, review ?? login, signedIn]),
+    [
+      [10, "ann", undefined],
+      [4, "copied-after-session", ann],
+      [3, "copied-by-nobody", undefined],
+      [2, "copied-by-nobody", undefined],
+    ],
+  );
+});
+
 test("copies wait for the answer, and only as many as were shown can be confirmed", {
   skip: needs("snmpd"),
 }, async (t) => {
