@@ -82,7 +82,7 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   await bringDocument(box, kiosk);
   await kiosk.press(/^Imprimer 1 page/);
   await kiosk.waitForElement(kiosk.page.getByRole("heading", { name: /^Au revoir/ }));
-  await passUntilShown(box, /Présentez votre carte/);
+  await passUntilShown(box, /Présentez votre carte|Hold up your card/);
   await passDeviceTime(pace.firstCopyMs);
   await copyUnasked(box, copier, 10);
   await kiosk.shows(/^Ces 10 copies sont-elles à vous/, "copy-question");

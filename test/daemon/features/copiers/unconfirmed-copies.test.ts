@@ -1,6 +1,6 @@
 // Tests whose name copies bear that nobody pays for, and how their maker confirms them.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";
 import { listPersonRows } from "#books/personal-data/person-rows.ts";
 import type { JobId, TerminalName, UserId } from "#domain/ids.ts";
@@ -9,6 +9,7 @@ import { applyCounterReading } from "#features/copiers/attribution.ts";
 import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
 import type { CopierSession } from "#features/copiers/sessions.ts";
 import { updateStall } from "#features/copiers/stalls.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { needs } from "#test/setup/tools.ts";
 import { library, startSnmpCopierBox } from "./copier-fixture.ts";
@@ -55,32 +56,60 @@ test("nobody is asked about a run that began before they signed in", () => {
   ]);
 });
 
+/** The clock waits for each reading here, because a question lasts only so long. */
+async function startInStep(t: TestContext) {
+  const box = await startSnmpCopierBox(t, "kyocera");
+  const { copiers, clock, ann } = box;
+  const settle = async (): Promise<void> => {
+    await copiers.point(library)?.idle;
+    await systemClock.sleep(1);
+  };
+  const pass = async (seconds: number): Promise<void> => {
+    for (let second = 0; second < seconds; second += 3) {
+      await settle();
+      clock.advance(3_000);
+    }
+    await settle();
+  };
+  const signIn = async (how: { readonly scansOnly?: true } = {}) => {
+    const session = copiers.visit(hall, { user: ann, copied: () => undefined, canBeAsked: true, ...how });
+    await pass(1);
+    return session;
+  };
+  const awaitQuestion = async (pages: number): Promise<void> => {
+    await pass(12);
+    assert.equal(copiers.findUnconfirmed(hall)?.pages, pages);
+  };
+  const confirm = async (pages: number): Promise<void> => {
+    const session = await signIn();
+    session?.confirm(pages);
+    session?.end();
+    await settle();
+  };
+  return { ...box, pass, signIn, awaitQuestion, confirm };
+}
+
 test("copies that begin soon after a session has timed out are asked about, but not after somebody has left", {
   skip: needs("snmpd"),
 }, async (t) => {
-  const { machine, copiers, signIn, passUntil, passUntilEqual, booked, jobs, clock, ann } =
-    await startSnmpCopierBox(t, "kyocera");
+  const { machine, copiers, signIn, pass, awaitQuestion, confirm, booked, jobs, ann } = await startInStep(t);
   const copyAfter = async (seconds: number, isTimedOut: boolean, copy: number) => {
-    (await signIn({ scansOnly: true, canBeAsked: true }))?.end(isTimedOut);
-    const startAt = clock.now() + seconds * 1_000;
-    await passUntil("the first copy", () => clock.now() >= startAt);
+    (await signIn({ scansOnly: true }))?.end(isTimedOut);
+    await pass(seconds);
     await machine.advance({ copy });
   };
-  const awaitQuestion = (pages: number) =>
-    passUntilEqual("the question", () => copiers.findUnconfirmed(hall)?.pages, pages);
   await copyAfter(25, true, 6);
   await awaitQuestion(6);
   await machine.advance({ copy: 4 });
   await awaitQuestion(10);
-  const again = await signIn({ canBeAsked: true });
-  again?.confirm(10);
-  again?.end();
+  await confirm(10);
   await booked(1);
   await copyAfter(25, true, 4);
   await awaitQuestion(4);
   copiers.leaveUnconfirmed(hall, false);
   await booked(2);
   await copyAfter(25, false, 3);
+  await pass(7);
   await booked(3);
   await copyAfter(65, true, 2);
   await booked(4);
@@ -98,24 +127,17 @@ test("copies that begin soon after a session has timed out are asked about, but 
 test("copies wait for the answer, and only as many as were shown can be confirmed", {
   skip: needs("snmpd"),
 }, async (t) => {
-  const { machine, copiers, signIn, passUntilEqual, booked, call, clock } = await startSnmpCopierBox(
-    t,
-    "kyocera",
-  );
+  const { machine, copiers, signIn, awaitQuestion, confirm, booked, call, clock } = await startInStep(t);
   const askAbout = async (copy: number) => {
-    const session = await signIn({ scansOnly: true, canBeAsked: true });
+    const session = await signIn({ scansOnly: true });
     await machine.advance({ copy });
-    await passUntilEqual("the question", () => copiers.findUnconfirmed(hall)?.pages, copy);
+    await awaitQuestion(copy);
     session?.end();
   };
   await askAbout(10);
-  const wrong = await signIn({ canBeAsked: true });
-  wrong?.confirm(9);
-  wrong?.end();
-  const again = await signIn({ canBeAsked: true });
+  await confirm(9);
   assert.equal(copiers.findUnconfirmed(hall)?.pages, 10);
-  again?.confirm(10);
-  again?.end();
+  await confirm(10);
   await booked(1);
   await askAbout(4);
   copiers.leaveUnconfirmed(hall, true);
