@@ -175,18 +175,28 @@ export class ShownCreditCheck implements Check {
   }
 
   /**
-   * A new plan of free credit is shown at once, but never booked if the person spends the old credit first or the
-   * plan changes back. Returns the most that such a change can take and give; both are 0 if none is waiting.
+   * Free credit that is due is shown at once, but never booked if the plan changes before the booking, or if the
+   * person spends first what a new plan would take back. Returns the most that can be taken and given in this way;
+   * both are 0 if the person's plan stays the same from one booking to the next.
    */
   #boundPlanChange(user: UserId, bookedUntil: number, at: number): readonly [number, number] {
-    const { profiles, plans } = this.#records;
-    const booked = this.#grants.filter((each) => each.user === user && each.at <= bookedUntil);
+    const { profiles, plans, now } = this.#records;
+    const own = this.#grants.filter((each) => each.user === user);
+    const booked = own.filter((each) => each.at <= bookedUntil);
     const since = booked.findLast((each) => each.isRegular)?.at ?? at;
-    const groups = profiles.of(user).during(since, at);
-    const terms = groups.flatMap(({ group = "" }) => plans.of(group).during(since, at));
-    const amounts = [...new Set(terms)].flatMap((plan) => plan?.amount ?? []);
-    if (amounts.length < 2) return [0, 0];
-    return [Math.min(Math.max(...amounts), sum(booked.map(({ amount }) => amount))), Math.max(...amounts)];
+    const until = own.find((each) => each.isRegular && each.at > at)?.at ?? now();
+    const listPlans = (end: number) => [
+      ...new Set(
+        profiles
+          .of(user)
+          .during(since, end)
+          .flatMap(({ group = "" }) => plans.of(group).during(since, end)),
+      ),
+    ];
+    if (listPlans(until).length < 2) return [0, 0];
+    const amounts = listPlans(at).flatMap((plan) => plan?.amount ?? []);
+    const most = Math.max(0, ...amounts);
+    return [amounts.length < 2 ? 0 : Math.min(most, sum(booked.map(({ amount }) => amount))), most];
   }
 
   #check({ box, user, credit, from, at }: Reading): void {
