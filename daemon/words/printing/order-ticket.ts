@@ -1,4 +1,5 @@
 // Words a print-room order's ticket, for its owner and for the print room.
+import { noonOf } from "#domain/calendar.ts";
 import { isFinishKind } from "#domain/jobs/options/option-choices.ts";
 import type { OrderTicket } from "#domain/jobs/order-ticket.ts";
 import { dateFormat } from "../format.ts";
@@ -40,4 +41,4 @@ export function nameOrderChoices(language: Language, { ticket, paper, binding }:
 
 /** Formats the day on which an order is needed, given as `2026-02-03`. */
 export const formatDueDay = (language: Language, day: string): string =>
-  dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, "UTC").format(Date.parse(day));
+  dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, "UTC").format(noonOf(day, "UTC"));

@@ -1,7 +1,7 @@
 // The papers of an ended job: how many of its pages came out on each size, in black and in colour.
-import { defined } from "../../defined.ts";
-import { type JobRow, tallyReportedSides } from "../../money/ledger.ts";
-import { sumBy } from "../../sum.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobRow, tallyReportedSides } from "#domain/money/ledger.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { PriceLine } from "../charges/price.ts";
 import type { PageSize } from "./paper-size.ts";
 

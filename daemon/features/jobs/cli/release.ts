@@ -4,7 +4,6 @@ import { BoxUnreachable, ProblemAnswer } from "#cli/client.ts";
 import { type Answer, type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
 import { parsePurse } from "#cli/purses.ts";
 import { phaseOfView } from "#domain/jobs/job-phase.ts";
-import type { Language } from "#words/index.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { explainReview } from "#words/printing/unpaid-copies.ts";
 import type { JobView } from "../routes/jobs.ts";

@@ -11,10 +11,10 @@ import type { Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { sumItems } from "#domain/reports/activity-statement.ts";
 import { costOf, pagesOf } from "#domain/reports/report.ts";
-import { allocate, closingOf, setBudget, setPayer } from "../../state/limits/budget-fixtures.ts";
-import { changeAmelie, print, refund } from "../../state/limits/counted-jobs.ts";
-import { amelie, createSchool, jobOf, operator } from "../../state/school.ts";
-import type { World } from "../../state/world.ts";
+import { allocate, closingOf, setBudget, setPayer } from "#test/daemon/state/limits/budget-fixtures.ts";
+import { changeAmelie, print, refund } from "#test/daemon/state/limits/counted-jobs.ts";
+import { amelie, createSchool, jobOf, operator } from "#test/daemon/state/school.ts";
+import type { World } from "#test/daemon/state/world.ts";
 
 const january = { from: Date.UTC(2026, 0), to: Date.UTC(2026, 1) };
 const february = { from: Date.UTC(2026, 1), to: Date.UTC(2026, 2) };
