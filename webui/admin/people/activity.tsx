@@ -54,7 +54,7 @@ function ActivityRecord() {
         state={
           unit && (
             <StatusBadge tone={unit.closed ? "unknown" : "ready"} isPill>
-              {say(unit.closed ? "billing.state.closed" : "billing.state.open")}
+              {say(unit.closed ? "activities.closed" : "billing.state.open")}
             </StatusBadge>
           )
         }

@@ -35,7 +35,7 @@ import {
 const columns = {
   code: { head: "statement.column.code", kind: "text", width: 12 },
   activity: { head: "report.column.activity", kind: "text", width: 32 },
-  client: { head: "billing.column.client", kind: "text", width: 26 },
+  client: { head: "activity.client", kind: "text", width: 26 },
   date: { head: "report.column.date", kind: "date", width: 12 },
   document: { head: "billing.column.document", kind: "text", width: 36 },
   person: { head: "report.column.user", kind: "text", width: 22 },

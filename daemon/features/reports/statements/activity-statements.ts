@@ -132,10 +132,9 @@ export function describeEntry(
   const owner = user && isNamed ? accounting.query({ name: "user", id: user }) : undefined;
   const hasTitle = service === "print" && title !== "" && title !== hiddenTitle;
   const document = hasTitle ? title : say(language, `billing.entry.${service}`);
-  const markLate = (): string =>
-    `${document} · ${say(language, "statement.late", { month: formatMonth(language, dayAt(endedAt, zone).slice(0, 7)) })}`;
+  const month = endedAt < from && !isRefund && formatMonth(language, dayAt(endedAt, zone).slice(0, 7));
   return {
-    document: endedAt < from && !isRefund ? markLate() : document,
+    document: month ? `${document} · ${say(language, "statement.late", { month })}` : document,
     ...(owner && owner.erasedAt === undefined ? { person: owner.name || owner.login } : {}),
   };
 }
