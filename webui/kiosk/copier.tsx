@@ -112,13 +112,13 @@ function PayerKeys({ screen: { copyPayers, copied, copier, payer } }: Props) {
 }
 
 /** Nothing prints from here, so the prices and the way to the list take the places of the two other keys. */
-export function CopierKeys({ screen: { copyPrices, jobs, slot, coins, credit = 0, chosen } }: Props) {
+export function CopierKeys({ screen: { copyPrices, jobs, slot, coins, credit, chosen } }: Props) {
   const { say, money } = useWording();
   const press = usePress();
   const { mono, color } = copyPrices ?? {};
   return (
     <KeyBar
-      change={slot ? Math.min(coins?.amount ?? 0, credit) : 0}
+      change={slot ? Math.min(coins?.amount ?? 0, credit ?? 0) : 0}
       slot={slot}
       badge={chosen === 0 ? "*" : undefined}
     >

@@ -165,7 +165,11 @@ function spend({ cost, offer }: Omit<Spending, "isRefused">, batch: Batch): Spen
 /** Says who will pay for a run of copies: a budget as far as it can, and the person for the rest. */
 export function shareRun(run: UnbookedPages, terms: CopierTerms): readonly CopyShare[] {
   const { purse = "credit", credit = Number.POSITIVE_INFINITY, declined, isCutOff } = terms;
-  const whole = { purse, pages: run.mono + run.color, amount: money(priceUnbookedPages([run], terms).cost) };
+  const whole: CopyShare = {
+    purse,
+    pages: run.mono + run.color,
+    amount: money(priceUnbookedPages([run], terms).cost),
+  };
   const room = declined?.[run.color > 0 ? "copy-color" : "copy"] ? 0 : credit;
   if (purse === "credit" || isCutOff || whole.amount <= room) return [whole];
   const { sides, profile } = toBatch("copy", tallySides(run), terms);

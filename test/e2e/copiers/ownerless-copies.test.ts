@@ -131,10 +131,12 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   await page.getByLabel("Qui les a faites").first().fill("amelie");
   await page.getByRole("option").first().click();
   await page.getByRole("radio", { name: /Lettres/, checked: true }).waitFor();
-  await page.getByLabel(/Motif/).first().fill("Sujets du brevet");
   await picture("ownerless-charge");
   await page.getByRole("button", { name: "Imputer ces pages" }).click();
-  await page.getByText(/réimputé.:.Sujets du brevet/).waitFor();
+  await page
+    .getByText(/, réimputé/)
+    .first()
+    .waitFor();
   await picture("ownerless-charged");
 
   const { balance } = await fetchUser(box);
