@@ -178,7 +178,7 @@ export class AccountImporter {
       ...(takesCodes ? [] : (["code", "client"] as const)),
       ...(isSource ? (["credit", "limited", "users", "groups"] as const) : []),
     ];
-    const list = await finishInTurns(parseAccountList(sheet.rows, currency, fields, unread));
+    const list = await finishInTurns(parseAccountList(sheet.rows, currency, fields, unread, isSource));
     if (isSource && !list.codes) return badInput("file", "list-no-code");
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))

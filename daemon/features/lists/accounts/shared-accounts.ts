@@ -147,16 +147,17 @@ export interface AccountList {
 
 /**
  * Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. The
- * columns of the `unread` fields are ignored.
+ * columns of the `unread` fields are ignored. The file of a source is never read as shared accounts.
  */
 export function* parseAccountList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (AccountField | undefined)[],
   unread: readonly AccountField[] = [],
+  isSource = false,
 ): LongWork<AccountList> {
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  const { headAt, heads, former } = readHeadings(rows, currency, !unread.includes("code"));
+  const { headAt, heads, former } = readHeadings(rows, currency, !unread.includes("code"), isSource);
   const fields = (chosen ?? heads ?? papercutColumns).map((field) =>
     field && !unread.includes(field) ? field : undefined,
   );
@@ -200,13 +201,14 @@ function readHeadings(
   rows: readonly SheetRow[],
   currency: string,
   takesCodes: boolean,
+  isSource: boolean,
 ): { readonly headAt: number; readonly heads?: Fields; readonly former?: Fields } {
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
   const ofAccounts = (head: string) => findFieldOf(accountHeaders, normalizeAmountHeader(head, currency));
   const ofProjects = (head: string) => findFieldOf(projectHeaders, normalizeHeader(head));
   const formerAt = findHeaderRow(rows, ofAccounts, isAmount);
   const former = rows[formerAt]?.cells.map(ofAccounts);
-  if (former?.includes("name")) {
+  if (!isSource && former?.includes("name")) {
     if (!takesCodes) return { headAt: formerAt, heads: former, former };
     const added = rows[formerAt]?.cells.map(ofProjects) ?? [];
     const heads = former.map(
