@@ -3,6 +3,7 @@
 import type { Core } from "#core.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { hasStrength } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { money } from "#domain/money/money.ts";
 import { listOpenQuestions } from "#domain/printers/calibration-record.ts";
 import { hasUnprovenCopies } from "#domain/printers/format-support.ts";
@@ -202,6 +203,14 @@ const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   uri.includes("takes=RAW") ||
   capabilities?.passesOn === true;
 
+/** The print room's press needs no queue. It is known by its latest print, which was an order. */
+function isPress({ accounting, books }: Core, printer: PrinterName): boolean {
+  const orders = accounting.query({ name: "orders" });
+  const oldest = orders.at(-1);
+  const last = oldest && books.printEndsAt(printer, oldest.at)[0]?.job;
+  return last !== undefined && orders.some(({ job }) => firstPartOf(job) === firstPartOf(last));
+}
+
 export function* checkQueues(core: Core): Iterable<FindingFacts> {
   const allPrinters = core.accounting.query({ name: "printers" });
   const names = allPrinters.map((printer) => printer.name);
@@ -216,11 +225,9 @@ export function* checkQueues(core: Core): Iterable<FindingFacts> {
       };
   }
   const queued = new Set(allQueues.flatMap(({ printers }) => printers));
-  // A print room uses its press without a queue.
-  if (allQueues.length === 0 || core.accounting.query({ name: "print-room" })?.open) return;
-  for (const { name, uri } of allPrinters) {
+  for (const { name, uri } of allQueues.length === 0 ? [] : allPrinters) {
     // The box sends nothing to a printer that it knows only from a print log, so that printer needs no queue.
-    if (!uri.startsWith("counted:") && !queued.has(name))
+    if (!uri.startsWith("counted:") && !queued.has(name) && !isPress(core, name))
       yield { level: "advice", code: "printer-without-queue", subject: name, facts: { name } };
   }
 }

@@ -29,7 +29,8 @@ export const box = {
   "doctor.queue-without-printer": "The queue {name} has no printer.",
   "doctor.queue-without-printer.remedy": "Give it a printer in the console.",
   "doctor.printer-without-queue": "{name} isn't in any queue.",
-  "doctor.printer-without-queue.remedy": "Add it to a queue in the console.",
+  "doctor.printer-without-queue.remedy":
+    "Add it to a queue in the console. A print room's press needs none: print an order on it.",
   "doctor.printer-unreachable": "{name} doesn't answer.",
   "doctor.printer-unreachable.remedy":
     "Check that it is on. If its address has changed, put the new one in: quoin printer add {name} --uri {uri}",

@@ -32,7 +32,8 @@ export const box: Translation<typeof english> = {
   "doctor.queue-without-printer": "La file {name} n'a pas d'imprimante.",
   "doctor.queue-without-printer.remedy": "Donnez-lui une imprimante dans la console.",
   "doctor.printer-without-queue": "{name} n'est dans aucune file.",
-  "doctor.printer-without-queue.remedy": "Ajoutez-la à une file dans la console.",
+  "doctor.printer-without-queue.remedy":
+    "Ajoutez-la à une file dans la console. La presse d'une reprographie s'en passe : imprimez-y une commande.",
   "doctor.printer-unreachable": "{name} ne répond pas.",
   "doctor.printer-unreachable.remedy":
     "Vérifiez qu'elle est allumée. Si son adresse a changé, remplacez-la ici : quoin printer add {name} --uri {uri}",
