@@ -112,7 +112,9 @@ export async function enrolMembers({
     const named = { by: operator, user, login, displayName };
     if (login === operator.name) {
       past.must(at, { name: "claim-box", ...named, password: hash, language: "fr" });
-      past.must(at, { name: "change-user", by: operator, user, change: profile });
+      // The secretary also runs the print room, and so sees the pages of orders.
+      const roles = ["administrator", "print-room"] as const;
+      past.must(at, { name: "change-user", by: operator, user, change: { ...profile, roles } });
     } else {
       past.must(at, {
         name: "add-user",
