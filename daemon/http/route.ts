@@ -109,6 +109,8 @@ interface RouteDescription {
    * which no log records.
    */
   readonly sealed?: true;
+  /** What the print room needs instead of `permission`, if the path's `job` is the id of an order's job. */
+  readonly ifOrdered?: Permission;
 }
 
 /** Returns the permission that an operator needs for a route. Routes for other callers have none. */

@@ -8,7 +8,8 @@ import type { Core } from "#core.ts";
 import { callerNameOf, identityOf } from "#domain/access/actor.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
-import { type CommandId, requestCommandId } from "#domain/ids.ts";
+import { type CommandId, type JobId, requestCommandId } from "#domain/ids.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withCallerProof } from "#runtime/caller-proof.ts";
@@ -179,7 +180,8 @@ function mountRoute(
   { deps: context, web, admit, languageOf }: ServerParts,
 ): void {
   const [method = "", path = ""] = name.split(" ");
-  const permissionOf = ({ params }: FastifyRequest) => requiredPermission(route, params as PathParams);
+  const permissionOf = ({ params }: FastifyRequest, principal: Principal) =>
+    choosePermission(context, route, params as PathParams, principal);
   const endpoint = toEndpoint(web.handlers[name]!);
   const callers = new WeakMap<FastifyRequest, Principal>();
   app.route({
@@ -191,7 +193,8 @@ function mountRoute(
       const principal = admit(request, reply, route.who, route.admitsSlip);
       if ("status" in principal) return sendProblem(reply, principal);
       noteRequest(request, { principal });
-      if (!mayUseRoute(principal, route.who, permissionOf(request)) || isClosedToVisitor(principal, route))
+      const permission = permissionOf(request, principal);
+      if (!mayUseRoute(principal, route.who, permission) || isClosedToVisitor(principal, route))
         return sendProblem(reply, describeDenial(languageOf(request), principal, route.who));
       if (route.who !== "anyone" && !passesCsrfCheck(context, request, principal))
         return sendProblem(reply, accessProblem(languageOf(request), "stale-page"));
@@ -221,7 +224,7 @@ function mountRoute(
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
       const passphrase = route.sealed ? readPassphrase(request) : {};
-      const scopedContext = restrictToCaller(context, principal, permissionOf(request));
+      const scopedContext = restrictToCaller(context, principal, permissionOf(request, principal));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
       // The console gives way to printing, after a start and during a release.
@@ -250,6 +253,28 @@ function mountRoute(
       return sendJson(reply, await finishInTurns(encodeAnswer(route.answer, answer)));
     },
   });
+}
+
+/** The print room reaches a job only through its order. That of a refused or canceled one is its owner's again. */
+function choosePermission(
+  { accounting }: Core,
+  route: Route,
+  params: PathParams,
+  principal: Principal,
+): Permission | undefined {
+  const isOrdered =
+    route.ifOrdered !== undefined &&
+    principal.kind === "person" &&
+    principal.user.roles?.includes("print-room") &&
+    accounting
+      .query({ name: "orders" })
+      .some(
+        ({ job, state }) =>
+          state !== "refused" &&
+          state !== "canceled" &&
+          firstPartOf(job) === firstPartOf(params["job"] as JobId),
+      );
+  return isOrdered ? route.ifOrdered : requiredPermission(route, params);
 }
 
 /** Returns the API key or session token that the caller presented. */

@@ -30,13 +30,16 @@ const rolesByPermission = {
   "money.correct": [],
   /** Tills with their receipts, lines and closings. */
   "tills.see": ["cashier", "auditor", "director"],
-  "jobs.see": ["operator", "department-head", "technician", "auditor", "director", "print-room"],
+  "jobs.see": ["operator", "department-head", "technician", "auditor", "director"],
   /** Titles of documents and names of scans, wherever they appear. No route asks for it: titles are hidden. */
   "titles.see": ["operator", "department-head", "auditor", "print-room"],
-  "jobs.release": ["operator", "print-room"],
+  "jobs.release": ["operator"],
   /** Deleting, stopping, moving and reassigning jobs. */
-  "jobs.change": ["operator", "print-room"],
-  "printers.see": ["operator", "technician", "print-room"],
+  "jobs.change": ["operator"],
+  "orders.see": ["operator", "department-head", "technician", "auditor", "director", "print-room"],
+  /** Quoting, printing and handing over the print room's orders. */
+  "orders.handle": ["operator", "print-room"],
+  "printers.see": ["operator", "technician"],
   "printers.change": ["technician"],
   /** Queues, terminals and copiers. Of the limited roles, only a site's administrator has it, for that site's own. */
   "equipment.change": ["technician"],
@@ -47,11 +50,11 @@ const rolesByPermission = {
    * suggestions of a cheaper printer that those computers make.
    */
   "prints.count": ["technician"],
-  "prices.see": ["operator", "technician", "auditor", "director", "print-room"],
+  "prices.see": ["operator", "technician", "auditor", "director"],
   "prices.change": [],
   "reports.see": ["department-head", "auditor", "director"],
   /** Faults of printers and boxes. */
-  "reports.devices": ["operator", "technician", "auditor", "director", "print-room"],
+  "reports.devices": ["operator", "technician", "auditor", "director"],
   "ledger.see": ["department-head", "auditor", "director"],
   /** The whole ledger with its checks, and VAT. */
   "ledger.verify": ["auditor"],
@@ -81,6 +84,7 @@ const readOnlyPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "money.see",
   "tills.see",
   "jobs.see",
+  "orders.see",
   "titles.see",
   "printers.see",
   "prices.see",
@@ -102,6 +106,8 @@ const permissionsByResource: Readonly<Record<"people" | "jobs" | "money", readon
     "titles.see",
     "jobs.release",
     "jobs.change",
+    "orders.see",
+    "orders.handle",
     "printers.see",
     "prices.see",
   ],
@@ -154,6 +160,8 @@ const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "titles.see",
   "jobs.release",
   "jobs.change",
+  "orders.see",
+  "orders.handle",
   "printers.see",
   "printers.change",
   "equipment.change",

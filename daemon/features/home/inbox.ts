@@ -71,7 +71,8 @@ export async function readInbox(
     await read("audit.see", (scoped) =>
       listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
     ),
-    await read("jobs.change", listWaitingJobs),
+    await read("orders.handle", listWaitingOrders),
+    await read("jobs.change", listUnclaimedJobs),
     ...(await Promise.all(context.extraTasks.map(({ permissionOf, list }) => read(permissionOf(me), list)))),
     findings.filter((task) => !isUrgent(task)),
   ];
@@ -182,19 +183,15 @@ function listPrintApprovals({ accounting }: HomeContext, me: User): Tasks {
   );
 }
 
-function listWaitingJobs({ accounting }: HomeContext): Tasks {
-  const orders = accounting
-    .query({ name: "orders" })
-    .filter(({ state }) => state === "asked" || state === "accepted");
-  const unclaimed = accounting.query({ name: "jobs", unclaimed: true, held: true });
-  return [
-    ...toPile(
-      "orders",
-      orders.map(({ at }) => at),
-    ),
-    ...toPile(
-      "unclaimed",
-      unclaimed.map(({ createdAt }) => createdAt),
-    ),
-  ];
+function listWaitingOrders({ accounting }: HomeContext): Tasks {
+  const orders = accounting.query({ name: "orders" });
+  const times = orders.flatMap(({ state, at }) => (state === "asked" || state === "accepted" ? at : []));
+  return toPile("orders", times);
+}
+
+function listUnclaimedJobs({ accounting }: HomeContext): Tasks {
+  const times = accounting
+    .query({ name: "jobs", unclaimed: true, held: true })
+    .map(({ createdAt }) => createdAt);
+  return toPile("unclaimed", times);
 }

@@ -2,12 +2,13 @@
 
 import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { hasRenderablePages } from "#printing/jobs/page-pictures.ts";
 import { asStaff, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
@@ -95,7 +96,10 @@ async function readOwnPicture(
   return isThumbnail ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
 }
 
-/** Opens the file that an order prints, here or at a box that has it. It passes through, and is stored nowhere. */
+/**
+ * Opens the file that an order prints, here or at a box that has it. It passes through, and is stored nowhere. The
+ * download is audited first: by this box, or by the voter that an observer asks.
+ */
 export async function openOrderedFile(
   context: JobsContext,
   job: Job,
@@ -103,19 +107,29 @@ export async function openOrderedFile(
 ): Promise<AsyncIterable<Uint8Array> | Refusal> {
   const { box, documentBoxes: others, accounting } = context;
   const own = openOwnFile(context, job);
-  if (own) return own;
+  if (own) return (await auditDownload(context, reader.user, job)) ?? own;
+  const isObserver = accounting.query({ name: "box", id: box })?.role === "observer";
   if (!others || job.spoolBox === box || context.isDocumentLost?.(job)) return refuse("document-lost");
   for (const holder of [job.spoolBox, job.copy]) {
     if (holder === undefined || holder === box || others.neighbours.of(holder)?.silent) continue;
     const file = await new PersonalCalls(context, others)
       .call(holder, fileRoute, toQuestion(job, reader, {}), reader.shown)
       .catch(() => undefined);
-    if (file) return file;
+    if (file) return isObserver ? file : ((await auditDownload(context, reader.user, job)) ?? file);
   }
   return refuse(
     "order-file-away",
     defined({ box: accounting.query({ name: "box", id: job.spoolBox })?.name }),
   );
+}
+
+async function auditDownload({ accounting }: Core, id: UserId, job: Job): Promise<Refusal | undefined> {
+  const reader = accounting.query({ name: "user", id });
+  const { order, sender } = job;
+  if (!reader || !order || !sender.user) return refuse("order-state");
+  const by = actorOfUser(id === sender.user ? "user" : "operator", reader);
+  const logged = await accounting.execute({ name: "log-order-download", by, user: sender.user, order });
+  return isRefusal(logged) ? logged : undefined;
 }
 
 /** A box that only prints another's document may still be receiving it, so it does not serve that. */
@@ -138,13 +152,20 @@ export function serveJobContents(context: JobsContext): void {
     const png = job && (await readOwnPicture(context, job, body, signal));
     return { body: { png: png && Buffer.from(png).toString("base64") } };
   });
-  calls?.serve(fileRoute, async ({ user, query }) => {
-    const job = findJob(user, query);
-    const body = job && mayReadOrderedJob(context, user, job) ? openOwnFile(context, job) : undefined;
-    if (body) return { headers: { "content-type": "application/octet-stream" }, body };
-    return {
-      status: 404,
-      body: { code: "no-document", problem: "this box has no such file for that person" },
-    };
-  });
+  calls?.serve(
+    fileRoute,
+    async ({ user, query }) => {
+      const job = findJob(user, query);
+      const body = job && mayReadOrderedJob(context, user, job) ? openOwnFile(context, job) : undefined;
+      if (body) return { headers: { "content-type": "application/octet-stream" }, body };
+      return {
+        status: 404,
+        body: { code: "no-document", problem: "this box has no such file for that person" },
+      };
+    },
+    async (user, query) => {
+      const job = findJob(user, query);
+      return job !== undefined && !(await auditDownload(context, user, job));
+    },
+  );
 }

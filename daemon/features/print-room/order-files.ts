@@ -50,20 +50,16 @@ export async function sendOrderPicture(
     : notFound("order", found.order.id);
 }
 
-/** No byte leaves before the audit log has the download. */
 export async function sendOrderFile(
   context: PrintRoomContext,
   call: OrderCall,
 ): Promise<FileAnswer | Refusal> {
   const found = findReadable(context, call);
   if (isRefusal(found)) return found;
-  const { order, job, reader } = found;
+  const { job, reader } = found;
   if (!context.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
   const file = await openOrderedFile(context, job, reader);
   if (isRefusal(file)) return file;
-  const download = { by: call.by, user: order.user, order: order.id };
-  const logged = await context.accounting.execute({ name: "log-order-download", ...download });
-  if (isRefusal(logged)) return logged;
   return { name: nameFile(job), type: "application/octet-stream", body: Readable.from(file) };
 }
 

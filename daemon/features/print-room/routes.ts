@@ -170,7 +170,7 @@ export const routes = defineRoutes("jobs", {
       en: "What the print room offers, and whether it takes orders",
       fr: "Ce que propose la reprographie, et si elle prend des commandes",
     },
-    permission: "jobs.see",
+    permission: "orders.see",
     answer: roomView,
   },
   "PUT /api/v1/print-room": {
@@ -188,7 +188,7 @@ export const routes = defineRoutes("jobs", {
       en: "Orders of the print room: open ones first, then those that ended lately",
       fr: "Commandes de la reprographie : d'abord celles en cours, puis les récentes",
     },
-    permission: "jobs.see",
+    permission: "orders.see",
     answer: z.object({ orders: z.array(orderView) }),
   },
   "GET /api/v1/orders/{order}/picture": {
@@ -196,7 +196,7 @@ export const routes = defineRoutes("jobs", {
       en: "A PNG picture of a page of an open order. Only for a person with the role `print-room`",
       fr: "L'image PNG d'une page d'une commande en cours. Réservé aux personnes ayant le rôle `print-room`",
     },
-    permission: "jobs.see",
+    permission: "orders.see",
     params,
     query: z.strictObject({
       page: z.coerce.number().int().min(1).max(100_000).default(1),
@@ -210,7 +210,7 @@ export const routes = defineRoutes("jobs", {
       en: "Download the file of an open order, which is audited. Only for a person with the role `print-room`",
       fr: "Télécharger le fichier d'une commande en cours, avec une trace. Réservé aux personnes ayant le rôle `print-room`",
     },
-    permission: "jobs.see",
+    permission: "orders.see",
     params,
     answer: z.any(),
     file: true,
@@ -220,7 +220,7 @@ export const routes = defineRoutes("jobs", {
       en: "Quote a price for an order, or reject it by giving none. `answer`: a message for the customer",
       fr: "Chiffrer une commande, ou la refuser en omettant le prix. `answer` : un message pour le demandeur",
     },
-    permission: "jobs.change",
+    permission: "orders.handle",
     ...usualSafeguards,
     params,
     body: z.strictObject({
@@ -234,7 +234,7 @@ export const routes = defineRoutes("jobs", {
       en: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
       fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme retirée",
     },
-    permission: "jobs.change",
+    permission: "orders.handle",
     ...usualSafeguards,
     params,
     body: z.strictObject({ state: z.enum(["printed", "collected"]) }),

@@ -37,6 +37,8 @@ interface Question<Body> {
   readonly signal?: AbortSignal;
 }
 
+type Audit = (user: UserId, query: Question<object>["query"]) => Promise<boolean>;
+
 /** In a question's query, says that the person asks by their role. An observer's session must then open their roles. */
 export const asStaff = { as: "staff" } as const;
 
@@ -52,15 +54,19 @@ export class PersonalCalls {
     this.#others = others;
   }
 
-  /** Answers a kind of question, and passes it on for observers. Without proof of the person, `user` is empty. */
+  /**
+   * Answers a kind of question, and passes it on for observers. Without proof of the person, `user` is empty. So it
+   * is if `audit` fails, which the box that an observer asks calls first, since an observer might audit nothing.
+   */
   serve<Body>(
     route: PersonalRoute,
     answer: (question: Required<Question<Body>>) => ReturnType<PeerHandler>,
+    audit?: Audit,
   ): void {
     const { peers } = this.#others;
-    peers.serve(route.path, async (call) => answer(await this.#readQuestion(call)));
+    peers.serve(route.path, async (call) => answer(await this.#readQuestion(call, audit)));
     peers.serve(relayPathOf(route.path), async (call) => {
-      const question = await this.#readQuestion<object>(call);
+      const question = await this.#readQuestion<object>(call, audit);
       const { box, ...query } = question.query;
       if (!question.user || box === undefined || this.#isObserver(this.#parts.box)) return unanswered;
       return this.call(box as BoxId, route, { ...question, query }, "").then(
@@ -97,12 +103,16 @@ export class PersonalCalls {
     return (await peers.call(voter.id, relayPathOf(path), passedOn)).body;
   }
 
-  async #readQuestion<Body>(call: Parameters<PeerHandler>[0]): Promise<Required<Question<Body>>> {
+  async #readQuestion<Body>(
+    call: Parameters<PeerHandler>[0],
+    audit?: Audit,
+  ): Promise<Required<Question<Body>>> {
     const { shown, ...body } = JSON.parse(await readBodyText(call.body)) as { readonly shown: string };
     const { user = "", ...query } = Object.fromEntries(call.query);
     const isProven =
       !this.#isObserver(call.node as BoxId) ||
-      this.#isSessionOf(user as UserId, shown, query["as"] === asStaff.as);
+      (this.#isSessionOf(user as UserId, shown, query["as"] === asStaff.as) &&
+        (!audit || (await audit(user as UserId, query))));
     return { user: (isProven ? user : "") as UserId, query, body: body as Body, signal: call.signal };
   }
 

@@ -206,6 +206,9 @@ async function fetchAtOrdinaryBox({ boxes, main }: Campus): Promise<void> {
   const fetchAs = async (login: string) => requestApi(await openSession(boxes.at(1), login), "GET", path);
   assert.match((await fetchAs("remi")).text, /^%PDF.*%%EOF\s*$/s);
   assert.equal((await fetchAs("odile")).status, 403);
+  const log = await main.client.call("GET /api/v1/audit/changes", { query: {} });
+  // Two downloads at the main box came before.
+  assert.equal(JSON.stringify(log).match(/"order downloaded"/g)?.length, 3);
 }
 
 const waitForPictures = ({ page }: Window) =>
@@ -258,8 +261,14 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
   await acceptOverQuota(phone, main);
   await desk.page.getByLabel(say("fr", "orders.on"), { exact: true }).selectOption("presse");
   await look(desk, "order-to-print");
+  const isQueueAdvised = async () =>
+    (await main.client.call("GET /api/v1/findings", {})).findings.some(
+      ({ code }) => code === "printer-without-queue",
+    );
+  assert.equal(await isQueueAdvised(), true);
   await button(desk, "orders.print", { n: 2 }).click();
   const [row] = await waitForEndedJobs(main);
+  assert.equal(await isQueueAdvised(), false);
   assert.deepEqual([row?.charged, row?.impressions, press.paper.length > 0], [28_000, 8, true]);
   await phone.page.getByText("Reprographie, salle 012").waitFor();
   await look(phone, "order-ready");
@@ -318,7 +327,13 @@ async function jamOrder(t: TestContext) {
     once: "the-release",
   });
   await until("the first page", async () => printer.paper[0]);
-  const desk = await openConsole(t, box, {}, "/admin/orders");
+  const remi = { login: "remi" };
+  await client.call("POST /api/v1/users", { body: remi });
+  await client.call("PATCH /api/v1/users/{login}", { params: remi, body: { roles: ["print-room"] } });
+  await client.call("PUT /api/v1/users/{login}/password", { params: remi, body: { password } });
+  const desk = await openWindow(t, await openBrowser(t), { size: { width: 1280, height: 770 } });
+  await signInDirectly(desk, box, "remi");
+  await desk.page.goto(new URL("/admin/orders", box.ready.http).href);
   await desk.page.getByRole("link", { name: /Thesis/ }).click();
   const record = desk.page.getByRole("main");
   await record.getByText(/bourrage|coincé/).waitFor();

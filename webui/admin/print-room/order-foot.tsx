@@ -89,7 +89,7 @@ function QuoteStep({ order }: OrderProps) {
   }));
   return (
     <Foot order={order} step="quote" printer={order.printers[0]} error={send.error}>
-      <Allowed to="jobs.change">
+      <Allowed to="orders.handle">
         <Form
           className={classes.acts}
           action={send}
@@ -156,7 +156,7 @@ function PrintStep({ order }: OrderProps) {
           {copiesDone > 0 ? say("orders.stopped", { n: copiesDone }) : say("order.state.stopped")}
         </StatusBadge>
       )}
-      <Allowed to="jobs.change">
+      <Allowed to="orders.handle">
         <NativeSelect
           className={classes.inline}
           label={say("orders.on")}
@@ -193,7 +193,7 @@ function Rest({ job, rest }: { readonly job: string; readonly rest: NonNullable<
         choose={(body) => callApi("POST /api/v1/jobs/{job}/rest", { params: { job }, body })}
       />
       {rest.page !== undefined && !rest.suggested && !isEditing && (
-        <Allowed to="jobs.change">
+        <Allowed to="orders.handle">
           <Button variant="default" size="xs" onClick={() => setEditing(true)}>
             {say("orders.rest.change")}
           </Button>
@@ -226,7 +226,7 @@ function RunningPrint({ order }: OrderProps) {
           ? say("orders.printing", { printer })
           : say("orders.printing.count", { n: copiesDone, of: copies, printer })}
       </span>
-      <Allowed to="jobs.change">
+      <Allowed to="orders.handle">
         <ActionButton action={stop}>{say("job.stop")}</ActionButton>
       </Allowed>
     </Foot>
@@ -242,7 +242,7 @@ function HandOverStep({ order }: OrderProps) {
       <StatusBadge tone={order.mailed ? "ready" : "held"}>
         {say(order.mailed ? "orders.told.mail" : "orders.told.portal", { name: order.name, when })}
       </StatusBadge>
-      <Allowed to="jobs.change">
+      <Allowed to="orders.handle">
         <ActionButton action={marking} variant="filled">
           {say("orders.mark.collected")}
         </ActionButton>

@@ -31,7 +31,7 @@ export function OrderPage() {
   const { order: id } = useParams<{ order: string }>();
   const { data, error } = useOrders();
   const aside = useAside();
-  const mayChange = usePermissions()("jobs.change");
+  const mayChange = usePermissions()("orders.handle");
   if (!data) return <PendingPage error={error} />;
   const order = data.orders.find((each) => each.id === id);
   const crumbs = [{ at: "/admin/orders", label: say("menu.orders") }];

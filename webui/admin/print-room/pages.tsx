@@ -8,7 +8,7 @@ export const printRoomPages: readonly ConsolePage[] = [
     service: "print-room",
     title: "admin.page.orders",
     label: "menu.orders",
-    permissions: ["jobs.see"],
+    permissions: ["orders.see"],
     help: "print-room",
     Page: lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage)),
   },
@@ -17,7 +17,7 @@ export const printRoomPages: readonly ConsolePage[] = [
 export const orderRecords: readonly RecordPage[] = [
   {
     at: "/admin/orders/:order",
-    permissions: ["jobs.see"],
+    permissions: ["orders.see"],
     help: "print-room",
     Page: lazySection(() => import("./order-page.tsx").then((file) => file.OrderPage)),
   },

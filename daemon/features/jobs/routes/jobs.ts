@@ -321,6 +321,7 @@ export const jobRoutes = defineRoutes("jobs", {
       fr: "Une impression, même terminée. `printer` : calculer son prix sur cette imprimante plutôt que sur la moins chère. `payer` : dire dans `refusal` pourquoi son débit ne peut y être réimputé",
     },
     permission: "jobs.see",
+    ifOrdered: "orders.see",
     params,
     query: z.strictObject({
       printer: printerName.exactOptional(),
@@ -424,6 +425,7 @@ export const jobRoutes = defineRoutes("jobs", {
       fr: "Libérer une impression sur une imprimante. Répond dès que le prix est réservé ; consulter l'impression pour le résultat. Après un échec, utiliser une nouvelle clé d'idempotence",
     },
     permission: "jobs.release",
+    ifOrdered: "orders.handle",
     reauthentication: "never",
     approval: "never",
     repeat: "by-key",
@@ -476,6 +478,7 @@ export const jobRoutes = defineRoutes("jobs", {
       fr: "Arrêter une impression en cours, sur n'importe quel boîtier : ce qui est sorti est débité, le reste remboursé. Si rien n'est sorti, elle reste en attente",
     },
     permission: "jobs.change",
+    ifOrdered: "orders.handle",
     ...usualSafeguards,
     params,
     answer: stoppedView,

@@ -29,6 +29,7 @@ export const restRoutes = defineRoutes("jobs", {
       fr: "Obtenir la suite d'une impression arrêtée, pour la libérer sur une autre imprimante. Encore en cours, elle est d'abord annulée",
     },
     permission: "jobs.change",
+    ifOrdered: "orders.handle",
     ...usualSafeguards,
     params,
     body: z.strictObject({

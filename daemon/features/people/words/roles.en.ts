@@ -53,7 +53,7 @@ export const roles = {
   "roles.auditor": "Auditor",
   "roles.auditor.hint": "Sees people, documents and accounts, and changes nothing.",
   "roles.print-room": "Print room",
-  "roles.print-room.hint": "Prints documents, and alone sees the pages and files of orders.",
+  "roles.print-room.hint": "Quotes and prints orders, and alone sees their pages and files.",
   "roles.director": "Director",
   "roles.director.hint": "Reads all reports and budgets, and changes nothing.",
   "roles.sites": "Only at these sites",

@@ -60,7 +60,7 @@ export const roles: Translation<typeof english> = {
   "roles.auditor": "Auditeur",
   "roles.auditor.hint": "Voit les personnes, les documents et les comptes, sans rien modifier.",
   "roles.print-room": "Reprographie",
-  "roles.print-room.hint": "Imprime les documents. Seul rôle à voir les pages et fichiers des commandes.",
+  "roles.print-room.hint": "Chiffre et imprime les commandes. Seul rôle à voir leurs pages et fichiers.",
   "roles.director": "Direction",
   "roles.director.hint": "Lit tous les rapports et les budgets, sans rien modifier.",
   "roles.sites": "Seulement sur ces sites",

@@ -31,11 +31,12 @@ const notAllowed = refuse("account-authorization-failed");
  */
 export function checkOperatorPermission(
   command: Command,
-  permission: PermissionRule,
+  rule: PermissionRule,
   view: View,
 ): Refusal | undefined {
   const { by } = command;
-  if (by.kind !== "operator" || isTrustedProgram(by) || permission === "none") return undefined;
+  if (by.kind !== "operator" || isTrustedProgram(by) || rule === "none") return undefined;
+  const permission = printsOrder(command, view) ? "orders.handle" : rule;
   const key = findActingKey(view, by);
   if (key) return checkApiKeyScopes(command, permission, key, view);
   const user = findActingUser(view, by);
@@ -63,6 +64,11 @@ export function checkOperatorPermission(
     return badInput("site", "outside");
   return checkNamedUser(command, permission, view, { user });
 }
+
+/** Whether the command prints the job of an order, or says where its rest begins. */
+const printsOrder = (command: Command, view: View): boolean =>
+  (command.name === "reserve" || command.name === "change-job") &&
+  view.get(keys.job(command.job))?.order !== undefined;
 
 function checkApiKeyScopes(
   command: Command,
@@ -138,6 +144,8 @@ const servingPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "money.correct",
   "jobs.release",
   "jobs.change",
+  "orders.see",
+  "orders.handle",
   "prints.count",
 ]);
 

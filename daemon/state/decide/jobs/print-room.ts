@@ -94,10 +94,10 @@ export interface PrintRoomCommands {
 export const printRoomCommands: CommandTable<PrintRoomCommands> = {
   "set-print-room": { decide: setPrintRoom, ...usualRules.operator("prices.change") },
   "place-order": { decide: placeOrder, ...usualRules.person("administrator") },
-  "quote-order": { decide: quoteOrder, ...usualRules.operator("jobs.change") },
+  "quote-order": { decide: quoteOrder, ...usualRules.operator("orders.handle") },
   "answer-order": { decide: answerOrder, ...usualRules.person("administrator") },
-  "finish-order": { decide: finishOrder, ...usualRules.operator("jobs.change") },
-  "log-order-download": { decide: logOrderDownload, ...usualRules.person("jobs.see"), isNew: true },
+  "finish-order": { decide: finishOrder, ...usualRules.operator("orders.handle") },
+  "log-order-download": { decide: logOrderDownload, ...usualRules.person("orders.see"), isNew: true },
 };
 
 type Command<N extends keyof PrintRoomCommands> = CommandOf<PrintRoomCommands, N>;

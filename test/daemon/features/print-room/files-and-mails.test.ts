@@ -54,6 +54,29 @@ test("only the print room and the owner get an order's file, while it is open, a
   ]);
 });
 
+test("the print room serves somebody who has a role, and reaches no job that is not ordered", async () => {
+  await using it = await startFurnishedApi();
+  const ben = await signInBrowser(it, "ben", ["administrator"]);
+  const remi = await signInBrowser(it, "remi", ["print-room"]);
+  const [{ id, job }, refused] = [await placeOrder(it, ben), await placeOrder(it, ben)];
+  await must(remi, `PUT /orders/${refused.id}/quote`, {});
+  const send = async (method: string, path: string, body?: object) =>
+    (await requestApi(remi, method, `/api/v1/${path}`, { body, headers: { "idempotency-key": path } }))
+      .status;
+  for (const path of ["jobs", `jobs/${refused.job}`, "printers", "leases", "meter-readings"])
+    assert.equal(await send("GET", path), 403, path);
+  for (const act of ["release", "stop", "rest"])
+    assert.equal(await send("POST", `jobs/${refused.job}/${act}`, {}), 403, act);
+  assert.equal(await send("DELETE", `jobs/${job}`), 403);
+  assert.equal(await send("POST", `jobs/${job}/assignment`, { login: "remi", reason: "mine" }), 403);
+  assert.equal((await must(remi, "GET /inbox")).tasks[0].of, "orders");
+  assert.equal(await send("GET", `orders/${id}/file`), 200);
+  await must(remi, `PUT /orders/${id}/quote`, { price: 0 });
+  await must(ben, `PUT /me/orders/${id}`, { price: 0 });
+  assert.equal(await send("POST", `jobs/${job}/release`, { printer: "hall" }), 200);
+  assert.equal(await send("GET", `jobs/${job}`), 200);
+});
+
 test("an order keeps its number and ticket, and its owner is mailed each quote, a refusal, and when it is ready", async () => {
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben");

@@ -163,6 +163,8 @@ const moneyTrials: Trials = {
 };
 
 const jobTrials: Trials = {
+  // No administrator sees a document.
+  ...all(["GET /orders/{order}/picture", "GET /orders/{order}/file"], () => ({ status: 403 })),
   "PUT /orders/{order}/quote": send({ price: 1_000 }),
   "PUT /jobs/{job}/refund": ({ printed }) => ({ params: { job: printed[0] }, body: sum }),
   "POST /jobs/acts": (side) => ({ body: { jobs: [side.holdJob()], what: { act: "delete" } } }),

@@ -88,7 +88,7 @@ test("each staff role is refused commands outside its job: a cashier may top up 
     technician: ["printer"],
     auditor: [],
     director: [],
-    "print-room": ["release"],
+    "print-room": [],
   };
   for (const role of roles) {
     const world = acceptTestJob(createSchool());
