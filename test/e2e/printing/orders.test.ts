@@ -327,10 +327,15 @@ async function jamOrder(t: TestContext) {
     once: "the-release",
   });
   await until("the first page", async () => printer.paper[0]);
-  const remi = { login: "remi" };
-  await client.call("POST /api/v1/users", { body: remi });
-  await client.call("PATCH /api/v1/users/{login}", { params: remi, body: { roles: ["print-room"] } });
-  await client.call("PUT /api/v1/users/{login}/password", { params: remi, body: { password } });
+  // A box without an administrator shows only its set-up page.
+  for (const [login, role] of [
+    ["odile", "administrator"],
+    ["remi", "print-room"],
+  ] as const) {
+    await client.call("POST /api/v1/users", { body: { login } });
+    await client.call("PATCH /api/v1/users/{login}", { params: { login }, body: { roles: [role] } });
+    await client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
+  }
   const desk = await openWindow(t, await openBrowser(t), { size: { width: 1280, height: 770 } });
   await signInDirectly(desk, box, "remi");
   await desk.page.goto(new URL("/admin/orders", box.ready.http).href);
