@@ -125,7 +125,8 @@ export class PersonalCalls {
     const { accounting, clock } = this.#parts;
     const person = accounting.query({ name: "user", id: user });
     const session = accounting.query({ name: "session", id: tokenHash(token) });
-    const provider = accounting.query({ name: "providers" }).find(({ name }) => name === session?.provider);
+    const findProvider = () =>
+      accounting.query({ name: "providers" }).find(({ name }) => name === session?.provider);
     return (
       person !== undefined &&
       session?.user === user &&
@@ -133,7 +134,7 @@ export class PersonalCalls {
       !isSessionExpired(session, clock.now()) &&
       isUserActive(person, clock.now()) &&
       isSessionOfCurrentStay(session, person) &&
-      (!needsRoles || Boolean(userOfSession(session, person, provider)?.roles?.length))
+      (!needsRoles || Boolean(userOfSession(session, person, findProvider())?.roles?.length))
     );
   }
 }
