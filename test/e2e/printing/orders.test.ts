@@ -179,10 +179,8 @@ async function readBoardAndFiles(desk: Window): Promise<void> {
     ["theo annales", "Annales"],
     ["5", "Thesis"],
   ] as const) {
-    await page
-      .getByRole("link", { name: say("fr", "menu.orders") })
-      .first()
-      .click();
+    await page.goto(new URL("/admin/orders", page.url()).href);
+    await page.getByRole("link", { name: /Sujet secret/ }).waitFor();
     await page.getByRole("searchbox", { name: say("fr", "orders.search") }).fill(search);
     await page.getByRole("link", { name: /Sujet secret/ }).waitFor({ state: "detached" });
     await page.getByRole("link", { name: new RegExp(title) }).click();
