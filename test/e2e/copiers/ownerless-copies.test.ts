@@ -118,7 +118,9 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   const id = copies[3]?.job ?? "";
 
   const { page, picture } = await openConsole(t, box, {}, "/admin/jobs/review");
-  const unconfirmed = page.getByRole("row", { name: /2 copies.*Session de Amélie.*Pas de confirmation/ });
+  const unconfirmed = page.getByRole("row", {
+    name: /2 copies.*Session ouverte par Amélie.*Pas de confirmation/,
+  });
   await unconfirmed.getByRole("button", { name: "Débiter Lettres" }).waitFor();
   await picture("unpaid-copies");
   await unconfirmed.getByRole("button", { name: "Débiter Lettres" }).click();
