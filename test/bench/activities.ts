@@ -1,30 +1,17 @@
 // Measures the console's search among 5,000 activities.
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { startBox } from "#box.ts";
-import {
-  connectToBox,
-  hallConfig,
-  newDirectory,
-  removeDirectory,
-  type TestBox,
-} from "#test/e2e/support/box-process.ts";
+import { hallConfig, removeDirectory, startBoxProcess, type TestBox } from "#test/e2e/support/box-process.ts";
 import { type Figure, figureAtMost, median } from "./figure.ts";
 
 const activities = 5_000;
 const maxSearchMs = 200;
-const loopback = { host: "127.0.0.1", port: 0 };
 
 export async function runBenchmarks(): Promise<Figure[]> {
-  const data = await newDirectory();
-  const config = join(data, "quoin.yaml");
-  await writeFile(config, `${hallConfig}log:\n  level: error\n`);
-  const box = await startBox({ data, config, http: loopback, ipp: loopback });
+  const box = await startBoxProcess({ config: hallConfig });
   try {
-    return [await measureSearch(connectToBox(data, box.ready))];
+    return [await measureSearch(box)];
   } finally {
     await box.stop();
-    await removeDirectory(data);
+    await removeDirectory(box.data);
   }
 }
 

@@ -24,7 +24,14 @@ import { addPerson, printJob, type TestBox } from "../support/box-process.ts";
 import { browserTestMs, openBrowser, openWindow, sizes, type Window } from "../support/browser/browser.ts";
 import { addAdministrator, params, password, submitSignIn } from "../support/browser/console.ts";
 import { findForeignTexts } from "../support/browser/one-language.ts";
-import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
+import { password as apiPassword, signIn } from "../support/erased-person.ts";
+import {
+  fetchHeldJobs,
+  releaseWithCard,
+  startHall,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "../support/hall.ts";
 
 const skip = needs("window");
 const timeout = (isSweep ? 6 : 2) * browserTestMs;
@@ -46,8 +53,6 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
   const { box } = await startHall(t, { printer: { pageMs: 0 } });
   await addAdministrator(box);
   await addPerson(box, { login: "mallory", name: bad.name, card: "04FFEE11" });
-  for (const login of ["amelie", "mallory"])
-    await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: "mallory" },
     body: { department: bad.name.slice(0, 60) },
@@ -72,7 +77,20 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "nobody-here", title);
   }
   await waitForPricedJobs(box, bad.titles.length);
+  await placeOrder(box);
+  for (const login of ["amelie", "mallory"]) await setPassword(box, login, password);
   return box;
+}
+
+const setPassword = ({ client }: TestBox, login: string, chosen: string): Promise<unknown> =>
+  client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password: chosen } });
+
+async function placeOrder(box: TestBox): Promise<void> {
+  await box.client.call("PUT /api/v1/print-room", { body: { open: true, papers: [], bindings: [] } });
+  await setPassword(box, "mallory", apiPassword);
+  const mallory = await signIn(box, "mallory");
+  const job = (await fetchHeldJobs(box)).find(({ login, title }) => login && title === bad.titles[0]);
+  await mallory("POST", "me/orders", { job: job?.id, copies: 2, note: bad.reason });
 }
 
 const nameOf = async ({ client }: TestBox): Promise<string> =>
