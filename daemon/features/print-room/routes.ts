@@ -146,6 +146,7 @@ const orderView = myOrderView
     printers: z
       .array(z.string())
       .describe("Printers that can print the order now. The first is the cheapest that prints it unchanged."),
+    hasOnePrinter: optionalFlag.describe("Set if there is only one printer, so that none has to be chosen."),
     notes: z
       .array(z.string())
       .describe("What each of them would change in the print, or why no printer can make it."),

@@ -152,6 +152,8 @@ export function buildOrderView(
       impressions: estimate?.impressions,
     }),
     printers: able.map(({ printer }) => printer),
+    ...(able.length === 1 &&
+      core.accounting.query({ name: "printers" }).length === 1 && { hasOnePrinter: true as const }),
     ...(resizedAt.length > 0 ? { resizedAt } : {}),
     notes: warnings.map(({ sentence }) => sentence),
     warnings,

@@ -116,6 +116,8 @@ export const orders = {
   "orders.no-pages": "No pages to show",
   "orders.no-pages.role": "Pages and file need the role Print room, even for an administrator.",
   "orders.no-pages.ended": "Pages and file are shown only until the order is printed or canceled.",
+  "orders.confidential": "Confidential",
+  "orders.file.whole": "The file is the whole original. Set on your machine: {choices}.",
   "orders.pages.before": "Previous",
   "orders.pages.after": "Next",
   "orders.print-ticket": "Print the ticket",

@@ -124,6 +124,8 @@ export const orders: Translation<typeof english> = {
   "orders.no-pages.role":
     "Les pages et le fichier demandent le rôle Reprographie, même pour un administrateur.",
   "orders.no-pages.ended": "Les pages et le fichier disparaissent une fois la commande imprimée ou annulée.",
+  "orders.confidential": "Confidentiel",
+  "orders.file.whole": "Le fichier est l'original entier. À régler sur votre machine : {choices}.",
   "orders.pages.before": "Précédentes",
   "orders.pages.after": "Suivantes",
   "orders.print-ticket": "Imprimer la fiche",

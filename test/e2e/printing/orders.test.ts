@@ -173,11 +173,17 @@ async function readBoardAndFiles(desk: Window): Promise<void> {
       .count(),
     0,
   );
+  for (const [name, sign] of [
+    [/Sujet secret/, say("fr", "orders.confidential")],
+    [/Thesis/, say("fr", "orders.note")],
+    [/Guide de terrain/, /^Pour /],
+  ] as const)
+    await toQuote.getByRole("link", { name }).getByText(sign).waitFor();
   await waitForPictures(desk);
   await look(desk, "print-room-board");
   for (const [search, title] of [
     ["theo annales", "Annales"],
-    ["5", "Thesis"],
+    ["n° 5", "Thesis"],
   ] as const) {
     await page.goto(new URL("/admin/orders", page.url()).href);
     await page.getByRole("link", { name: /Sujet secret/ }).waitFor();
@@ -192,7 +198,8 @@ async function readBoardAndFiles(desk: Window): Promise<void> {
     assert.match(await readDownloadText(file), /^%PDF.*%%EOF\s*$/s);
   }
   for (const choice of ["Noir", "Recto verso, bord long", "Spirale", "Spirale à gauche"])
-    await page.getByText(choice).first().waitFor();
+    await page.locator("dd, blockquote").filter({ hasText: choice }).first().waitFor();
+  await page.getByText(/original entier.+Noir · Recto verso, bord long/).waitFor();
   await button(desk, "portal.pages.one", { page: 4 }).click();
   await waitForPictures(desk);
 }
@@ -235,6 +242,25 @@ async function acceptOverQuota(phone: Window, { data }: TestBox): Promise<void> 
   await accept.click();
 }
 
+/** While the box that has the document is away, the order says so and its file cannot be had. */
+async function readAwayOrder({ main }: Campus, desk: Window, id: string): Promise<void> {
+  const refused = await requestApi(await openSession(main, "remi"), "GET", `/api/v1/orders/${id}/file`);
+  assert.equal(refused.status, 503);
+  assert.match(refused.text, /order-file-away/);
+  await until("the box's absence", async () => {
+    const { orders } = await main.client.call("GET /api/v1/orders", {});
+    return orders.find((each) => each.id === id)?.away;
+  });
+  await desk.page.setViewportSize({ width: 390, height: 844 });
+  await desk.page.goto(new URL(`/admin/orders/${id}`, main.ready.http).href);
+  await desk.page
+    .getByRole("note")
+    .getByText(/qui ne répond pas/)
+    .first()
+    .waitFor();
+  assert.equal(await button(desk, "order.download").isDisabled(), true);
+}
+
 test("a print room's morning: orders from two buildings are seen, fetched, quoted, printed and handed over", {
   skip: needs("window", "etcd"),
   timeout: 900_000,
@@ -257,6 +283,8 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
   await button(desk, "orders.quote").click();
   await mail.mail(({ text }) => text.includes("Subject: Votre devis"));
   await acceptOverQuota(phone, main);
+  // Neither of the two printers has printed an order yet.
+  assert.equal(await button(desk, "orders.print", { n: 2 }).isDisabled(), true);
   await desk.page.getByLabel(say("fr", "orders.on"), { exact: true }).selectOption("presse");
   await look(desk, "order-to-print");
   const isQueueAdvised = async () =>
@@ -286,13 +314,7 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
   const { id } = await amelie("POST", "me/orders", { job, copies: 1 });
   await phone.page.close();
   await boxes.at(1).stop();
-  await desk.page.setViewportSize({ width: 390, height: 844 });
-  await desk.page.goto(new URL(`/admin/orders/${id}`, main.ready.http).href);
-  await desk.page.getByRole("link", { name: say("fr", "order.download") }).click();
-  await desk.page
-    .getByRole("alert")
-    .getByText(/qui ne répond pas/)
-    .waitFor();
+  await readAwayOrder(campus, desk, id);
   await desk.picture("order-away", true);
   await desk.page
     .getByRole("link", { name: say("fr", "menu.orders") })

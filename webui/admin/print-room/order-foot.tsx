@@ -126,15 +126,23 @@ function AwaitedAnswer({ order }: OrderProps) {
 const useMarking = ({ id }: OrderView, state: "printed" | "collected") =>
   useApiAction("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state } });
 
-/** No printer has this name. */
+/** No printer has these names. */
 const otherMachine = "";
+const unchosen = " ";
 const pressKey = "quoin-press";
+
+/** Never guesses, since a printer may stand in a public place and printing asks nothing more. */
+function pickPrinter({ printers, printer, hasOnePrinter }: OrderView, chosen: string | null): string {
+  if (printers.length === 0 || chosen === otherMachine) return otherMachine;
+  const known = [chosen, printer, hasOnePrinter && printers[0]];
+  return known.flatMap((name) => printers.filter((each) => each === name))[0] ?? unchosen;
+}
 
 function PrintStep({ order }: OrderProps) {
   const { say, printerName } = useWords();
   const { printers, copies, copiesDone = 0, stopped = false } = order;
   const [chosen, choose] = useState(() => localStorage.getItem(pressKey));
-  const printer = [...printers, otherMachine].find((each) => each === chosen) ?? printers[0] ?? otherMachine;
+  const printer = pickPrinter(order, chosen);
   const params = { job: order.job };
   const release = useApiAction(
     "POST /api/v1/jobs/{job}/release",
@@ -163,6 +171,9 @@ function PrintStep({ order }: OrderProps) {
           value={printer}
           onChange={(event) => choose(event.currentTarget.value)}
           data={[
+            ...(printer === unchosen
+              ? [{ value: unchosen, label: say("portal.printer.choose"), disabled: true }]
+              : []),
             ...printers.map((value) => ({ value, label: printerName(value) })),
             { value: otherMachine, label: say("orders.on.other") },
           ]}
@@ -172,7 +183,12 @@ function PrintStep({ order }: OrderProps) {
             {say("orders.mark.printed")}
           </ActionButton>
         ) : (
-          <ActionButton action={release} variant="filled" leftSection={<IconPrinter aria-hidden />}>
+          <ActionButton
+            action={release}
+            variant="filled"
+            disabled={printer === unchosen || order.away !== undefined}
+            leftSection={<IconPrinter aria-hidden />}
+          >
             {say(stopped ? "orders.print.rest" : "orders.print", { n: copies - copiesDone })}
           </ActionButton>
         )}

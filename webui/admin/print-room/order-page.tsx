@@ -1,6 +1,6 @@
 // The page of one order: its pages and file, its whole ticket, and its next step.
 import { Button, Group, Menu, UnstyledButton } from "@mantine/core";
-import { IconFileText } from "@tabler/icons-react";
+import { IconDownload, IconFileText } from "@tabler/icons-react";
 import { useState } from "react";
 import { useParams } from "wouter";
 import type { OrderView } from "#features/print-room/routes.ts";
@@ -23,7 +23,7 @@ import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu, RecordHead } from "../parts/record.tsx";
 import { OrderFoot } from "./order-foot.tsx";
-import { DueBadge, OrderedPage, type OrderProps, useOrders, useRecent } from "./order-parts.tsx";
+import { ConfidentialMark, DueBadge, OrderedPage, type OrderProps, useOrders } from "./order-parts.tsx";
 import classes from "./print-room.module.css";
 
 export function OrderPage() {
@@ -50,7 +50,10 @@ export function OrderPage() {
             {order.number !== undefined && (
               <span className={classes.quiet}>{say("order.number", { number: String(order.number) })}</span>
             )}
-            <DueBadge order={order} isPill />
+            <span className={classes.unprinted}>
+              <DueBadge order={order} isPill />
+            </span>
+            <ConfidentialMark order={order} />
           </>
         }
       >
@@ -166,11 +169,38 @@ function Proof({ order }: OrderProps) {
         <span
           className={classes.quiet}
         >{`${say("portal.pages", { n: file.pages })} · ${fileSize(file.bytes)}`}</span>
+        <Download order={order} />
+      </div>
+    </div>
+  );
+}
+
+/** The file is the document as it was sent, so the choices that another machine needs are named beside it. */
+function Download({ order }: OrderProps) {
+  const { say, language } = useWords();
+  const { colorPages, sides, layout = "1", ranges } = order.ticket ?? {};
+  const choices = [
+    ranges && `${say("orders.ranges")} ${ranges}`,
+    colorPages === 0 && say("order.black"),
+    sides && say(`orders.sides.${sides}`),
+    layout === "booklet"
+      ? say("ticket.layout.booklet")
+      : layout !== "1" && `${say("ticket.layout")} ${layout}`,
+    ...nameOrderChoices(language, order).others.map((choice) => choice.join(" ")),
+  ].filter(Boolean);
+  return (
+    <>
+      {order.away ? (
+        <Button variant="default" disabled leftSection={<IconDownload size={18} aria-hidden />}>
+          {say("order.download")}
+        </Button>
+      ) : (
         <FileButton href={apiUrl("GET /api/v1/orders/{order}/file", { order: order.id })}>
           {say("order.download")}
         </FileButton>
-      </div>
-    </div>
+      )}
+      {choices.length > 0 && <p>{say("orders.file.whole", { choices: choices.join(" · ") })}</p>}
+    </>
   );
 }
 
@@ -196,8 +226,8 @@ function listChoices({ say, language }: Words, order: OrderView): [string, strin
 
 function Ticket({ order }: OrderProps) {
   const words = useWords();
-  const { say, language, money, charges } = words;
-  const recent = useRecent();
+  // The ticket is also read on paper, where "2 min ago" says nothing.
+  const { say, language, money, charges, moment } = words;
   const { copies, ticket, due, name, state, price, part, note, answer } = order;
   const isPaid = charges && (["accepted", "printed", "collected"].includes(state) || part !== undefined);
   return (
@@ -218,7 +248,7 @@ function Ticket({ order }: OrderProps) {
           [
             say("orders.asked-by"),
             <>
-              {name} <span className={classes.quiet}>{recent(order.at)}</span>
+              {name} <span className={classes.quiet}>{moment(order.at)}</span>
             </>,
           ],
           [
@@ -234,7 +264,7 @@ function Ticket({ order }: OrderProps) {
                 {money(price)}{" "}
                 {state === "accepted" && (
                   <StatusBadge tone="ready">
-                    {say("orders.accepted", { when: recent(order.changedAt) })}
+                    {say("orders.accepted", { when: moment(order.changedAt) })}
                   </StatusBadge>
                 )}
               </>

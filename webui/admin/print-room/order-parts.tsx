@@ -1,5 +1,5 @@
 // What the board and an order's page share: the orders, their pictures, and the badge of how urgent one is.
-import { IconFileText } from "@tabler/icons-react";
+import { IconFileText, IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import type { OrderView } from "#features/print-room/routes.ts";
 import { apiUrl } from "#shared/api.ts";
@@ -18,12 +18,13 @@ export interface OrderProps {
   readonly order: OrderView;
 }
 
-/** A print's progress changes no record, so the box does not announce it. */
+/** A print's progress and a box's return change no record, so the box does not announce them. */
 export const progressPollMs = 3_000;
 
 export const useOrders = () =>
   useApi("GET /api/v1/orders", {
-    refetchInterval: ({ state }) => state.data?.orders.some(({ printing }) => printing) && progressPollMs,
+    refetchInterval: ({ state }) =>
+      state.data?.orders.some(({ printing, away }) => printing || away) && progressPollMs,
   });
 
 export const orderUrl = ({ id }: OrderView): string => `/admin/orders/${id}`;
@@ -52,6 +53,17 @@ export function OrderedPage({ order, page, size = "small", alt = "" }: PageProps
       ) : (
         <IconFileText aria-hidden stroke={1.3} size={24} />
       )}
+    </span>
+  );
+}
+
+export function ConfidentialMark({ order }: OrderProps) {
+  const { say } = useWords();
+  if (!order.file?.confidential) return null;
+  return (
+    <span className={classes.mark}>
+      <IconLock size={16} aria-hidden />
+      {say("orders.confidential")}
     </span>
   );
 }

@@ -1,5 +1,6 @@
 // The print room's board: the orders to price, to print and to hand over, the most urgent first.
 import { Menu } from "@mantine/core";
+import { IconMessage } from "@tabler/icons-react";
 import { Link } from "wouter";
 import type { OrderView } from "#features/print-room/routes.ts";
 import { useAddressParams } from "#shared/address.ts";
@@ -17,7 +18,15 @@ import { PageHead } from "../parts/frame/page-head.tsx";
 import { Count } from "../parts/marks.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
-import { DueBadge, OrderedPage, type OrderProps, orderUrl, useOrders, useRecent } from "./order-parts.tsx";
+import {
+  ConfidentialMark,
+  DueBadge,
+  OrderedPage,
+  type OrderProps,
+  orderUrl,
+  useOrders,
+  useRecent,
+} from "./order-parts.tsx";
 import classes from "./print-room.module.css";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
@@ -72,7 +81,10 @@ const fold = (text: string): string => text.normalize("NFD").replaceAll(/\p{M}/g
 
 function matches({ title, name, login, number }: OrderView, search: string): boolean {
   const text = fold(`${title} ${name} ${login} ${number ?? ""}`);
-  return fold(search)
+  const typed = fold(search);
+  // A card writes its number as "no. 5" or "n° 5".
+  const [written = "", digits] = /\bn[o°º]\.?\s*(\d+)/.exec(typed) ?? [];
+  return (Number(digits) === number ? typed.replace(written, "") : typed)
     .split(/\s+/)
     .every((word) => text.includes(word));
 }
@@ -129,6 +141,16 @@ function OrderCard({ order }: OrderProps) {
         <p>{number === undefined ? name : `${name} · ${say("order.number", { number: String(number) })}`}</p>
         <p>{choices.filter(Boolean).join(" · ")}</p>
         <div className={classes.standing}>
+          <ConfidentialMark order={order} />
+          {order.note && (
+            <span className={classes.mark}>
+              <IconMessage size={16} aria-hidden />
+              {say("orders.note")}
+            </span>
+          )}
+        </div>
+        <div className={classes.standing}>
+          {order.state !== "printed" && <DueBadge order={order} />}
           <Standing order={order} />
           {price !== undefined && <b className="figures">{priceText(price)}</b>}
         </div>
@@ -150,11 +172,7 @@ function Standing({ order }: OrderProps) {
         {done === undefined ? say(orderStateKeyOf(order)) : say("orders.done", { done, n })}
       </StatusBadge>
     );
-  return away ? (
-    <StatusBadge tone="cutoff">{say("orders.away.short")}</StatusBadge>
-  ) : (
-    <DueBadge order={order} />
-  );
+  return away ? <StatusBadge tone="cutoff">{say("orders.away.short")}</StatusBadge> : null;
 }
 
 const buildPastColumns = ({ say }: Words): Column<OrderView>[] => [
