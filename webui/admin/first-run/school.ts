@@ -132,6 +132,7 @@ export async function savePayingPlan(
     if (group === everybody) await payForEverybody(plan.staff === "department");
     else if (isChanged("staff") || !findPayer(school.payers, group))
       await setPayer(group, plan.staff === "projects" ? "establishment" : plan.staff);
+  if (hasProjects && isChanged("staff")) await joinStaff(staff);
   // Without any project, no document could ever print.
   if (isChanged("staff") && (hasProjects || shown.staff === "projects"))
     await callApi("PUT /api/v1/establishment", {
@@ -170,6 +171,17 @@ async function gatherStaff({ staff: { group } }: School): Promise<string> {
     if (body.users.length > 0) await callApi("POST /api/v1/users/acts", { body, key: newIdempotencyKey() });
   }
   return group;
+}
+
+/** Whoever sets the box up is in no list, and would otherwise be offered no project and pay for their own prints. */
+async function joinStaff([group]: readonly string[]): Promise<void> {
+  if (group === undefined) return;
+  const { login } = await callApi("GET /api/v1/me");
+  const { id } = await callApi("GET /api/v1/users/{login}", { params: { login } });
+  await callApi("POST /api/v1/users/acts", {
+    body: { users: [id], what: { act: "join", kind: "group", unit: group } },
+    key: newIdempotencyKey(),
+  });
 }
 
 type ChangeTest = (...fields: readonly (keyof PayingPlan)[]) => boolean;
