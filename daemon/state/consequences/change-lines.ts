@@ -115,11 +115,17 @@ function listJoinings({ before, after }: ComparedStates, people: readonly string
   ].filter(({ count }) => count > 0);
 }
 
-/** A unit that only its members named is not new when it gets a record. Members are counted in today's state. */
-const findUnitWithoutRecord = (
+/**
+ * A unit that only its members named is not new when it gets a record. Members are counted in today's state. A record
+ * that only says "closed" closes such a unit, whereas one with a code or a title is a list's row that arrives closed.
+ */
+function findUnitWithoutRecord(
   { before, isPast }: ComparedStates,
-  { kind, name, closed }: Unit,
-): Unit | undefined => (closed || (!isPast && findUnit(before, kind, name)) ? { kind, name } : undefined);
+  { kind, name, closed, code, title }: Unit,
+): Unit | undefined {
+  const isClosing = closed && code === undefined && title === undefined;
+  return isClosing || (!isPast && findUnit(before, kind, name)) ? { kind, name } : undefined;
+}
 
 /** Documents are only counted, since the reader may have no right to their titles. A joining has its own line. */
 function listMovedDocuments({ before, after, changed }: ComparedStates): ChangeLine[] {

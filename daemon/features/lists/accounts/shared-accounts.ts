@@ -123,6 +123,7 @@ export type AccountProblem =
   | "long-name"
   | "no-code"
   | "code-twice"
+  | "bad-status"
   | "unknown-people"
   | "other-department"
   | "too-many"
@@ -360,12 +361,12 @@ function parseAccountRow(
   )
     return { row, why: "unclear-column", what: "2" };
   const isOpen = parseStatusCell(cell("enabled"));
-  const badAnswer = [isOpen === undefined ? cell("enabled") : "", cell("limited")].find(
-    (answer) => answer !== "" && parseYesNoCell(answer) === undefined,
-  );
-  if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
-  const typed = cell("credit");
+  if (isOpen === undefined && cell("enabled") !== "")
+    return { row, why: "bad-status", what: `${names.code ?? names.name} (${cell("enabled")})` };
   const limited = cell("limited");
+  if (limited !== "" && parseYesNoCell(limited) === undefined)
+    return { row, why: "bad-answer", what: limited };
+  const typed = cell("credit");
   const credit = typed === "" ? money(0) : parseAmountCell(typed, currency);
   if (credit === undefined) return { row, why: "bad-credit", what: typed };
   const groups = splitCell("groups").map(foldForSearch);
