@@ -1,5 +1,5 @@
 // Collects the results of the console's search: commands, users, printers, queues, terminals, jobs by number,
-// pages, settings and manual headings.
+// activities, pages, settings and manual headings.
 import { useDebouncedValue } from "@mantine/hooks";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "#help/find.ts";
@@ -11,7 +11,7 @@ import { listNamedPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
 import { isMoneySetting } from "../parts/settings/setting-groups.ts";
-import { unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { unitLabel, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl, endedJobUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
@@ -143,6 +143,24 @@ function useLists(search: string) {
   };
 }
 
+/** The box searches the activities' codes, names and clients. */
+function useActivityResults(search: string): ResultGroup {
+  const { say } = useWords();
+  const enabled = usePermissions()("people.see") && search !== "";
+  const { data } = useApi("GET /api/v1/activities", {
+    query: { search, limit: maxResults },
+    isAbortable: true,
+    keepsPrevious: true,
+    enabled,
+  });
+  const found = (enabled && data ? data.units : []).map((unit) => ({
+    at: unitUrl("activity", unit.name),
+    name: unitLabel(unit),
+    more: [unit.client, unit.closed && say("activities.closed")].filter(Boolean).join(" · "),
+  }));
+  return { title: say("admin.page.activities"), found };
+}
+
 function useRecordResults(text: string): readonly ResultGroup[] {
   const { titleOf } = useUnitNames("department");
   const words = useWords();
@@ -150,6 +168,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const may = usePermissions();
   const verbs = useVerbs();
   const [search] = useDebouncedValue(toSearch(text), 120);
+  const activities = useActivityResults(text === "" ? "" : search);
   const { users, printers, queues, terminals, settings, headings } = useLists(search);
   const matchesText = (...texts: (string | undefined)[]): boolean =>
     texts.some((item) => foldForSearch(item ?? "").includes(foldForSearch(text)));
@@ -205,10 +224,8 @@ function useRecordResults(text: string): readonly ResultGroup[] {
         more: printers.map(words.printerName).join(", "),
       })),
     },
-    {
-      title: say("menu.jobs"),
-      found: may("jobs.see") ? findJobByNumber(words, text) : [],
-    },
+    { title: say("menu.jobs"), found: may("jobs.see") ? findJobByNumber(words, text) : [] },
+    activities,
     {
       title: say("find.places"),
       found:

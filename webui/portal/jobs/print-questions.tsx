@@ -89,6 +89,9 @@ function ActivitySelect({ chosen, choose, isChoosing }: ActivitySelectProps) {
           : [...found, { value: chosen.name, label: chosen.label }]
       }
       filter={({ options }) => options}
+      renderOption={({ option: { value, label } }) =>
+        [label, data?.activities.find(({ name }) => name === value)?.client].filter(Boolean).join(" · ")
+      }
       searchable
       searchValue={typed}
       onSearchChange={setTyped}
