@@ -1,10 +1,12 @@
-// Downloads a month's statements of all activities, or all their jobs.
+// Downloads a month's statements or jobs of the activities that the list's search finds.
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import type { ActivityFileQuery } from "#features/reports/routes/activity-statements.ts";
 import { useFileLinks } from "#shared/file-links.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
+import { useTableView } from "#shared/tables/table-view.ts";
 
 export const activityFileUrl = (query: ActivityFileQuery): string =>
   `/api/v1/activity-statements/file?${new URLSearchParams(query)}`;
@@ -17,6 +19,8 @@ const files = [
 export function ActivityExportMenu({ month }: { readonly month: string }) {
   const { say } = useWords();
   const { linkTo, error, pendingUrl } = useFileLinks();
+  const search = toSearch(useTableView().filter);
+  const query = search === "" ? { month } : { month, search };
   return (
     <>
       <Menu position="bottom-end" shadow="md">
@@ -33,8 +37,9 @@ export function ActivityExportMenu({ month }: { readonly month: string }) {
         <Menu.Dropdown>
           {files.flatMap(({ of, formats }) =>
             formats.map((as) => (
-              <Menu.Item key={`${of} ${as}`} component="a" {...linkTo(activityFileUrl({ month, of, as }))}>
-                {say(`billing.export.${of}`)} ({say(`report.file.${as}`)})
+              <Menu.Item key={`${of} ${as}`} component="a" {...linkTo(activityFileUrl({ ...query, of, as }))}>
+                {search === "" ? say(`billing.export.${of}`) : say(`billing.export.found.${of}`, { search })}{" "}
+                ({say(`report.file.${as}`)})
               </Menu.Item>
             )),
           )}

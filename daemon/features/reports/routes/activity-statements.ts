@@ -52,6 +52,11 @@ export type ActivityStatementView = z.output<typeof statementView>;
 const fileQuery = z.strictObject({
   month,
   activity: name.exactOptional().describe("By default, every activity that was used."),
+  search: z
+    .string()
+    .max(100)
+    .exactOptional()
+    .describe("Keeps the activities whose code, name and client contain all these words."),
   of: z
     .enum(["statements", "jobs"])
     .default("statements")

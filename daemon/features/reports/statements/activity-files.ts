@@ -10,6 +10,7 @@ import type { FileAnswer } from "#http/handler.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { toFileName } from "#words/file-name.ts";
+import { formatDay } from "#words/format.ts";
 import { type Key, type Language, say } from "#words/index.ts";
 import { nameSize } from "#words/printing/papers.ts";
 import { explainDeletedTitles } from "../deleted-titles.ts";
@@ -139,7 +140,14 @@ async function exportPdf(
     return badInput("file", "report-too-long", { n: maxPdfRows });
   const hasJobs = sumBy(statements, ({ count }) => count) <= maxPdfRows;
   const { language } = reading;
-  const allNotes = hasJobs ? notes : [...notes, say(language, "billing.note.too-many-jobs")];
+  const now = context.clock.now();
+  const day = formatDay(language, now, context.zone);
+  const allNotes = [
+    // A finished month's statement has no date of issue, so that it is the same file on any day.
+    ...(now < reading.to ? [say(language, "billing.note.unfinished", { day })] : []),
+    ...notes,
+    ...(hasJobs ? [] : [say(language, "billing.note.too-many-jobs")]),
+  ];
   const body = await streamReportFile({
     statements: statements.map((each) =>
       layOutStatement(context, reading, each, { hasJobs, notes: allNotes }),

@@ -11,6 +11,7 @@ import {
   type StatementItem,
   sumItems,
 } from "#domain/reports/activity-statement.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt } from "#runtime/days.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -32,6 +33,8 @@ export interface StatementReading {
   readonly from: number;
   readonly to: number;
   readonly activity?: string;
+  /** Words that an activity's code, title and client must contain. */
+  readonly search?: string;
   readonly language: Language;
 }
 
@@ -50,14 +53,14 @@ const maxShownEntries = 500;
 
 export function planReading(
   core: Core,
-  query: { readonly month?: string; readonly activity?: string },
+  query: { readonly month?: string; readonly activity?: string; readonly search?: string },
   language: Language,
 ): StatementReading | Refusal {
   const { month = dayAt(core.clock.now(), core.zone).slice(0, 7), activity: typed } = query;
   if (month < "1971" || month > "9000") return refuse("bad-input", { field: "month" });
   const activity = typed === undefined ? undefined : findActivity(core, typed).name;
   const range = toTimeRange(core, { from: `${month}-01`, to: lastDayOfMonth(month) });
-  return { month, ...range, ...defined({ activity }), language };
+  return { month, ...range, ...defined({ activity, search: query.search }), language };
 }
 
 /** An activity that was removed goes by its name. A name that holds an erased person's is not shown as a code. */
@@ -69,16 +72,22 @@ export function findActivity({ accounting }: Core, name: string): ActivityDescri
 
 /** Yields a month's entries by activity and date. All pages cover the ledger up to the same row. */
 export async function* readEntries(
-  { books }: Core,
-  { from, to, activity }: StatementReading,
+  core: Core,
+  { from, to, activity, search = "" }: StatementReading,
 ): AsyncGenerator<ActivityEntry> {
+  const words = splitSearchWords(search);
+  const isFound = (name: string): boolean => {
+    const { code, title, client = "" } = findActivity(core, name);
+    return containsAllWords(foldForSearch(`${code} ${title} ${client}`), words);
+  };
   const query = { from, to, only: defined({ activity }), maxLines: entriesPerRead };
   let upTo: number | undefined;
   for (let skip = 0; ; skip += entriesPerRead) {
-    const page = await books.activityEntries({ ...query, skip, ...defined({ upTo }) });
+    const page = await core.books.activityEntries({ ...query, skip, ...defined({ upTo }) });
     upTo = page.upTo;
     for (const [i, entry] of page.entries.entries()) {
-      yield { ...entry, items: entry.items.map((item) => withShownSize(item, entry)) };
+      if (words.length === 0 || isFound(entry.activity))
+        yield { ...entry, items: entry.items.map((item) => withShownSize(item, entry)) };
       if ((i + 1) % entriesPerTurn === 0) await yieldToEventLoop();
     }
     if (page.entries.length < entriesPerRead) return;

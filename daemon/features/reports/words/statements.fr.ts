@@ -73,6 +73,7 @@ export const statements = {
   "billing.of-client": "Client : {client}",
   "billing.jobs": { one: "{n} impression", other: "{n} impressions" },
   "billing.note.limited": "Seules les impressions de certains sites ou départements sont comptées ici.",
+  "billing.note.unfinished": "Relevé provisoire, établi le {day}. Le mois n'est pas terminé.",
   "billing.note.too-many-jobs":
     "Les impressions sont trop nombreuses pour un PDF. Elles s'exportent vers Excel.",
   "billing.statement.of": "Relevé : {month}",
@@ -86,6 +87,8 @@ export const statements = {
   "billing.entry.earlier": { one: "{n} ligne plus ancienne", other: "{n} lignes plus anciennes" },
   "billing.export.statements": "Tous les relevés",
   "billing.export.jobs": "Toutes les impressions",
+  "billing.export.found.statements": "Relevés pour « {search} »",
+  "billing.export.found.jobs": "Impressions pour « {search} »",
   "billing.export.own-jobs": "Exporter les impressions vers Excel",
   "billing.move": "Déplacer",
   "billing.menu.profile": "Nom, code et client",
