@@ -168,11 +168,13 @@ export async function tryActivityMove(
   const monthAt = (at: number): string => dateAt(at, core.zone).slice(0, 7);
   const [lastClosed = ""] = core.accounting.query({ name: "closed-months" });
   const isLate = monthAt(ending.at) <= lastClosed;
+  const [first] = charges;
+  const purse = first && findNewPayer(core, first, activity);
   return {
     amount: sumBy(charges, measureCost),
     month: monthAt(isLate ? core.clock.now() : ending.at),
     ...(isLate ? { late: true } : {}),
-    ...defined({ purse: charges[0] && findNewPayer(core, charges[0], activity) }),
+    ...defined({ purse, keptPurse: first && !purse ? payerOfCharge(first) : undefined }),
   };
 }
 

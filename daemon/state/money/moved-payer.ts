@@ -10,7 +10,8 @@ export const isActivityBudget = (purse: Purse | undefined): boolean =>
 
 /**
  * The budget of the new activity takes the job over if it pays by default, or if the budget of another activity paid.
- * Otherwise the payer stays, except that an activity's budget hands the job to whoever pays outside activities.
+ * An activity's budget otherwise hands the job to whoever pays outside activities. A person hands it to the
+ * establishment, if that pays for their prints on the activity today. Any other payer stays.
  * `activity` is "" for none.
  */
 export function findPayerUnder(view: KeyReader, user: User, payer: Purse, activity: string): Purse {
@@ -20,6 +21,8 @@ export function findPayerUnder(view: KeyReader, user: User, payer: Purse, activi
       : budgetOf(view, { kind: "activity", name: activity });
   if (budget && (budget.pays || isActivityBudget(payer) || user.optionalActivities?.includes(activity)))
     return toBudgetName(budget.owner);
+  const leavesCredit = payer === "credit" && activity !== "" && !chargesNothing(view);
+  if (leavesCredit && findPresetPurse(view, user, activity).purse === "establishment") return "establishment";
   if (!isActivityBudget(payer)) return payer;
   const purses = [findPresetPurse(view, user, undefined).purse, ...listOwnPurses(view, user)];
   return purses.find((purse) => !isActivityBudget(purse)) ?? "establishment";

@@ -73,6 +73,9 @@ export function MoveJob({ job, close }: Props) {
               })}
             </Text>
           )}
+          {plan.keptPurse && plan.amount > 0 && (
+            <Text size="sm">{say("move.same-payer", { payer: purseLabel(language, plan.keptPurse) })}</Text>
+          )}
           {plan.late && <Hint>{say("move.late")}</Hint>}
         </Stack>
       )}

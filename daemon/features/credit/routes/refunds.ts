@@ -45,6 +45,7 @@ export const plannedMove = z.object({
   month: z.string().describe("The month in which the move counts, as YYYY-MM."),
   late: z.literal(true).exactOptional().describe("The job's own month is closed, so the move counts today."),
   purse: purse.exactOptional().describe("The new payer, if the payer changes."),
+  keptPurse: purse.exactOptional().describe("The present payer, if the payer stays."),
 });
 export type PlannedMove = z.output<typeof plannedMove>;
 

@@ -18,6 +18,7 @@ export const chargeMoves = {
   "move.closed": "Closed",
   "move.changes": "What this changes",
   "move.new-payer": "New payer: {payer}.",
+  "move.same-payer": "Still paid by {payer}. No money moves.",
   "move.late": "The job's month is closed and keeps its figures. Both activities get a late line this month.",
   "move.paid-by": "Paid by",
   "move.moved": "{payer}, moved: {reason}",

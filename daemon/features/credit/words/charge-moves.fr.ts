@@ -19,6 +19,7 @@ export const chargeMoves = {
   "move.closed": "Fermée",
   "move.changes": "Ce que cela change",
   "move.new-payer": "Nouveau payeur : {payer}.",
+  "move.same-payer": "Toujours payé par {payer}. Aucun argent ne bouge.",
   "move.late":
     "Le mois de l'impression est clôturé et garde ses chiffres. Les deux activités reçoivent une ligne tardive ce mois-ci.",
   "move.paid-by": "Payé par",

@@ -71,6 +71,53 @@ test("two prices make two lines of a statement and refunds one, and its files na
   assert.equal((await ask(it.socket, "GET /activities/mill/statement?month=9999-12")).status, 400);
 });
 
+test("a file of statements or jobs holds only the activities that its search finds", async () => {
+  await using it = await startFirm();
+  for (const activity of ["mill", "gym"]) await printPages(it, "ann", "Plans", activity);
+  const readCodes = async (query: string) =>
+    (await readCsv(it.socket, query)).map((row) => row.split(",")[0]);
+  assert.deepEqual(await readCodes("of=statements"), ["2417", "gym"]);
+  assert.deepEqual(await readCodes("of=statements&search=habitat+LANE"), ["2417"]);
+  assert.deepEqual(await readCodes("of=jobs&search=gym"), ["gym"]);
+});
+
+test("a move says that its payer stays, or repays a person for whom the establishment now pays", async () => {
+  await using it = await startFirm();
+  const readBalance = async () => (await must(it.socket, "GET /users/ann")).balance;
+  const before = await readBalance();
+  const job = await printPages(it, "ann", "Plans", "gym");
+  const tryMove = async () => (await must(it.socket, `GET /jobs/${job}?activity=mill`)).move;
+  assert.partialDeepStrictEqual(await tryMove(), { amount: 1_000, keptPurse: "credit" });
+  await must(it.socket, "PATCH /users/ann", { groups: ["Firm"] });
+  await must(it.socket, "PUT /payers/group/Firm", { pays: "establishment" });
+  assert.partialDeepStrictEqual(await tryMove(), { amount: 1_000, purse: "establishment" });
+  assert.equal(await readBalance(), before - 1_000);
+  await must(it.socket, `PUT /jobs/${job}/payer`, { activity: "mill" });
+  assert.equal(await readBalance(), before);
+  assert.deepEqual((await must(it.socket, "GET /activities/mill/statement")).total, {
+    pages: 2,
+    amount: 1_000,
+  });
+  assert.deepEqual((await must(it.socket, "GET /activities/gym/statement")).total, { pages: 0, amount: 0 });
+});
+
+test("a list's preview adds a closed project once, and names the project whose status is unknown", async () => {
+  await using it = await startFurnishedApi();
+  const rows = [
+    "Code,Name,Client,Status",
+    "2401,Mill,Habitat,Active",
+    "2402,Gym,Habitat,Closed",
+    "2403,Quay,Port,On hold",
+    "2404,Hall,Port,Actif",
+  ];
+  const preview = await must(it.socket, "POST /imports/accounts/preview?kind=activity", rows.join("\n"));
+  assert.equal(preview.consequences.lines.length, 1);
+  assert.partialDeepStrictEqual(preview.consequences.lines, [{ way: "added", count: 3 }]);
+  assert.deepEqual(preview.refused, [
+    { row: 4, why: "2403 (On hold): unknown status. Write Active, Open or Closed." },
+  ]);
+});
+
 test("a statement shows no title to a director, and no job of another department to a head", async () => {
   await using it = await startFirm();
   await printPages(it, "ann", "Plans", "mill");
