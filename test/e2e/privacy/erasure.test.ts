@@ -68,9 +68,12 @@ const unsearchedRoutes: Readonly<Record<string, string>> = {
   "discovery/printers": "it searches the network",
   "establishment/logo": "it is a picture",
   "kiosk/simulation/sides/{side}": "it is a picture from a simulated printer",
+  "me/orders/{order}/file": "it is the document of an open order; the spool is searched with the files",
   "me/visit": "it tells a nameless visitor a time and a code",
   "me/visit/copier": "it tells a nameless visitor a time and a code",
   "me/visit/receipt": "it tells a nameless visitor a key",
+  "orders/{order}/file": "it is the document of an open order; the spool is searched with the files",
+  "orders/{order}/picture": "it is a picture",
   "printers/{printer}/rerouting": "it needs a stopped printer; its jobs are searched under `jobs`",
   "sign-in-services/{service}/trial": "it needs a trial that is under way at an identity provider",
 };
