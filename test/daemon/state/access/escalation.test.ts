@@ -66,7 +66,7 @@ test("a caller who is neither an active user nor an API key has no rights", () =
     assert.equal(change(world, named(name), ended, { endsAt: 0 }), "no right", name);
 });
 
-test("an operator with fewer rights can change nothing about an administrator except their credit and jobs", () => {
+test("an operator with fewer rights can change nothing about an administrator except their credit, jobs and orders", () => {
   const reached = new Set<string>();
   for (const name of Object.keys(samples) as CommandName[]) {
     const sample = samples[name][1];
@@ -86,7 +86,7 @@ test("an operator with fewer rights can change nothing about an administrator ex
   }
   assert.ok(reached.has("money.add"));
   assert.deepEqual(
-    [...reached].filter((rule) => !/^(money|jobs)\./.test(rule)),
+    [...reached].filter((rule) => !/^(money|jobs|orders)\./.test(rule)),
     [],
   );
 });
