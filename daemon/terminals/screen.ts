@@ -394,7 +394,7 @@ export type Screen =
       readonly text: string;
       /** The price at which a yes prints. */
       readonly price?: Money;
-      /** The code that came with the document and cannot be used. */
+      /** The activity code that was typed in the print dialog, and why it cannot be used. */
       readonly doubt?: { readonly account: string; readonly why: "unknown" | "ambiguous" | "closed" };
       readonly choices?: readonly string[];
       readonly total?: number;

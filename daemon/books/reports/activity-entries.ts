@@ -29,7 +29,7 @@ const buildEntriesSql = (facts: string, where: string): string => `
 const emptyEntriesSql = `CREATE TEMP TABLE IF NOT EXISTS activity_entry (activity, isRefund, at, seq, user, pages, amount);
   DELETE FROM activity_entry`;
 
-/** The query whose entries a connection holds in `activity_entry`, so that its later pages need not sum them again. */
+/** For each connection, the query whose results are cached in the table `activity_entry`. Later pages reuse them. */
 const heldQueries = new WeakMap<BooksFile, string>();
 
 /** Returns one page of entries, by activity and then by date. */

@@ -121,7 +121,7 @@ export class Copiers {
     return copiers.length > 0 && copiers.every(({ copier }) => controlOf(copier) === "counted");
   }
 
-  /** Returns the copies about which a terminal should ask, with what each purse would pay of them. */
+  /** Returns the unpaid copies for a terminal's "Are these yours?", and their price for each possible payer. */
   findUnconfirmed(terminal: TerminalName) {
     const running = this.#findAsking(terminal);
     const copies = running?.point.copiesInQuestion;

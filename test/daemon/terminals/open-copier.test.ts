@@ -251,7 +251,7 @@ test("the copier learns whether a session ended by its goodbye or by a key", asy
   assert.deepEqual([waited.copier.isTimedOut, left.copier.isTimedOut], [true, false]);
 });
 
-/** Hugo has printed, and ten copies have followed. */
+/** Sets up a terminal at which Hugo has printed, and whose copier has since counted ten copies. */
 async function askAfterPrint() {
   const place = await signIn();
   await place.press("##");

@@ -115,7 +115,7 @@ export type Observation =
   | ({ readonly kind: "answer" } & Answer)
   | ({ readonly kind: "paper" } & Paper)
   | ({ readonly kind: "copy" } & CopiedSide)
-  /** A person signed in after a yes to the screen's question about the last `pages` sides before `at`. */
+  /** A person confirmed by card or code that the last `pages` sides copied before `at` are theirs. */
   | ({ readonly kind: "confirmation"; readonly pages: number } & Required<
       Pick<CopiedSide, "box" | "at" | "user" | "choice">
     >)
