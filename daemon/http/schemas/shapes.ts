@@ -12,6 +12,7 @@ import {
   type PrinterName,
   type QueueName,
   type TerminalName,
+  type UserId,
 } from "#domain/ids.ts";
 import { optionNames } from "#domain/jobs/options/option-choices.ts";
 import { normalizeWatermarkNumber, watermarkNumberPattern } from "#domain/jobs/watermark.ts";
@@ -119,6 +120,9 @@ export const typedLogin = z
 export const email = z
   .union([z.literal(""), z.email().max(254)])
   .describe("A mail address, or the empty string for none.");
+
+/** Not `z.uuid()`: the id of a visit that a till begins is a hash, without a UUID's version bits. */
+export const userId = z.guid().transform((id) => id as UserId);
 
 const laterPartId = z
   .string()

@@ -81,3 +81,9 @@ test("a placeholder's value is never expanded again, and a missing value stays v
   assert.match(fill("en", "refused.locked.until", {}), /\{until\}/);
   assert.match(fill("en", "refused.locked.until", Object.create({ until: "noon" })), /\{until\}/);
 });
+
+test("the sentence of an audit row uses only the values that it is given", () => {
+  const given = { by: "", subject: "", other: "", detail: "" };
+  const withGap = keys.filter((key) => key.startsWith("audit.act.") && fill("en", key, given).includes("{"));
+  assert.deepEqual(withGap, []);
+});

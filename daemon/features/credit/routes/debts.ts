@@ -1,8 +1,7 @@
 // API routes that list the debts of guests and of people who left, and mark them paid or written off.
 import { z } from "zod";
-import type { UserId } from "#domain/ids.ts";
 import { defineRoutes } from "#http/route.ts";
-import { amount, moneyOut, queryBoolean, text } from "#http/schemas/shapes.ts";
+import { amount, moneyOut, queryBoolean, text, userId } from "#http/schemas/shapes.ts";
 import { debtorStandings } from "#state/money/debtors.ts";
 
 const debtorView = z
@@ -44,7 +43,7 @@ export const debtRoutes = defineRoutes("books", {
     repeat: "by-key",
     body: z.strictObject({
       people: z
-        .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))
+        .array(z.strictObject({ id: userId, amount }))
         .min(1)
         .max(maxSettled),
       how: z.enum(["paid", "written-off"]),

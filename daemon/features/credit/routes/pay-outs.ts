@@ -1,8 +1,7 @@
 // Pay-outs: the credit that people who left get back.
 import { z } from "zod";
-import type { UserId } from "#domain/ids.ts";
 import { defineRoutes } from "#http/route.ts";
-import { amount, moneyOut, text } from "#http/schemas/shapes.ts";
+import { amount, moneyOut, text, userId } from "#http/schemas/shapes.ts";
 
 const leaverView = z
   .object({
@@ -38,7 +37,7 @@ export const payOutRoutes = defineRoutes("books", {
     repeat: "by-key",
     body: z.strictObject({
       people: z
-        .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))
+        .array(z.strictObject({ id: userId, amount }))
         .min(1)
         .max(maxPayOuts),
       reference: text,

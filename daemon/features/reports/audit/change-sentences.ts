@@ -86,7 +86,7 @@ function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Descri
   const isPerson = listConcerned(row).some(({ login }) => login === typed);
   const other = (isPerson && findNameByLogin(sources, typed, row.at)) || typed || erased;
   const sentence = isAuditAct(act)
-    ? fill(language, `audit.act.${act}`, { by, subject, other })
+    ? fill(language, `audit.act.${act}`, { by, subject, other, detail: row.detail || erased })
     : say(language, "audit.unknown-act", { by, act });
   return {
     act,

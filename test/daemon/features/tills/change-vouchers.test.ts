@@ -169,3 +169,22 @@ test("change that an earlier release gave keeps its letters, and is paid out", a
   assert.equal(deriveLeftoverVoucherCode(deps, command), code);
   assert.equal((await send(carl, "POST tills/north/vouchers", { code })).amount, 12_000);
 });
+
+test("money that is left in the visit through which change was paid can be paid out", async () => {
+  await using desks = await startDesks();
+  const { it, send, carl } = desks;
+  await send(carl, "POST tills/north/vouchers", { code: await desks.leaveRest() });
+  for (const { login } of (await send(it.socket, "GET visitors")).visitors) {
+    await send(carl, "POST tills/north/payments", { login, amount: 500 });
+    await send(it.socket, `DELETE users/${login}`);
+  }
+  const people = (await send(it.socket, "GET pay-outs")).people.map(({ id }: { id: string }) => ({
+    id,
+    amount: 500,
+  }));
+  assert.deepEqual(await send(it.socket, "POST pay-outs", { people, reference: "Cheque 12" }), {
+    paid: 2,
+    amount: 1_000,
+    failed: [],
+  });
+});
