@@ -23,6 +23,7 @@ const deadlineMs = 60_000;
 const sideMs = 400;
 const maxSidesAwaited = 12;
 const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
+const ownChanges = /^(reserve|begin-print|settle|void|refund|book-|refill|close-user)/;
 const passed: Answer = { status: 200, json: {} };
 
 /**
@@ -89,6 +90,22 @@ export class Site {
 
   get boxes(): readonly WalkedBox[] {
     return [...new Set([this.main, this.box])];
+  }
+
+  /** Returns a function that lists the commands of all boxes from now on. */
+  watchCommands(): () => WalkedBox["commands"] {
+    const firsts = this.boxes.map(({ commands }) => commands.length);
+    return () => this.boxes.flatMap(({ commands }, n) => commands.slice(firsts[n]));
+  }
+
+  /**
+   * Returns a function that says whether a box has since moved money or closed an account by itself. Two readings
+   * may then differ, although the step between them is not the cause.
+   */
+  watchOwnChanges(): () => boolean {
+    const listCommands = this.watchCommands();
+    const wasBusy = this.boxes.some(({ commandsUnderWay }) => commandsUnderWay > 0);
+    return () => wasBusy || listCommands().some(({ name, isOwn }) => isOwn && ownChanges.test(name));
   }
 
   /** Reads with the box's token, outside the steps. Returns undefined for a refusal. */

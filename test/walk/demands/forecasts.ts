@@ -49,8 +49,10 @@ async function watchTime(site: Site, complain: Complain): Promise<Judge> {
       // An account is closed only once its print has been charged.
       if (user.endsAt !== undefined && !isPrinting)
         expect(hasEnded === (!now || now.closed), "an account does not end on its day", user, now);
-      // An act that a second administrator has approved is carried out a moment later.
-      const isActedOn = rows.some(({ user: id, by }) => id === user.id && by.kind !== "box");
+      // An act that a second administrator has approved is carried out a moment later, as is a test print's refund.
+      const isActedOn = rows.some(
+        ({ user: id, by, kind }) => id === user.id && (by.kind !== "box" || kind === "refund"),
+      );
       if (!now || hasEnded || isPrinting || isActedOn) continue;
       expect(
         now.grants.every(({ until }: Json) => until >= today),

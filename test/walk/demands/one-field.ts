@@ -15,7 +15,8 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   // Joining a group brings its free credit at once. After a rename, the old login is kept in `logins`.
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
-  "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/ },
+  // Terms are listed in their order within the year.
+  "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/, yearStarts: /terms/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
   "PATCH /budgets/{kind}/{name}": { refill: /balance/, lastDay: /refill/ },
@@ -27,13 +28,14 @@ export const oneField: Demand = {
     if (!isRequest(action) || !/^(PUT|PATCH) /.test(action.route) || action.route === "PATCH /settings")
       return undefined;
     const { route, body = {} } = action;
+    const hasOwnChanges = site.watchOwnChanges();
     const before = await readView(site, action);
     if (!before) return undefined;
     return async (answer) => {
       const params =
         isDone(answer) && body.login && action.params?.login ? { login: body.login } : action.params;
       const after = await readView(site, { ...action, params });
-      if (!after) return;
+      if (!after || hasOwnChanges()) return;
       const editable = Object.keys(fieldsOf(route, "body")).filter((field) => field !== "version");
       const isChanged = (field: string): boolean =>
         isDone(answer) &&

@@ -18,9 +18,6 @@ const safeguard = /^(proof-needed|approval-|not-authenticated|box-observes|box-c
 const incidental =
   /^\/q\/(session|lock|api-keys|allowance|account|box|taken|settings-report|incident|table|page|alert|noticed|message|mail|printer|webhooks|job|\w+-backup|count)/;
 
-/** A box's own work that changes what a preview speaks of. It may fall between the preview and the request's end. */
-const ownChanges = /^(settle|void|book-|refill|close-user)/;
-
 const listChangedKeys = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));
 
@@ -60,8 +57,8 @@ export const previews: Demand = {
     if (!request) return undefined;
     const { route } = action;
     const before = new Map(site.box.records);
-    const firsts = site.boxes.map(({ commands }) => commands.length);
-    const listCommands = () => site.boxes.flatMap(({ commands }, n) => commands.slice(firsts[n]));
+    const listCommands = site.watchCommands();
+    const hasOwnChanges = site.watchOwnChanges();
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
@@ -69,7 +66,7 @@ export const previews: Demand = {
       complain(`${request.route} changes the state`, written);
     return async (answer) => {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
-      if (codes.some((code) => safeguard.test(code))) return;
+      if (codes.some((code) => safeguard.test(code)) || hasOwnChanges()) return;
       const isDerived = findRoute(route)?.rehearsable;
       // A run is only begun by its request, and finds later that it cannot read its source.
       if (isDerived && codes[0] !== codes[1] && codes.join() !== "source-unread,done")
@@ -86,7 +83,6 @@ export const previews: Demand = {
       const consequences = isDerived ? preview.json : preview.json.consequences;
       // What a cut-off box decides is in its journal, and not in the records that are compared here.
       if (!consequences || site.isCut) return;
-      if (listCommands().some(({ name, isOwn }) => isOwn && ownChanges.test(name))) return;
       const all = [summarize(consequences), await describeChanges(site, before)];
       // A unit that exists only by its members gets its first record. Afterwards that looks like a new unit.
       const added = all[1]?.flatMap(

@@ -1,7 +1,8 @@
 // All views of one thing agree: a list's row and the thing's own page, and what a person and an operator see.
 import type { Complain, Demand } from "../demand.ts";
 import { findListRoute, findRoute, routeNames } from "../routes.ts";
-import { isDone, isRequest, type Json, rowsOf } from "../steps.ts";
+import type { Site } from "../site.ts";
+import { type Action, type Answer, isDone, isRequest, type Json, rowsOf } from "../steps.ts";
 import { listDifferences } from "../views.ts";
 
 const rowsCompared = 3;
@@ -39,26 +40,39 @@ function compare(what: string, a: Json, b: Json, complain: Complain, fields = Ob
     complain(`${what} disagree on ${field}`, values);
 }
 
-export const sameViews: Demand = {
-  watch: (site, action, complain) => async (answer) => {
-    if (!isRequest(action) || !isDone(answer) || action.as === "visitor") return;
-    const { route, as } = action;
-    if (route === "GET /me")
+async function compareWithConsole(
+  site: Site,
+  action: Action,
+  answer: Answer,
+  complain: Complain,
+): Promise<void> {
+  if (!isRequest(action) || !isDone(answer) || action.as === "visitor") return;
+  const { route, as } = action;
+  if (route === "GET /me")
+    compare(
+      "GET /me and the person's page",
+      answer.json,
+      (await site.read("GET /users/{login}", { params: { login: as } })) ?? {},
+      complain,
+    );
+  if (route === "GET /me/jobs" || route === "GET /me/history")
+    for (const job of rowsOf(answer.json).slice(0, rowsCompared))
       compare(
-        "GET /me and the person's page",
-        answer.json,
-        (await site.read("GET /users/{login}", { params: { login: as } })) ?? {},
+        `${route} and the job's page`,
+        job,
+        (await site.read("GET /jobs/{job}", { params: { job: job.id } })) ?? {},
         complain,
+        jobFields,
       );
-    if (route === "GET /me/jobs" || route === "GET /me/history")
-      for (const job of rowsOf(answer.json).slice(0, rowsCompared))
-        compare(
-          `${route} and the job's page`,
-          job,
-          (await site.read("GET /jobs/{job}", { params: { job: job.id } })) ?? {},
-          complain,
-          jobFields,
-        );
+}
+
+export const sameViews: Demand = {
+  watch(site, action, complain) {
+    const hasOwnChanges = site.watchOwnChanges();
+    return (answer) =>
+      compareWithConsole(site, action, answer, (...complaint) => {
+        if (!hasOwnChanges()) complain(...complaint);
+      });
   },
   async audit(site, complain) {
     for (const { route, parameter, list, query } of pages)

@@ -24,17 +24,19 @@ const ownFields = [
   "ever",
   "receipts",
   "held",
+  "beyond",
   "devices",
   "default",
 ];
 
 const removedNames = new WeakMap<Site, Set<string>>();
 
-const withoutName = (view: Json, name: string): Json =>
+/** Hides both names in both views, since the request may have the old one in another field too. */
+const withoutNames = (view: Json, ...names: string[]): Json =>
   view &&
   JSON.parse(
     JSON.stringify(view, (key, value) => (ownFields.includes(key) ? undefined : value)).replaceAll(
-      new RegExp(`\\b${name}\\b`, "g"),
+      new RegExp(`\\b(${names.join("|")})\\b`, "g"),
       "NAME",
     ),
   );
@@ -80,7 +82,11 @@ export const successors: Demand = {
       );
       for (const route of [undefined, ...below]) {
         const read = async (each: string): Promise<Json> =>
-          withoutName(await (route ? site.read(route, about(each)) : readView(site, about(each))), each);
+          withoutNames(
+            await (route ? site.read(route, about(each)) : readView(site, about(each))),
+            name,
+            twin,
+          );
         const [old, fresh] = [await read(name), await read(twin)];
         if (!isDeepStrictEqual(old, fresh))
           complain(
