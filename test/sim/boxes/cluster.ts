@@ -37,6 +37,8 @@ interface SentCommand {
   readonly command: Command;
   /** The browser session that was sent with the command. */
   readonly shown?: string | undefined;
+  /** Set on a retry, whose first attempt may still arrive. */
+  readonly again?: boolean;
 }
 
 export type DecideAll = typeof decideOnKeys;
@@ -69,8 +71,8 @@ export class SimCluster {
     this.#executor = createExecutor<SentCommand, Outcome, Omit<Stamp, "box">>({
       store,
       projection: store.projection,
-      decide: ({ box, command, shown }, read, when) =>
-        decide(command, read, { ...when, box, ...defined({ session: shown }) }),
+      decide: ({ box, command, shown, again }, read, when) =>
+        decide(command, read, { ...when, box, ...defined({ session: shown, again }) }),
       stamp,
     });
     void this.#watch(store);
@@ -123,22 +125,29 @@ export class SimCluster {
         const generation = this.#generation;
         const loses = !this.calm && this.#chance.is(0.06);
         const late = !this.calm && this.#chance.is(0.04);
+        // Only `cluster/peers/forward.ts` doubles a command: it gives up on one voter, and retries at another.
         const twice = !this.calm && this.#chance.is(0.04);
         // always start the timeout; it has no effect if the response arrives first
         this.#time.at(silentMs, loseResponse);
         if (loses) return;
-        const deliver = async (): Promise<void> => {
+        const deliver = async (isAwaited: boolean): Promise<void> => {
           if (generation !== this.#generation) return;
           // On a cut link, a message is either retried later or lost.
           if (!link.up)
-            return void (this.#chance.is(0.5) && this.#time.at(this.#chance.below(lateMs), deliver));
-          const answer = await this.#decided({ box, command: sent, shown });
+            return void (
+              this.#chance.is(0.5) && this.#time.at(this.#chance.below(lateMs), () => deliver(isAwaited))
+            );
+          const answer = await this.#decided({ box, command: sent, shown, again: twice && isAwaited });
           await this.#wait(20);
-          if (link.up && (this.calm || !this.#chance.is(0.05)))
-            runIfAlive(() => settle(answer, resolve, reject));
+          if (link.up && (this.calm || !this.#chance.is(0.05)) && isAwaited) {
+            if (twice && answer instanceof StoreUnavailable) loseResponse();
+            else runIfAlive(() => settle(answer, resolve, reject));
+          }
         };
-        this.#time.at(late ? silentMs + this.#chance.below(lateMs) : this.#chance.below(20), deliver);
-        if (twice) this.#time.at(this.#chance.below(lateMs), deliver);
+        this.#time.at(late ? silentMs + this.#chance.below(lateMs) : this.#chance.below(20), () =>
+          deliver(true),
+        );
+        if (twice) this.#time.at(this.#chance.below(lateMs), () => deliver(false));
       });
   }
 
