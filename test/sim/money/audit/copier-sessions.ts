@@ -1,5 +1,5 @@
 // Checks that who came to print never pays for the next person's copies. The screen shows the copier as open only
-// for a card with nothing to print, or after a key or a confirmation that asks for it.
+// for a card with nothing to print, or after a key, a confirmation or a choice of who pays for copies.
 // Pages and coins prolong no other session. `copies.ts` checks that only the person for whom it was shown as open pays.
 import type { UserId } from "#domain/ids.ts";
 import type { Check, Observation, Report, ScreenChange } from "./observations.ts";
@@ -45,7 +45,9 @@ export class CopierSessionCheck implements Check {
     else if (input === "card") session.hasAsked = by === session.user;
     else
       session.hasAsked ||=
-        ["9", "photocopy"].includes(input) || (input === "enter" && session.state === "result");
+        ["9", "photocopy"].includes(input) ||
+        (input === "enter" && session.state === "result") ||
+        (input === "payer" && session.state === "list" && session.isOpen);
   }
 
   #sessionAt(box: string): Session {

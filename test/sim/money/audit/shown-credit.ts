@@ -67,6 +67,7 @@ function nameOf(command: Booking["command"]): string {
 export class ShownCreditCheck implements Check {
   /** Each person's balance less what is reserved of it, as the cluster had them. */
   readonly #credits = new Timelines(0);
+  readonly #reserved = new Timelines(0);
   readonly #sessions = new Map<string, Session>();
   /** When each of `journalledCommands` was first sent. A delayed request may still overtake the journal. */
   readonly #sentAt = new Map<string, number>();
@@ -86,10 +87,11 @@ export class ShownCreditCheck implements Check {
 
   observe(observation: Observation): void {
     const records = this.#records;
-    if (observation.kind === "reserved")
-      this.#credits
-        .of(observation.user)
-        .set(records.now(), records.balanceOf(observation.user) - observation.amount);
+    if (observation.kind === "reserved") {
+      const { user, amount } = observation;
+      this.#credits.of(user).set(records.now(), records.balanceOf(user) - amount);
+      this.#reserved.of(user).set(records.now(), amount);
+    }
     if (observation.kind === "screen") this.#read(observation);
     if (observation.kind === "request" && journalledCommands.includes(observation.command.name)) {
       const name = nameOf(observation.command);
@@ -210,7 +212,11 @@ export class ShownCreditCheck implements Check {
         (each) => each.user === user && each.at <= version.from && each.next <= dateOf(at),
       );
       // Free credit that has expired is not shown, although it stays booked while a box has borrowed it.
-      let credits = new Set([version.value, version.value - sum(expired.map(({ amount }) => amount))]);
+      // It still pays for what is reserved, unless the box has ended that print alone.
+      const ended = sum(expired.map(({ amount }) => amount));
+      const reserved = this.#reserved.of(user).during(version.from, version.from);
+      const hidden = [0, ended, ...reserved.map((amount) => Math.max(0, ended - amount))];
+      let credits = new Set(hidden.map((amount) => version.value - amount));
       for (const { amount, until } of early)
         if (version.from <= until) credits = new Set([...credits].flatMap((each) => [each, each + amount]));
       const [mostTaken, mostGiven] = this.#boundPlanChange(user, version.from, at);
