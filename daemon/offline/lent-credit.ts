@@ -57,14 +57,22 @@ async function proposeWithCredit(
       await returnOwnAllowance(parts, account);
       await recallAllAllowances(parts, account);
     }
+  return sendWithLentCredit(parts, () => parts.online(command, sessionToken), findRecallableShortfall);
+}
+
+/** Sends a command, and makes up each shortfall first from this box's own allowance, and then from other boxes'. */
+export function sendWithLentCredit(
+  parts: ReservingParts,
+  send: () => Promise<ProposalAnswer>,
+  findShortfall: (answer: ProposalAnswer) => Shortfall | undefined,
+  mayAskOthers = (_: AccountId): boolean => true,
+): Promise<ProposalAnswer> {
   const sendWithOwnCredit = (): Promise<ProposalAnswer> =>
-    sendWithRecalls(
-      () => parts.online(command, sessionToken),
-      findRecallableShortfall,
-      ({ account }) => returnOwnAllowance(parts, account),
-    );
-  return sendWithRecalls(sendWithOwnCredit, findRecallableShortfall, ({ account, missing }) =>
-    recallAllowances(parts, account, missing),
+    sendWithRecalls(send, findShortfall, ({ account }) => returnOwnAllowance(parts, account));
+  return sendWithRecalls(
+    sendWithOwnCredit,
+    findShortfall,
+    async ({ account, missing }) => mayAskOthers(account) && recallAllowances(parts, account, missing),
   );
 }
 

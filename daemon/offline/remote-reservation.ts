@@ -5,12 +5,13 @@ import type { AccountId, JobId, UserId } from "#domain/ids.ts";
 import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { payingAccount } from "#domain/limits/purse.ts";
+import { isQuotaAccount } from "#domain/limits/quota.ts";
 import { isRefusal, isRefusedAs, lacksMoney, type Refusal } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
-import { sendWithOfferedPages } from "./lent-credit.ts";
-import { recallAllowances, type Shortfall, sendWithRecalls } from "./recalls.ts";
+import { sendWithLentCredit, sendWithOfferedPages } from "./lent-credit.ts";
+import type { Shortfall } from "./recalls.ts";
 import type { ReservingParts } from "./reserving-parts.ts";
 
 /**
@@ -39,11 +40,9 @@ async function reserveWithCredit(
     sent = next.attempt;
     return parts.online({ ...command, ...next });
   };
-  const answer = await sendWithRecalls(
-    send,
-    ({ outcome }) => (isRefusal(outcome) ? findShortfall(command, outcome) : undefined),
-    ({ account, missing }) => recallAllowances(parts, account, missing),
-  );
+  // A job that prints by itself recalls money from other boxes, but no quota.
+  const mayAskOthers = (account: AccountId): boolean => command.by.kind !== "box" || !isQuotaAccount(account);
+  const answer = await sendWithLentCredit(parts, send, findShortfall, mayAskOthers);
   // Retry if another box has tried to print the job since this box read it, which made the request's attempt
   // number out of date.
   const isStale =
@@ -51,11 +50,9 @@ async function reserveWithCredit(
   return isStale ? send() : answer;
 }
 
-function findShortfall({ by }: Command<"reserve">, refusal: Refusal): Shortfall | undefined {
-  // A job that prints by itself recalls money, but no quota.
-  const mayRecall = by.kind !== "box" || lacksMoney(refusal);
-  if (!lacksCredit(refusal) || !refusal.with.account || !mayRecall) return undefined;
-  return { account: refusal.with.account, missing: refusal.with.missing ?? 0 };
+function findShortfall({ outcome }: ProposalAnswer): Shortfall | undefined {
+  if (!isRefusal(outcome) || !lacksCredit(outcome) || !outcome.with.account) return undefined;
+  return { account: outcome.with.account, missing: outcome.with.missing ?? 0 };
 }
 
 function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt?: number } {

@@ -231,15 +231,16 @@ test("a member's share holds across a cut-off box and a linked one", async (t) =
   assertEnd(cluster, 80_000);
 });
 
-test("one release recalls both a quota and the budget", async (t) => {
-  const cluster = await foundDepartment(20_000);
-  const quota = { owner: letters, limits: { pages: 40 }, span: "year", zone: "UTC" } as const;
-  await cluster.must({ name: "set-quota", by, quota });
-  const north = await OfflineBox.open(t, cluster, "north");
-  await borrow(await OfflineBox.open(t, cluster, "south"));
-  assert.equal(await print(north, "n1", 40), undefined);
-  assertEnd(cluster, 0);
-});
+for (const holder of ["another box", "the box itself"])
+  test(`one release gets both a quota and the budget back from ${holder}`, async (t) => {
+    const cluster = await foundDepartment(20_000);
+    const quota = { owner: letters, limits: { pages: 40 }, span: "year", zone: "UTC" } as const;
+    await cluster.must({ name: "set-quota", by, quota });
+    const north = await OfflineBox.open(t, cluster, "north");
+    await borrow(holder === "another box" ? await OfflineBox.open(t, cluster, "south") : north);
+    assert.equal(await print(north, "n1", 40), undefined);
+    assertEnd(cluster, 0);
+  });
 
 test("one release recalls both a member's share and the budget", async (t) => {
   const cluster = await foundClass(20_000);

@@ -19,7 +19,8 @@ const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/, yearStarts: /terms/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
-  "PATCH /budgets/{kind}/{name}": { refill: /balance/, lastDay: /refill/ },
+  // Unless it is set, a budget warns below a tenth of what it was given.
+  "PATCH /budgets/{kind}/{name}": { refill: /balance|warnBelow/, lastDay: /refill/ },
   "PATCH /bookkeeping": { language: /journalCode|accounts/, preset: /journalCode|accounts|language/ },
 };
 
