@@ -1,5 +1,6 @@
 // Says under which activity and payer an ended job stands after it was moved, and whose it is if it was nobody's. A
 // job's rows never change, so lists and reports read them through this file, which derives it all from the moves' rows.
+import type { UserId } from "#domain/ids.ts";
 import { closingIdPrefix } from "#domain/money/closed-month.ts";
 import { type JobRow, withActivity } from "#domain/money/ledger.ts";
 import type { BooksFile } from "./ledger-database.ts";
@@ -111,9 +112,26 @@ export function buildJobsUnderSql(fact: keyof typeof movableFacts): string {
 }
 
 /** Builds the SQL that selects the `seq` of the jobs that were nobody's, and were charged to one of `users` since. */
-export const buildNamedJobsSql = (users: string): string =>
+const buildNamedJobsSql = (users: string): string =>
   `SELECT (SELECT job.seq FROM row AS job WHERE job.id = row.json ->> 'corrects') FROM row
    WHERE ${isMoveSql} AND ${buildOwnerSql("user")} IN (${users})`;
+
+/** Builds the SQL that selects the `seq` of the jobs of `users`, with nobody's that were charged to them. */
+export const buildOwnedJobsSql = (users: string): string =>
+  `SELECT seq FROM row WHERE kind = 'job' AND json_extract(json, '$.user') IN (${users})
+   UNION ALL ${buildNamedJobsSql(users)}`;
+
+/** Builds the SQL condition, with its values, for a page of the jobs that {@link buildOwnedJobsSql} selects. */
+export function buildOwnerCondition(
+  books: BooksFile,
+  owners: readonly UserId[],
+): readonly [string, ...string[]] {
+  const list = owners.map(() => "?").join(", ");
+  // Few people were charged for nobody's jobs. The others' newest jobs are read straight from the index.
+  return books.guard(() => books.prepareOnce(buildNamedJobsSql(list)).get(...owners))
+    ? [`seq IN (${buildOwnedJobsSql(list)})`, ...owners, ...owners]
+    : [`json_extract(json, '$.user') IN (${list})`, ...owners];
+}
 
 /** Lists the activities that a job was printed for, or moved to, at or after `since`. */
 export const listActivitiesUsedSince = (books: BooksFile, since: number): string[] =>

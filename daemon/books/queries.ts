@@ -30,7 +30,8 @@ import {
 } from "./hash-chain.ts";
 import {
   buildJobsUnderSql,
-  buildNamedJobsSql,
+  buildOwnedJobsSql,
+  buildOwnerCondition,
   currentActivitySql,
   movableFactNames,
   withCurrentActivity,
@@ -304,21 +305,6 @@ function buildPeriodCondition({
   return [keys.map((key) => `seq IN (${buildJobsUnderSql(key)})`).join(" AND "), ...values];
 }
 
-/** Builds the SQL condition, with its values, for the jobs of these users, and for nobody's that were charged to them. */
-function buildOwnerCondition(books: BooksFile, owners: readonly UserId[]): readonly [string, ...string[]] {
-  const list = toPlaceholders(owners);
-  const isOwn = `json_extract(json, '$.user') IN (${list})`;
-  const named = buildNamedJobsSql(list);
-  // Few people have such jobs. The others' newest jobs are read straight from the index.
-  return books.guard(() => books.prepareOnce(named).get(...owners))
-    ? [
-        `seq IN (SELECT seq FROM row WHERE kind = 'job' AND ${isOwn} UNION ALL ${named})`,
-        ...owners,
-        ...owners,
-      ]
-    : [isOwn, ...owners];
-}
-
 /** Builds the SQL condition and its values for the other `facts` and for `saved`. Undefined if none is set. */
 function buildReportCondition({
   facts: { activity: _activity, department: _department, paidBy: _paidBy, ...facts } = {},
@@ -421,7 +407,7 @@ export function sumUserUsage(
       books.database
         .prepare(
           `SELECT service, count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color, sum(sheets) AS sheets
-         FROM ${buildPagesSql("at >= :since AND json_extract(json, '$.user') = :user")} GROUP BY service`,
+         FROM ${buildPagesSql("at >= :since AND json_extract(json, '$.user') = :user", `+at >= :since AND seq IN (${buildOwnedJobsSql(":user")})`)} GROUP BY service`,
         )
         .all({ since, user }),
     ),

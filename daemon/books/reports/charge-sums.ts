@@ -70,9 +70,9 @@ export const printsWithoutJobSql = `(SELECT seq, id, at, kind, reservation, json
   FROM row WHERE ${isSeparateChargeSql} AND json ->> 'corrects' IS NULL AND sides > 0
     AND NOT EXISTS (SELECT 1 FROM row AS job WHERE job.reservation = row.reservation AND job.kind = 'job'))`;
 
-/** Builds the SQL table of all that came out, among the rows that meet a condition. */
-export const buildPagesSql = (where: string): string => `(
+/** Builds the SQL table of all that came out, among the rows that meet a condition. Jobs may have their own. */
+export const buildPagesSql = (where: string, whereJob = where): string => `(
   SELECT coalesce(json ->> 'service', 'print') AS service, json ->> 'impressions' AS sides,
     json ->> 'impressionsColor' AS colorSides, json ->> 'sheets' AS sheets
-  FROM row WHERE kind = 'job' AND ${where} AND sides > 0
+  FROM row WHERE kind = 'job' AND ${whereJob} AND sides > 0
   UNION ALL SELECT 'print', sides, colorSides, sheets FROM ${printsWithoutJobSql} WHERE ${where})`;

@@ -2,7 +2,7 @@
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
 import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "#domain/money/ledger.ts";
-import { withCurrentActivity } from "../job-moves.ts";
+import { buildOwnerCondition, withCurrentActivity } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 
 export interface TimelineQuery {
@@ -98,20 +98,28 @@ function readRowsOfUser(books: BooksFile, query: TimelineQuery): TimelineRow[] {
       found.push({ seq: Number(seq), row: row.kind === "job" ? withCurrentActivity(books, row) : row });
     }
   };
-  const collectUserRows = (kind: string, condition = "true"): void =>
+  const collectUserRows = (
+    kind: string,
+    [isOwn, ...owners]: readonly [string, ...string[]],
+    condition = "true",
+  ): void =>
     collectRows(
-      `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${buildFieldSql("user")} = ? AND seq < ? AND +at >= ? AND +at < ?
+      `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${isOwn} AND seq < ? AND +at >= ? AND +at < ?
          AND ${condition} ${printer === undefined ? "" : `AND +${buildFieldSql("printer")} = ?`}`,
-      user,
+      ...owners,
       before,
       from,
       to,
       ...(printer === undefined ? [] : [printer]),
     );
   if (state === undefined || jobConditions[state])
-    collectUserRows("job", `${isShownJobSql} AND ${state ? jobConditions[state] : "true"}`);
+    collectUserRows(
+      "job",
+      buildOwnerCondition(books, [user]),
+      `${isShownJobSql} AND ${state ? jobConditions[state] : "true"}`,
+    );
   if (state === undefined || attemptConditions[state])
-    collectUserRows("attempt", state && attemptConditions[state]);
+    collectUserRows("attempt", [`${buildFieldSql("user")} = ?`, user], state && attemptConditions[state]);
   if (printer === undefined && (state === undefined || moneyKindConditions[state]))
     collectRows(
       `SELECT DISTINCT leg.seq AS seq, json FROM leg JOIN row ON row.seq = leg.seq

@@ -20,9 +20,10 @@ import {
   stopperOf,
 } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
+import { isOwnerless } from "#domain/money/moved-charge.ts";
 import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
-import { describeMovementReason, summarizeJobMoney } from "#features/credit/index.ts";
+import { describeMovementReason, summarizeJobMoney, withCurrentPayer } from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
 import { byNameOf } from "#http/person-names.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
@@ -159,7 +160,10 @@ const buildActorFields = (
   by.kind === "box" || by.name === "" || isUser(by, user) ? {} : { by: by.name, ...byNameOf(core, by, at) };
 
 function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Language): TimelineEntry {
-  const { id, at, job, title, printer, service, impressions, expected, charged, reason } = row;
+  const { id, at, job, title, printer, service, impressions, expected, reason } = row;
+  // Pages that were nobody's are listed only once an operator has charged them, which ended the doubt.
+  const wasOwnerless = isOwnerless(row);
+  const { charged } = wasOwnerless ? withCurrentPayer(core, row) : row;
   const state = shownEndOf(row);
   // Name who released the job, unless someone stopped it.
   const releaser = row.by.kind === "user" || row.reservation ? row.by : undefined;
@@ -173,7 +177,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
       : stopReasonsSentence(language, reason);
   const explanation = [
     describePart(row, language),
-    explainDoubt(core, row, language),
+    wasOwnerless ? undefined : explainDoubt(core, row, language),
     reasonText,
     state === "expired" ? spared : undefined,
   ]

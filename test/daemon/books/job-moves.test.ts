@@ -7,9 +7,10 @@ import { type TestContext, test } from "node:test";
 import { listActivitiesUsedSince } from "#books/job-moves.ts";
 import { BooksFile } from "#books/ledger-database.ts";
 import { verifyLedger } from "#books/ledger-verification.ts";
-import { findEndedJobs, findJob } from "#books/queries.ts";
+import { findEndedJobs, findJob, sumUserUsage } from "#books/queries.ts";
 import { ReportSumsFile } from "#books/reports/report-cache.ts";
 import { computeReport } from "#books/reports/report-queries.ts";
+import { readTimeline } from "#books/searches/timeline.ts";
 import {
   type CommandId,
   copyReservationId,
@@ -257,4 +258,10 @@ test("copies that were nobody's stand under the person and the department that t
     [["gym 20 20000 1"], ["Lettres 20 20000 1"]],
   );
   assert.equal(findEndedJobs(books, { user: amelie, limit: 9 }).total, 1);
+  const timeline = readTimeline(books, { user: amelie, limit: 9 }).map(({ row }) => row);
+  assert.deepEqual(
+    timeline.flatMap((row) => (row.kind === "job" ? row.job : [])),
+    ["c1"],
+  );
+  assert.equal(sumUserUsage(books, amelie, 0).services.copy, 20);
 });

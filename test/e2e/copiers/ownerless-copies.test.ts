@@ -150,6 +150,15 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
     [charged.login, charged.purse, charged.charged, charged.review],
     ["amelie", "department:Lettres", 2_400, undefined],
   );
+  const { entries } = await box.client.call("GET /api/v1/users/{login}/timeline", {
+    params: { login: "amelie" },
+  });
+  assert.deepEqual(
+    entries
+      .filter(({ job }) => job === id)
+      .map(({ impressions, price, sentence }) => [impressions, price, sentence]),
+    [[6, 2_400, undefined]],
+  );
   await assert.rejects(move("credit", "--login", "amelie"), /charge-not-movable/);
   assert.equal((await move("credit"))["givenBack"], 2_400);
   assert.equal((await fetchUser(box)).balance, balance - 2_400);
