@@ -25,6 +25,9 @@ export interface CopyQuestion extends UnconfirmedCopies {
   readonly chosen?: Purse;
 }
 
+/** What was answered to a question that ended without the user's card or code. */
+export type CopyAnswer = "yes" | "no" | "none";
+
 /** What the sign-in screen shows while it waits for that card or code. */
 export interface AwaitedConfirmation extends Pick<UnconfirmedCopies, "person" | "pages"> {
   readonly payer: CopyPayer;

@@ -13,7 +13,7 @@ import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import type { ActivityOwner, ActivitySearch } from "./activity-search.ts";
 import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
-import type { CopyQuestion, UnconfirmedCopies } from "./copy-question.ts";
+import type { CopyAnswer, CopyQuestion, UnconfirmedCopies } from "./copy-question.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -430,7 +430,7 @@ export type Effect =
   | { readonly name: "pay-copies-by"; readonly purse: Purse }
   /** Makes the copies in question this session's, if there are still as many. */
   | { readonly name: "confirm-copies"; readonly pages: number }
-  | { readonly name: "leave-unconfirmed"; readonly isDenied: boolean }
+  | { readonly name: "leave-unconfirmed"; readonly answer: CopyAnswer }
   | {
       readonly name: "choose-payer";
       readonly id: number;

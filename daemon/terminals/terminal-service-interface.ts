@@ -18,7 +18,7 @@ import type { CreditView } from "#state/queries/money/credit.ts";
 import type { Answer } from "#state/queries.ts";
 import type { ActivityOwner } from "./activity-search.ts";
 import type { Confirmation, JobAnswer } from "./confirmed-job.ts";
-import type { UnconfirmedCopies } from "./copy-question.ts";
+import type { CopyAnswer, UnconfirmedCopies } from "./copy-question.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -146,7 +146,7 @@ export interface TerminalService {
   /** Returns the copies about which the terminal should ask the last person who signed in. */
   unconfirmedCopies?(terminalName: TerminalName): UnconfirmedCopies | undefined;
   /** Leaves those copies to nobody. */
-  leaveUnconfirmed?(terminalName: TerminalName, isDenied: boolean): void;
+  leaveUnconfirmed?(terminalName: TerminalName, answer: CopyAnswer): void;
   /** Calls `changed` whenever the copies that are nobody's change. Returns a function that unsubscribes. */
   followCopiers?(changed: () => void): () => void;
   /** Says whether the user has to ask for the copier even if their list is empty. */

@@ -439,7 +439,7 @@ class TerminalShell implements TerminalHandle {
       case "confirm-copies":
         return this.#copier?.confirm(effect.pages);
       case "leave-unconfirmed":
-        return this.#parts.service.leaveUnconfirmed?.(this.#parts.terminal.name, effect.isDenied);
+        return this.#parts.service.leaveUnconfirmed?.(this.#parts.terminal.name, effect.answer);
       case "pay-by-card":
         return void this.#payments.payByCard(effect);
       case "cancel-card":

@@ -7,6 +7,7 @@ import { money } from "#domain/money/money.ts";
 import { type CopierFunction, controlOf, pagesHeldBack, pagesPerA3Of } from "#domain/printers/copier.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import type { CopyAnswer } from "#terminals/copy-question.ts";
 import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
@@ -30,7 +31,13 @@ import { filterCopyingSessions, filterUnsettledSessions, maxPageGapMs } from "./
 import { computeSlice, SliceKeeper } from "./slice-keeper.ts";
 import { updateStall } from "./stalls.ts";
 import { StopDetector } from "./stop-detector.ts";
-import { confirmCopies, countSides, findUnconfirmed, leaveCopies } from "./unconfirmed-copies.ts";
+import {
+  confirmCopies,
+  countSides,
+  doubtCopiesOfOthers,
+  findUnconfirmed,
+  leaveCopies,
+} from "./unconfirmed-copies.ts";
 
 export interface CopierPointParts extends StandingParts {
   /** Says whether the same machine is printing a job now. */
@@ -155,9 +162,9 @@ export class CopierPoint {
       shares: [],
     };
     this.#session = session;
-    this.#lastUser = visitor;
     this.#timedOutAt = undefined;
     void this.#enqueue(() => this.#begin(session));
+    void this.#enqueue(() => this.#noteLastUser(visitor));
     return {
       copyFor: (activity) => {
         session.activity = activity;
@@ -179,12 +186,12 @@ export class CopierPoint {
   }
 
   /** Leaves the copies in question to nobody. They are booked at the next reading. */
-  leaveUnconfirmed(isDenied: boolean): void {
+  leaveUnconfirmed(answer: CopyAnswer): void {
     const asked = this.copiesInQuestion;
     if (!asked) return;
     this.#timedOutAt = undefined;
     void this.#enqueue(async () => {
-      await this.#write((record) => leaveCopies(record, asked, isDenied));
+      await this.#write((record) => leaveCopies(record, asked, answer));
       this.#noteOwnerless();
     }).catch(() => undefined);
   }
@@ -313,6 +320,13 @@ export class CopierPoint {
     if (this.#timedOutAt === undefined) return undefined;
     const isRecent = this.#parts.clock.monotonic() - this.#timedOutAt < firstCopyMs;
     return isRecent || this.#unconfirmed ? this.#lastUser?.user : undefined;
+  }
+
+  /** Runs in the queue, so that a reading under way cannot book the previous person's copies without the doubt. */
+  async #noteLastUser(visitor: CopierUser): Promise<void> {
+    this.#lastUser = visitor;
+    if (this.record.unbooked.some(({ signedIn }) => signedIn))
+      await this.#write((record) => doubtCopiesOfOthers(record, visitor));
   }
 
   /** Copies that came out after the question may be the next person's, so the number has to be the one shown. */

@@ -26,6 +26,7 @@ import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface
 import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
 import type { StateFiles } from "#runtime/formats/json-file.ts";
 import type { Query } from "#state/queries.ts";
+import type { CopyAnswer } from "#terminals/copy-question.ts";
 import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { deductPagesElsewhere, priceUnbookedPages, shareRun } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts } from "./copier-controller.ts";
@@ -136,8 +137,8 @@ export class Copiers {
     return { user, pages: countSides(copies), shareOut };
   }
 
-  leaveUnconfirmed(terminal: TerminalName, isDenied: boolean): void {
-    this.#findAsking(terminal)?.point.leaveUnconfirmed(isDenied);
+  leaveUnconfirmed(terminal: TerminalName, answer: CopyAnswer): void {
+    this.#findAsking(terminal)?.point.leaveUnconfirmed(answer);
   }
 
   #findAsking(terminal: TerminalName): RunningCopier | undefined {

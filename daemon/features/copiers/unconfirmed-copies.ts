@@ -1,6 +1,7 @@
 // Copies that came out in the session of somebody who had not opened the copier. They wait while the terminal asks
 // that person about them, and stay nobody's unless the person confirms them. Pure.
 import { defined } from "#domain/defined.ts";
+import type { CopyAnswer } from "#terminals/copy-question.ts";
 import { addUnbookedPages } from "./attribution.ts";
 import type { CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import type { ActiveSession, CopierUser } from "./session-totals.ts";
@@ -38,13 +39,26 @@ export function confirmCopies(
   return { ...record, unbooked: addUnbookedPages(others, [made], defined({ user, activity, purse }), now) };
 }
 
+/** A yes that the person's card or code did not follow may be the next person's. */
+const reviewAfter = { yes: "copied-by-two", no: "copied-denied", none: "copied-unconfirmed" } as const;
+
 export const leaveCopies = (
   record: CopierRecord,
   copies: UnbookedPages,
-  isDenied: boolean,
+  answer: CopyAnswer,
 ): CopierRecord => ({
   ...record,
   unbooked: record.unbooked.map((each) =>
-    each === copies ? { ...each, wasAsked: true, ...(isDenied ? { review: "copied-denied" } : {}) } : each,
+    each === copies ? { ...each, wasAsked: true, review: reviewAfter[answer] } : each,
+  ),
+});
+
+/** Whoever signs in while another person's copies await an answer stood at the copier, and may have made them. */
+export const doubtCopiesOfOthers = (record: CopierRecord, { user }: CopierUser): CopierRecord => ({
+  ...record,
+  unbooked: record.unbooked.map((each) =>
+    each.review === "copied-unconfirmed" && each.signedIn !== user && !each.job
+      ? { ...each, review: "copied-by-two" }
+      : each,
   ),
 });

@@ -34,7 +34,7 @@ export const copiers = {
   "screen.no-copies.cut-off": "Part of the network is down. Copy elsewhere, or try later.",
   "screen.no-copies.budget": "The budget is too low for a copy. Ask its head, or change who pays.",
   "screen.no-copies.beyond-budget": "The budget is used up: further copies are charged to you. Ask its head.",
-  "screen.no-copies.busy": "Someone else's copies may still be coming out. Please wait.",
+  "screen.no-copies.busy": "Copies begun earlier aren't on your account. Please wait.",
   "kiosk.copier-locked": "You can't copy",
   "screen.copy-activity": "What are your copies for?",
   "keys.copy-activity": "1–9 choose   * no copies",

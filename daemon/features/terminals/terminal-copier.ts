@@ -39,7 +39,7 @@ export function createCopierService(parts: Parts) {
     hasCopier: (place) => copiers.isCountedAt(place),
     isCopyingForNobody: (place) => copiers.isCopyingForNobody(place),
     unconfirmedCopies: (place) => describeUnconfirmed(parts, place),
-    leaveUnconfirmed: (place, isDenied) => copiers.leaveUnconfirmed(place, isDenied),
+    leaveUnconfirmed: (place, answer) => copiers.leaveUnconfirmed(place, answer),
     followCopiers: (changed) => copiers.follow(changed),
     keepsCopierShut: (user, terminal) => keepsCopierShut(parts, user, terminal),
     openCopier: (user, place, copied, scansOnly) => {

@@ -1,7 +1,7 @@
 // Asks whether copies that nobody pays for are those of the person in whose session they came out. Whoever answers
 // may be the next person, so a yes signs out, and counts only if the same user then signs in again. Pure.
 import type { Purse } from "#domain/limits/purse.ts";
-import type { CopyQuestion } from "../copy-question.ts";
+import type { CopyAnswer, CopyQuestion } from "../copy-question.ts";
 import { chosenRows, type UserSession } from "../job-selection.ts";
 import { isCopierOpen } from "../open-copier.ts";
 import {
@@ -33,9 +33,9 @@ export const questionEndOf = (question: CopyQuestion | undefined): number | unde
 export const confirmsCopies = ({ question }: Transition, { person }: UserSession): boolean =>
   question?.chosen !== undefined && question.user === person.id;
 
-function closeQuestion(turn: Transition, isDenied = false): void {
+function closeQuestion(turn: Transition, answer: CopyAnswer): void {
   turn.question = undefined;
-  turn.emit({ name: "leave-unconfirmed", isDenied });
+  turn.emit({ name: "leave-unconfirmed", answer });
 }
 
 function signOut(turn: Transition, state: State): State {
@@ -78,13 +78,13 @@ export function applyQuestionInput(turn: Transition, state: State, input: Input)
   }
   if (!isQuestionShown(question, state) || !(touch || key === "enter" || key === "back")) return undefined;
   if (touch?.on === "leave") {
-    closeQuestion(turn);
+    closeQuestion(turn, "none");
     return signOut(turn, state);
   }
   // A key that comes this early was meant for the screen before.
   if (key && now < since + readingMs) return state;
   if (touch?.on === "not-mine" || key === "back") {
-    closeQuestion(turn, true);
+    closeQuestion(turn, "no");
     return state;
   }
   const wanted = purses.find((purse) => !touch || (touch.on === "payer" && touch.purse === purse));
@@ -98,7 +98,8 @@ export function settleQuestion(turn: Transition, state: State): State {
   const { chosen, since, ...asked } = question;
   const under = withoutCountdown(state);
   const isAnother = isSignedIn(under) && under.visit.person.id !== question.user;
-  if (isAnother || now >= (questionEndOf(question) ?? Number.POSITIVE_INFINITY)) closeQuestion(turn);
+  if (isAnother || now >= (questionEndOf(question) ?? Number.POSITIVE_INFINITY))
+    closeQuestion(turn, chosen ? "yes" : "none");
   else if (chosen && state.name === "list" && isCopierOpen(state.visit)) {
     turn.question = undefined;
     turn.emit({ name: "pay-copies-by", purse: chosen });

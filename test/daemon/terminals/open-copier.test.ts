@@ -41,7 +41,7 @@ async function signIn({
   const devices: Partial<TerminalService> = {
     hasCopier: () => true,
     unconfirmedCopies: () => copier.unconfirmed,
-    leaveUnconfirmed: (_terminal, isDenied) => void copier.answers.push(isDenied ? "no" : "none"),
+    leaveUnconfirmed: (_terminal, answer) => void copier.answers.push(answer),
     followCopiers: (changed) => {
       copier.changed = changed;
       return () => undefined;
@@ -297,7 +297,13 @@ test("such copies stay nobody's after another card, after leaving and after sile
   );
   await silent.wait(1);
   assert.equal(silent.terminal.screen().state, "idle");
-  for (const { copier } of [other, left, silent]) assert.deepEqual(copier.answers, ["none"]);
+  const gone = await askAfterPrint();
+  await gone.press("#");
+  await gone.wait(60);
+  assert.deepEqual(
+    [other, gone, left, silent].map(({ copier }) => copier.answers),
+    [["yes"], ["yes"], ["none"], ["none"]],
+  );
 });
 
 test("a card alone confirms no copies, and a yes does not cover those that come out after it", async () => {

@@ -71,7 +71,7 @@ async function startInStep(t: TestContext) {
     }
     await settle();
   };
-  const signIn = async (how: { readonly scansOnly?: true } = {}) => {
+  const signIn = async (how: { readonly scansOnly?: true; readonly user?: UserId } = {}) => {
     const session = copiers.visit(hall, { user: ann, copied: () => undefined, canBeAsked: true, ...how });
     await pass(1);
     return session;
@@ -106,7 +106,7 @@ test("copies that begin soon after a session has timed out are asked about, but 
   await booked(1);
   await copyAfter(25, true, 4);
   await awaitQuestion(4);
-  copiers.leaveUnconfirmed(hall, false);
+  copiers.leaveUnconfirmed(hall, "none");
   await booked(2);
   await copyAfter(25, false, 3);
   await pass(7);
@@ -140,7 +140,7 @@ test("copies wait for the answer, and only as many as were shown can be confirme
   await confirm(10);
   await booked(1);
   await askAbout(4);
-  copiers.leaveUnconfirmed(hall, true);
+  copiers.leaveUnconfirmed(hall, "no");
   const rows = (await booked(2)) as [string, number, string | undefined, number, string | undefined][];
   assert.deepEqual(
     rows.map(([, pages, login, , review]) => [pages, login ?? review]),
@@ -154,6 +154,33 @@ test("copies wait for the answer, and only as many as were shown can be confirme
   assert.equal(await readName(), "ann");
   clock.leap(366 * dayMs);
   assert.equal(await readName(), undefined, "the history keeps names for a year");
+});
+
+test("copies may be two people's after a yes without the card, and after another person's sign-in", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const { machine, copiers, signIn, awaitQuestion, booked, jobs, ann } = await startInStep(t);
+  const endings = [
+    () => copiers.leaveUnconfirmed(hall, "none"),
+    () => copiers.leaveUnconfirmed(hall, "yes"),
+    () => signIn({ user: "next" as UserId, scansOnly: true }),
+  ];
+  for (const [n, endQuestion] of endings.entries()) {
+    const session = await signIn({ scansOnly: true });
+    await machine.advance({ copy: 4 });
+    await awaitQuestion(4);
+    session?.end();
+    await endQuestion();
+    await booked(n + 1);
+  }
+  assert.deepEqual(
+    jobs().map(({ review, signedIn }) => [review, signedIn]),
+    [
+      ["copied-unconfirmed", ann],
+      ["copied-by-two", ann],
+      ["copied-by-two", ann],
+    ],
+  );
 });
 
 test("the person whose name copies bear finds them in their export, and an erasure removes that name", async () => {
