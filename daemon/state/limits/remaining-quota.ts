@@ -189,9 +189,11 @@ export function limitsOfOwner(view: KeyReader, owner: QuotaOwner): readonly Coun
   return quota ? inOwnersTime(view, owner, limitsIn(quota)) : [];
 }
 
+/** A print can end, be refunded or be moved after its quota was removed. The zone in which it was counted then holds. */
 export function zoneOfOwner(view: TimedReader, owner: QuotaOwner): string {
   const [limit] = limitsOfOwner(view, owner);
-  return limit ? zoneAt(limit.quota, view.today) : "UTC";
+  if (limit) return zoneAt(limit.quota, view.today);
+  return view.get(keys.quotaUsage(owner))?.zone ?? calendarOf(view).zone ?? "UTC";
 }
 
 /**

@@ -128,7 +128,9 @@ export function recordQuotaUse(view: View, job: CountedUse): void {
     const usage = quotaUsageOf(view, view.today, counted.owner, zone);
     const after = addUse(usage, counted, job, calendarOf(view));
     const isNewDay = after.periods.day?.first !== usage.periods.day?.first;
-    view.put(keys.quotaUsage(counted.owner), isNewDay ? { ...after, zone } : after);
+    // Without a quota the zone is a guess, which must not shift the days of a later quota.
+    const hasQuota = limitsOfOwner(view, counted.owner).length > 0;
+    view.put(keys.quotaUsage(counted.owner), isNewDay && hasQuota ? { ...after, zone } : after);
   }
 }
 

@@ -137,3 +137,17 @@ test("pages printed before an upgrade are still deducted after the user moves fr
   assert.equal(formatQuotaUsage(world, person), "4/500 pages a year");
   assert.deepEqual(world.breaches(), []);
 });
+
+test("a print that ends after its quota was removed does not shift the days of the next quota", () => {
+  const world = createQuotaSchool();
+  const daily = { span: "day", zone: "Asia/Tokyo" } as const;
+  world.now = january(13);
+  setQuota(world, physics, { pages: 5 }, daily);
+  const printing = release(world, sendJob(world, 3));
+  setQuota(world, physics, {});
+  settle(world, printing, 3);
+  setQuota(world, physics, { pages: 5 }, daily);
+  assert.equal(formatQuotaUsage(world, physics), "3/5 pages a day");
+  world.now = Date.parse("2026-01-14T08:00+09:00");
+  assert.equal(formatQuotaUsage(world, physics), "0/5 pages a day");
+});
