@@ -113,13 +113,15 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   if (isRecordedAsExecuted(view, id)) return refuse("command-conflict");
   const outcome = decideWithinSafeguards(command, context);
   if (isRefusal(outcome) && isSafeguardRefusal(outcome)) return outcome;
+  const isRetry =
+    view.stamp.again === true || (command.name === "pay-out-cash" && command.attempt === "repeat");
   // If a retried command is refused, store the refusal too. The first attempt might still be pending at
   // another voter, and must get the same outcome. There are two exceptions. `reserve` is already guarded by
   // its attempt number. `refund` and `move-charge` share a fixed command id, which must stay usable for
   // another amount or payer. A refusal that only asks for offered pages to be recalled is no answer yet.
   const isFinal =
     !isRefusal(outcome) ||
-    (view.stamp.again === true &&
+    (isRetry &&
       outcome.with?.recall === undefined &&
       command.name !== "reserve" &&
       command.name !== "refund" &&

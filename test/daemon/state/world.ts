@@ -12,7 +12,7 @@ import { findViolations } from "#state/invariants.ts";
 import { listAccountsLabeled } from "#state/money/account-labels.ts";
 import { People } from "#state/people/people.ts";
 import { listKeysNaming } from "#state/references/naming-records.ts";
-import type { Key, Prefix, RecordOf, Records } from "#state/storage/keys.ts";
+import { type Key, keys, type Prefix, type RecordOf, type Records } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import { type EarlierRows, type Stamp, View } from "#state/storage/transaction-view.ts";
 import { partial } from "#test/fakes/partial.ts";
@@ -100,7 +100,12 @@ export class World {
       this.past,
     );
     const outcome = decide(command, view);
-    if (isRefusal(outcome)) return outcome;
+    if (isRefusal(outcome)) {
+      // Only the stored refusal of a retry is kept.
+      const stored = command.id && keys.receipt(command.id);
+      if (stored && view.writes.has(stored)) this.apply(new Map([[stored, view.writes.get(stored)]]));
+      return outcome;
+    }
     // A box reads effects only for an old session or under an approval rule, which few tests have.
     if (command.by.kind === "operator" || command.by.kind === "user") listEffects(view, command.by);
     this.apply(view.writes);

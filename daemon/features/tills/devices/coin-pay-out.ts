@@ -51,7 +51,16 @@ export async function payOutCoins(
   shouldDispense: boolean,
 ): Promise<Money | undefined> {
   const id = `coin.${file}.${n}` as CommandId;
-  const debit = await accounting.execute({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
+  const debit = await accounting.execute({
+    name: "pay-out-cash",
+    by,
+    id,
+    till,
+    user,
+    amount,
+    reason: title,
+    ...(shouldDispense ? {} : { attempt: "repeat" }),
+  });
   if (isRefusal(debit)) return !shouldDispense && isRefusedUnasked(debit) ? undefined : zero;
   let dispensedCents = 0;
   for (const { hopper: name, cents, coins, before } of orders) {

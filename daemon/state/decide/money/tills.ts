@@ -65,9 +65,20 @@ export interface TillCommands {
     input: { till: TillName; payment: RowId; reason?: string; to?: UserId; after?: number };
     answer: { balance: Money; receipt: string };
   };
-  /** Pays a user's credit out in cash. A `voucher` for change is first redeemed, in the same transaction. */
+  /**
+   * Pays a user's credit out in cash. A `voucher` for change is first redeemed, in the same transaction.
+   * `attempt` is set if an earlier request may still arrive, which a refusal then has to stop too.
+   */
   "pay-out-cash": {
-    input: { till: TillName; user: UserId; amount: Money; reason: string; voucher?: string; after?: number };
+    input: {
+      till: TillName;
+      user: UserId;
+      amount: Money;
+      reason: string;
+      voucher?: string;
+      after?: number;
+      attempt?: "repeat";
+    };
     answer: { balance: Money; receipt: string };
   };
 }

@@ -178,3 +178,27 @@ test("a hopper of smaller coins makes up for one that runs empty", async () => {
   await hall.pass(50);
   assert.deepEqual([await point.payOut(user, money(11_000)), hall.credit], [11_000, 90]);
 });
+
+test("a request for change that arrives after its repeat was refused takes no credit", async () => {
+  const hall = new PaymentTerminal();
+  const parts = hall.restart();
+  const delayed: (() => Promise<unknown>)[] = [];
+  const execute: Accounting["execute"] = async (command) => {
+    if (command.name !== "pay-out-cash" || delayed.length > 0) return parts.accounting.execute(command);
+    delayed.push(() => parts.accounting.execute(command));
+    throw new Error("no answer");
+  };
+  const accounting: typeof parts.accounting = { query: (query) => parts.accounting.query(query), execute };
+  const point = new CashPoint({ ...parts, accounting, box: hall.box.deps.box });
+  const hopper = { name: "hopper", cents: 50, canGive: true, countDispensed: async () => 0 };
+  const hoppers: Hopper[] = [{ ...hopper, give: async () => assert.fail("no coin may fall") }];
+  point.reports.ready({ admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers });
+  point.expect(user);
+  await hall.pass(50);
+  await assert.rejects(point.payOut(user, money(20_000)), /no answer/);
+  await hall.pass(6_000);
+  await point.reports.taken({ position: {}, amounts: [200] });
+  await hall.pass(50);
+  await Promise.all(delayed.map((arrive) => arrive()));
+  assert.deepEqual([hall.credit, hall.disk.waiting], [200, []]);
+});
