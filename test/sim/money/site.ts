@@ -126,6 +126,8 @@ export class Site implements PaymentWorld {
     }
     for (const { key, value } of changes.changes) {
       if (value === undefined) continue;
+      if (key.startsWith("/q/reservation/"))
+        this.auditor.observe({ kind: "reservation", reservation: JSON.parse(value) });
       const [, kind, name = ""] = /^\/q\/(message\/|account\/user\.)(.+)/.exec(key) ?? [];
       const user = name as UserId;
       if (kind === "message/") this.auditor.observe({ kind: "messages", user, messages: JSON.parse(value) });

@@ -88,18 +88,18 @@ export class CopyCheck implements Check {
   }
 
   /**
-   * A box may list a person's later sides before it books their earlier ones. The list has then taken the oldest,
+   * A box may list later sides before it books or lists earlier ones. The list has then taken the oldest,
    * and gives them back for later ones that it covers too.
    */
-  #exchangeListed(box: string, user: UserId, madeAt: number): void {
-    const isOwn = (side: CopiedSide): boolean => side.box === box && side.user === user;
+  #exchangeListed(box: string, user: UserId | undefined, madeAt: number): void {
     for (const listed of this.#listed) {
       const { side: early } = listed;
-      if (!isOwn(early) || early.at > madeAt) continue;
+      if (early.box !== box || (user && early.user !== user) || early.at > madeAt) continue;
       const place = this.#unclaimed.findIndex(
         (side) =>
-          isOwn(side) &&
-          side.isInDoubt &&
+          side.box === box &&
+          side.user === early.user &&
+          (side.isInDoubt || !side.user) &&
           side.isColor === early.isColor &&
           side.at > madeAt &&
           side.at <= listed.madeAt,
@@ -112,7 +112,7 @@ export class CopyCheck implements Check {
   #claim(box: string, command: Command<"book-copies">): void {
     const { job, user, runOn = [], madeAt = this.#records.now() } = command;
     const sides = [...command.sides, ...runOn];
-    if (user) this.#exchangeListed(box, user, madeAt);
+    this.#exchangeListed(box, user, madeAt);
     const candidates = this.#unclaimed
       .filter(
         (side) => side.box === box && side.at <= madeAt && (side.user === user || (!user && side.isInDoubt)),

@@ -5,6 +5,7 @@ import type { BudgetUse } from "#books/reports/budget-use.ts";
 import type { Takings } from "#books/reports/period-totals.ts";
 import type { SuspendedRow } from "#books/searches/suspense.ts";
 import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { ClosedMonth } from "#domain/money/closed-month.ts";
 import type { MoneyRow, Row } from "#domain/money/ledger.ts";
@@ -128,6 +129,8 @@ export type Observation =
   | { readonly kind: "messages"; readonly user: UserId; readonly messages: readonly Message[] }
   /** How much of a person's balance the cluster has set aside for their prints and orders. */
   | { readonly kind: "reserved"; readonly user: UserId; readonly amount: number }
+  /** The cluster has stored this reservation. Its box may never get the answer. */
+  | { readonly kind: "reservation"; readonly reservation: Reservation }
   | ({ readonly kind: "order" } & OrderedPaper)
   | ({ readonly kind: "reports" } & Reports)
   /** All boxes were linked through the night, and so have given back what they were lent. */

@@ -92,6 +92,8 @@ export class ShownCreditCheck implements Check {
       this.#credits.of(user).set(records.now(), records.balanceOf(user) - amount);
       this.#reserved.of(user).set(records.now(), amount);
     }
+    if (observation.kind === "reservation")
+      this.#holds.set(observation.reservation.id, observation.reservation.holds);
     if (observation.kind === "screen") this.#read(observation);
     if (observation.kind === "request" && journalledCommands.includes(observation.command.name)) {
       const name = nameOf(observation.command);
