@@ -47,6 +47,8 @@ export class SimCopier {
   readonly #sidesAfterLock: number;
   #readRecord: () => CopierRecord | undefined = () => undefined;
   #unlocked: ReadonlySet<CopierFunction> = new Set();
+  /** The box has crashed during this run, and so no longer knows whose it is. */
+  #isRunForgotten = false;
   #last: { readonly user: UserId | undefined; readonly at: number; readonly isInDoubt: boolean } | undefined;
 
   constructor(site: World, box: CountingBox, kind: CopierKind) {
@@ -84,6 +86,7 @@ export class SimCopier {
     const payer = this.#box.terminal.copyPayer;
     const sideMs = chance.pick(paces);
     let afterLock = 0;
+    this.#isRunForgotten = false;
     const copy = (made: number): void => {
       const isOpen = !this.hasLock || this.#unlocked.has(isColor ? "copy-color" : "copy");
       if (made < sides && (!isOpen || afterLock > 0)) afterLock += 1;
@@ -106,7 +109,8 @@ export class SimCopier {
     const { id: box, knownAt, terminal } = this.#box;
     const last = this.#last && now - this.#last.at < apartMs ? this.#last : undefined;
     const isMixed = last !== undefined && (last.isInDoubt || last.user !== user);
-    const isInDoubt = !this.hasLock && (isMixed || !terminal.isCopierReadyFor(user));
+    const isInDoubt =
+      this.#isRunForgotten || (!this.hasLock && (isMixed || !terminal.isCopierReadyFor(user)));
     this.#counts[isColor ? "copy-color" : "copy"] += 1;
     this.#last = { user, at: now, isInDoubt };
     const { sitePaysRunOn = false } = this.settings;
@@ -127,5 +131,6 @@ export class SimCopier {
   /** A coin-box interface shuts when its box stops driving it. */
   disconnect(): void {
     this.#unlocked = new Set();
+    this.#isRunForgotten = true;
   }
 }

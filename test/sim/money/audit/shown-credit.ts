@@ -71,6 +71,7 @@ export class ShownCreditCheck implements Check {
   readonly #sessions = new Map<string, Session>();
   /** When each of `journalledCommands` was first sent. A delayed request may still overtake the journal. */
   readonly #sentAt = new Map<string, number>();
+  readonly #closedAt = new Map<string, number>();
   readonly #grants: GrantChange[] = [];
   readonly #holds = new Map<string, ReservationAnswer["holds"]>();
   /** What a cut-off box has charged for each reservation. The cluster may book less, as for a finished order. */
@@ -126,7 +127,7 @@ export class ShownCreditCheck implements Check {
     this.#readings.push({ box, user, credit: screen.credit, from: session.from, at: this.#records.now() });
   }
 
-  /** A cut-off box reserves for a print alone, and alone frees what the cluster has reserved. */
+  /** A cut-off box reserves for a print alone, and alone frees what the cluster has reserved. What is owed is not reserved. */
   #noteRelease({ box, command, outcome, sentAt: from, isCutOff }: Answer): void {
     if (refusalOf(outcome)) return;
     if (command.name === "reserve")
@@ -139,14 +140,14 @@ export class ShownCreditCheck implements Check {
       });
     const isEnd = command.name === "settle" || command.name === "void";
     if (!isCutOff || !(isEnd || command.name === "reserve")) return;
-    for (const { account, amount } of this.#holds.get(
+    for (const { account, amount, owed = 0 } of this.#holds.get(
       isEnd ? command.reservation : (outcome as ReservationAnswer).id,
     ) ?? []) {
       const user = account.replace(/^user\./, "");
       this.#early.push({
         box,
         user,
-        amount: isEnd ? amount : -amount,
+        amount: isEnd ? amount - owed : owed - amount,
         from,
         until: Number.POSITIVE_INFINITY,
       });
@@ -155,6 +156,7 @@ export class ShownCreditCheck implements Check {
 
   #noteLateRows({ command, rows }: Booking): void {
     const until = this.#records.now();
+    if (command.name === "close-user") this.#closedAt.set(command.user, until);
     for (const row of rows) {
       if (row.kind !== "job" || !row.user) continue;
       const alone = this.#chargedAlone.get(row.reservation?.replace(/^also-\w+-/, "") ?? "");
@@ -179,15 +181,15 @@ export class ShownCreditCheck implements Check {
   }
 
   /**
-   * Free credit that is due is shown at once, but never booked if the plan changes before the booking, or if the
+   * Free credit that is due is shown at once, but never booked if the plan changes or the account closes first, or if the
    * person spends first what a new plan would take back. Returns the most that can be taken and given in this way;
    * both are 0 if the person's plan stays the same from one booking to the next.
    */
-  #boundPlanChange(user: UserId, bookedUntil: number, at: number): readonly [number, number] {
+  #boundPlanChange({ user, from, at }: Reading, bookedUntil: number): readonly [number, number] {
     const { profiles, plans, now } = this.#records;
     const own = this.#grants.filter((each) => each.user === user);
     const booked = own.filter((each) => each.at <= bookedUntil);
-    const since = booked.findLast((each) => each.isRegular)?.at ?? at;
+    const since = booked.findLast((each) => each.isRegular)?.at ?? from;
     const until = own.find((each) => each.isRegular && each.at > at)?.at ?? now();
     const listPlans = (end: number) => [
       ...new Set(
@@ -197,13 +199,16 @@ export class ShownCreditCheck implements Check {
           .flatMap(({ group = "" }) => plans.of(group).during(since, end)),
       ),
     ];
-    if (listPlans(until).length < 2) return [0, 0];
+    const closedAt = this.#closedAt.get(user) ?? 0;
+    const endsWithAccount = from <= closedAt && closedAt <= until;
+    if (listPlans(until).length < 2 && !endsWithAccount) return [0, 0];
     const amounts = listPlans(at).flatMap((plan) => plan?.amount ?? []);
     const most = Math.max(0, ...amounts);
     return [amounts.length < 2 ? 0 : Math.min(most, sum(booked.map(({ amount }) => amount))), most];
   }
 
-  #check({ box, user, credit, from, at }: Reading): void {
+  #check(reading: Reading): void {
+    const { box, user, credit, from, at } = reading;
     const { versions } = this.#credits.of(user);
     const had = versions.filter((version, i) => version.from <= at && (versions[i + 1]?.from ?? at) >= from);
     const early = this.#early.filter(
@@ -221,7 +226,7 @@ export class ShownCreditCheck implements Check {
       let credits = new Set(hidden.map((amount) => version.value - amount));
       for (const { amount, until } of early)
         if (version.from <= until) credits = new Set([...credits].flatMap((each) => [each, each + amount]));
-      const [mostTaken, mostGiven] = this.#boundPlanChange(user, version.from, at);
+      const [mostTaken, mostGiven] = this.#boundPlanChange(reading, version.from);
       return credits
         .values()
         .some((each) => Math.max(0, each - mostTaken) <= credit && credit <= Math.max(0, each + mostGiven));
