@@ -18,6 +18,11 @@ export async function probeAddress(
   address: string,
   language: Language,
 ): Promise<{ printers: FoundPrinter[]; sentence?: string } | Refusal> {
+  // A folder is not probed, because that would create it.
+  if (/^folder:/i.test(address)) {
+    const folder = { name: say(language, "admin.printer.model.folder"), uri: address };
+    return context.printers.refuses(address) ?? { printers: suggestNames(context, [folder]) };
+  }
   const answers = await context.discovery.at(address);
   if (answers === undefined) return badInput("address", "network-address");
   const printers = answers.flatMap(({ uri, printer }) =>
