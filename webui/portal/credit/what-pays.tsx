@@ -20,8 +20,8 @@ export function describeWhatPays(
 ): [string, string] | [] {
   const { payer, offered } = me;
   if (!charges) return me.own ? [say("portal.credit"), money(me.own)] : [];
-  if (payer?.purse === "establishment" || (me.isFree && !offered))
-    return [say("portal.payer.establishment"), say("portal.payer.free")];
+  if (payer?.purse === "establishment") return [say("payer.label"), payerLabel(language, payer)];
+  if (me.isFree && !offered) return [say("portal.payer.establishment"), say("portal.payer.free")];
   // Beside a budget, offered pages are given only once it is empty.
   if (payer && !offered)
     return [

@@ -113,7 +113,7 @@ function EndedPrint({ job }: { readonly job: LastPrintView }) {
   const [now, setNow] = useState(Date.now);
   useInterval(() => setNow(Date.now()), 30_000, { autoInvoke: true });
   const isWhole = job.state === "completed";
-  const isFree = charged === 0 && (offered !== undefined || job.purse === "establishment");
+  const paid = charged === 0 && offered !== undefined ? say("offer.price") : money(charged);
   return (
     <>
       <StatusBadge tone={isWhole ? "ready" : "needs"}>
@@ -121,7 +121,7 @@ function EndedPrint({ job }: { readonly job: LastPrintView }) {
       </StatusBadge>
       <Summary
         job={job}
-        price={isFree ? say("offer.price") : money(charged)}
+        price={job.purse === "establishment" ? undefined : paid}
         when={formatRecent(language, endedAt, Math.max(now, endedAt))}
       />
     </>
