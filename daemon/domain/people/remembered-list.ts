@@ -1,4 +1,4 @@
-// What was chosen at the import of a list of people. A later list with the same headings finds it again.
+// What was chosen at the import of a list. A later list with the same headings finds it again.
 
 export interface RememberedList {
   /**

@@ -23,7 +23,7 @@ import {
   describeRehearsedImport,
   maxShownRows,
 } from "./import-view.ts";
-import { requireColumns } from "./importer.ts";
+import { rememberList, requireColumns } from "./importer.ts";
 import { commonShare } from "./kept-groups.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import type { routes } from "./routes.ts";
@@ -90,7 +90,9 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     },
     handle: async (context, call) => {
       const result = await importAccounts(context, call);
-      return isRefusal(result) ? result : { id: result.id, ...result.counts };
+      if (isRefusal(result)) return result;
+      await rememberList(context.accounting, call.by, result.toRemember);
+      return { id: result.id, ...result.counts };
     },
   },
 
@@ -231,9 +233,15 @@ async function importAccounts(
     .within(context)
     .run(document, by, { ...query, fields: query.columns });
   if (isRefusal(result)) return result;
-  const { id, columns, size, unused, names: _names, ...counts } = result;
+  const { id, columns, size, toRemember, unused, names: _names, ...counts } = result;
   const refused = describeRefusedRows(language, "import.account", counts.refused, context);
-  return { id, columns, size, counts: { ...counts, refused, ...describeUnused(language, unused) } };
+  return {
+    id,
+    columns,
+    size,
+    toRemember,
+    counts: { ...counts, refused, ...describeUnused(language, unused) },
+  };
 }
 
 /** In a larger department, only this many people are compared. */

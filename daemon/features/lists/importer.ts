@@ -192,7 +192,8 @@ export class PeopleImporter {
     return this.#deps.records.during(id, record, async () => {
       const { done, refused, pins } = await this.#applySteps(steps, by, id);
       await forEachConcurrently(keySteps, async (step) => void (await this.#change(step, by)));
-      if (done.length + plan.unchanged > 0) await this.#remember(planned, by);
+      if (done.length + plan.unchanged > 0 && !this.#deps.isRehearsal)
+        await rememberList(this.#deps.accounting, by, planned.toRemember);
       const newcomers = done.flatMap(({ row, isNew }) => (isNew ? [row] : []));
       const present = new Set(done.map(({ user }) => user));
       const payable = credits.filter(({ row, credit }) => row.user ?? present.has(credit.user));
@@ -211,13 +212,6 @@ export class PeopleImporter {
         refused: [...plan.refused, ...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
       };
     });
-  }
-
-  /** If this is refused, the import stands, and the operator chooses again next time. */
-  async #remember({ toRemember: list }: PlannedImport, by: Actor): Promise<void> {
-    const { accounting, isRehearsal } = this.#deps;
-    if (list && !isRehearsal && accounting.query({ name: "every-box-updated" }))
-      await accounting.execute({ name: "remember-list", by, list });
   }
 
   /**
@@ -485,3 +479,13 @@ const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>
       key in keys ? [[key, user[key] ?? (listFields.has(key) ? [] : key === "endsAt" ? 0 : undefined)]] : [],
     ),
   );
+
+/** If this is refused, the import stands, and the operator chooses again next time. */
+export async function rememberList(
+  accounting: Pick<Accounting, "query" | "execute">,
+  by: Actor,
+  list: PlannedImport["toRemember"],
+): Promise<void> {
+  if (list && accounting.query({ name: "every-box-updated" }))
+    await accounting.execute({ name: "remember-list", by, list });
+}

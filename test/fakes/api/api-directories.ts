@@ -72,6 +72,7 @@ export function createDirectoryServices({
       ...ledger,
     }),
     accountImporter: new AccountImporter({
+      secrets: imports.secrets,
       accounting,
       clock,
       random: systemRandom,

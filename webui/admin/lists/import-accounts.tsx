@@ -1,5 +1,5 @@
 // Imports a list of activities, or another product's shared accounts, with a preview and an undo.
-import { Anchor, Group, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Group, Stack, Text } from "@mantine/core";
 import { IconQuestionMark } from "@tabler/icons-react";
 import { useState } from "react";
 import type { AccountFieldName, AccountsPreview } from "#features/lists/routes/imports.ts";
@@ -15,6 +15,7 @@ import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { CreditSums } from "./credit-sums.tsx";
+import { SameColumns } from "./list-reading.tsx";
 
 const fields = [
   "code",
@@ -50,6 +51,7 @@ const toQuery = (kind: ImportProps["kind"], { span, fields: mapping, closeMissin
   kind,
   span,
   closeMissing,
+  recall: true,
   columns: mapping?.join(","),
 });
 
@@ -68,9 +70,7 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
     },
     { refetch: false },
   );
-  const [showsColumns, setShowsColumns] = useState(false);
   const has = (field: AccountFieldName) => data?.columns.some((column) => column.field === field);
-  const isPlain = isActivityList(data);
   return (
     <Stack>
       {!choices && (
@@ -85,28 +85,9 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
             <Text size="sm" fw={550} className="wraps">
               {choices.list instanceof File && choices.list.name}
             </Text>
-            <Group gap="md">
-              {isPlain && !showsColumns && (
-                <TextButton onClick={() => setShowsColumns(true)}>
-                  {say("import.activities.columns")}
-                </TextButton>
-              )}
-              <TextButton onClick={() => setChoices(undefined)}>{say("import.activities.other")}</TextButton>
-            </Group>
+            <TextButton onClick={() => setChoices(undefined)}>{say("import.activities.other")}</TextButton>
           </Group>
-          {(showsColumns || !isPlain) && (
-            <ListColumns
-              columns={data.columns}
-              fields={fields.filter(
-                (field) => kind === "activity" || (field !== "code" && field !== "client"),
-              )}
-              labelOf={(field) => say(`import.account.${field}`)}
-              choose={(mapping) => {
-                setShowsColumns(true);
-                mutate({ ...choices, fields: mapping });
-              }}
-            />
-          )}
+          <AccountColumns preview={data} asked={choices} ask={mutate} kind={kind} />
           {has("credit") && (
             <SelectField
               label={say("import.accounts.span")}
@@ -127,7 +108,7 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
 }
 
 /** A list of activities has codes, and neither money nor members. */
-const isActivityList = ({ columns }: Pick<AccountsPreview, "columns"> = { columns: [] }): boolean =>
+const isActivityList = ({ columns }: Pick<AccountsPreview, "columns">): boolean =>
   columns.some(({ field }) => field === "code") &&
   !columns.some(({ field }) => field === "credit" || field === "users" || field === "groups");
 
@@ -139,6 +120,37 @@ interface SummaryProps extends ImportProps {
   readonly preview: AccountsPreview;
   readonly asked: ListChoices;
   readonly ask: (choices: ListChoices) => void;
+}
+
+/** The columns stay folded if the list is read like an earlier one, or is a plain list of activities. */
+function AccountColumns({ preview, asked, ask, kind }: Omit<SummaryProps, "close">) {
+  const { say } = useWords();
+  const [isOpen, setOpen] = useState(false);
+  const show = () => setOpen(true);
+  const { columns, recalled } = preview;
+  const unknown = recalled?.unknown ?? [];
+  if (!isOpen && !asked.fields && unknown.length === 0) {
+    if (recalled) return <SameColumns at={recalled.at} show={show} />;
+    if (isActivityList(preview))
+      return (
+        <Group justify="flex-end">
+          <TextButton onClick={show}>{say("import.columns.change")}</TextButton>
+        </Group>
+      );
+  }
+  return (
+    <>
+      {unknown.length > 0 && (
+        <Alert color="yellow">{say("import.recalled.unknown", { columns: unknown.join(", ") })}</Alert>
+      )}
+      <ListColumns
+        columns={columns}
+        fields={fields.filter((field) => kind === "activity" || (field !== "code" && field !== "client"))}
+        labelOf={(field) => say(`import.account.${field}`)}
+        choose={(mapping) => ask({ ...asked, fields: mapping })}
+      />
+    </>
+  );
 }
 
 /** Names the activities that the list lacks, and offers to close them. */

@@ -86,8 +86,7 @@ export function ModelListLink() {
 }
 
 export function ListReading(props: ReadingProps) {
-  const { say, language } = useWords();
-  const zone = useZone();
+  const { say } = useWords();
   const { layout, needsColumns, columns, unused, recalled } = props.preview;
   const isAsBefore = recalled?.unknown.length === 0;
   const hasUnknown = columns.some(({ field }) => !field);
@@ -101,15 +100,7 @@ export function ListReading(props: ReadingProps) {
   if (recalled && !showsAll)
     return (
       <>
-        <Group justify="space-between">
-          <Group gap="xs">
-            <IconCircleCheck size={18} color="var(--mantine-color-teal-filled)" aria-hidden />
-            <Text>{say("import.recalled", { day: formatDay(language, recalled.at, zone) })}</Text>
-          </Group>
-          <Anchor component="button" type="button" fw={500} onClick={() => setOpen(true)}>
-            {say("import.columns.change")}
-          </Anchor>
-        </Group>
+        <SameColumns at={recalled.at} show={() => setOpen(true)} />
         <UnusedInput unused={unused} />
         <ListOptions {...props} showsAll={false} />
       </>
@@ -262,5 +253,22 @@ function ListOptions({ preview, query, change, showsAll }: ReadingProps & { read
         />
       )}
     </SimpleGrid>
+  );
+}
+
+/** Stands for the columns of a list that is read like an earlier one. */
+export function SameColumns({ at, show }: { readonly at: number; readonly show: () => void }) {
+  const { say, language } = useWords();
+  const zone = useZone();
+  return (
+    <Group justify="space-between">
+      <Group gap="xs">
+        <IconCircleCheck size={18} color="var(--mantine-color-teal-filled)" aria-hidden />
+        <Text>{say("import.recalled", { day: formatDay(language, at, zone) })}</Text>
+      </Group>
+      <Anchor component="button" type="button" fw={500} onClick={show}>
+        {say("import.columns.change")}
+      </Anchor>
+    </Group>
   );
 }

@@ -14,6 +14,7 @@ import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
 import type { Importing } from "#http/previews.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
@@ -23,6 +24,7 @@ import { forEachConcurrently } from "../concurrency.ts";
 import { type CreditSums, completeSums } from "../credit/credit-sums.ts";
 import type { ImportRecords } from "../undo-records.ts";
 import { type AccountStep, planAccounts } from "./account-plan.ts";
+import { type RecalledColumns, recallColumns } from "./recalled-columns.ts";
 import {
   type AccountField,
   type AccountList,
@@ -34,6 +36,7 @@ import {
 export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly records: ImportRecords;
+  readonly secrets: Pick<Secrets, "mac">;
   /** The time zone in which budget periods start at midnight. */
   readonly zone: string;
   /** The language of the reason in the ledger. */
@@ -47,11 +50,13 @@ export interface AccountChoices {
   readonly span?: Span | undefined;
   /** Closes the activities whose codes the list lacks. */
   readonly closeMissing?: boolean | undefined;
+  /** Reads the list as the last one with these headings was read, and remembers how this one is. */
+  readonly recall?: boolean | undefined;
   /** Set for a file that is read at each change. It needs codes, gives no money and no members, and has no undo. */
   readonly isSource?: true;
 }
 
-interface AccountResult {
+interface AccountResult extends Omit<RecalledColumns, "fields"> {
   /** `added` counts new departments or activities; `changed` counts existing ones that change or get a budget. */
   readonly added: number;
   readonly changed: number;
@@ -135,6 +140,7 @@ export class AccountImporter {
       id,
       columns: parsed.list.table.columns,
       unused: parsed.unused,
+      ...parsed.memory,
       names: { added: nameAll(true), changed: nameAll(false) },
       added,
       changed: done.length - added,
@@ -178,7 +184,11 @@ export class AccountImporter {
       ...(takesCodes ? [] : (["code", "client"] as const)),
       ...(isSource ? (["credit", "limited", "users", "groups"] as const) : []),
     ];
-    const list = await finishInTurns(parseAccountList(sheet.rows, currency, fields, unread, isSource));
+    const parse = (chosen: AccountChoices["fields"]) =>
+      finishInTurns(parseAccountList(sheet.rows, currency, chosen, unread, isSource));
+    const asItCame = await parse(fields);
+    const { fields: earlier, ...memory } = this.#recall(asItCame, choices);
+    const list = earlier ? await parse(earlier) : asItCame;
     if (isSource && !list.codes) return badInput("file", "list-no-code");
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))
@@ -197,7 +207,15 @@ export class AccountImporter {
         ? await this.#listOpenUsers()
         : [],
     });
-    return { list, unused: findUnused(sheet, [list.table]), plan: await finishInTurns(planning) };
+    return { list, memory, unused: findUnused(sheet, [list.table]), plan: await finishInTurns(planning) };
+  }
+
+  #recall({ table }: AccountList, { recall, kind, fields }: AccountChoices): RecalledColumns {
+    if (!recall) return {};
+    const { accounting, secrets } = this.#deps;
+    // The kind keeps these lists apart from a list of people that has the same headings.
+    const mac = (text: string): string => secrets.mac(`${kind} ${text}`);
+    return recallColumns(table, accounting.query({ name: "remembered-lists" }), mac, fields !== undefined);
   }
 
   async #listOpenUsers(): Promise<readonly User[]> {

@@ -30,9 +30,15 @@ export function toHeadingKeys(heads: readonly string[], mac: Mac): string[] {
   });
 }
 
-const isAlike = ({ columns }: RememberedList, keys: readonly string[]): boolean =>
+export const isAlike = ({ columns }: RememberedList, keys: readonly string[]): boolean =>
   keys.filter((key) => Object.hasOwn(columns, key)).length >=
   minSharedPart * Math.max(keys.length, Object.keys(columns).length);
+
+export const listNewHeadings = (
+  { columns }: RememberedList,
+  heads: readonly string[],
+  keys: readonly string[],
+): string[] => heads.flatMap((head, i) => ((keys[i] ?? "") in columns ? [] : nameColumn(head, i)));
 
 /** Without `recall` the list is read as it came, and only an earlier one with the very same headings is found. */
 export function recallList(
@@ -53,9 +59,7 @@ export function recallList(
       if (!earlier) continue;
       if (!choices.recall) return { list, earlier, unknown: [] };
       const found = headerRow === list.headerRow ? list : parseUserList(rows, { ...choices, headerRow });
-      const unknown = cells.flatMap((head, i) =>
-        (keys[i] ?? "") in earlier.columns ? [] : nameColumn(head, i),
-      );
+      const unknown = listNewHeadings(earlier, cells, keys);
       if (choices.fields || !earlier.isChosen) return { list: found, earlier, unknown };
       const fields = keys.map((key, i) => {
         const [recognised, chosen] = [found.columns[i]?.field, earlier.columns[key]];

@@ -120,6 +120,9 @@ const accountsQuery = z.strictObject({
     .exactOptional()
     .describe("The period after which each budget is refilled to its imported balance."),
   closeMissing: queryBoolean.exactOptional().describe("Closes the activities whose codes the list lacks."),
+  recall: queryBoolean
+    .exactOptional()
+    .describe("Reads the list as the last one with these headings was read."),
 });
 
 const accountCounts = {
@@ -135,6 +138,7 @@ const accountCounts = {
   refused: z.array(refusedRow).describe("Refused rows, including rows that were only partly imported."),
   ...unusedFields,
   credit: creditSums,
+  recalled: readingAnswer.recalled,
 };
 
 export const accountsPreview = z

@@ -113,7 +113,6 @@ export const imports = {
   "import.activities.missing.close": "Close them",
   "import.activities.missing.closed": "What is not in the list closes",
   "import.activities.missing.keep": "Keep them open",
-  "import.activities.columns": "See the columns",
   "import.activities.other": "Change the file",
   "import.activities.done": "{added} added, {changed} changed.",
   "cli.import.missing": {

@@ -117,7 +117,6 @@ export const imports: Translation<typeof english> = {
   "import.activities.missing.close": "Les fermer",
   "import.activities.missing.closed": "Ce qui manque dans la liste se ferme",
   "import.activities.missing.keep": "Les garder ouvertes",
-  "import.activities.columns": "Voir les colonnes",
   "import.activities.other": "Changer de fichier",
   "import.activities.done": "{added} en plus, {changed} à jour.",
   "cli.import.missing": {

@@ -1,4 +1,4 @@
-// Decides the command that remembers how a list of people was imported.
+// Decides the command that remembers how a list was imported.
 import { hasSameHeadings, maxRememberedLength, type RememberedList } from "#domain/people/remembered-list.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";

@@ -75,6 +75,7 @@ async function setUp(t: TestContext) {
   return {
     accounting,
     accounts: new AccountImporter({
+      secrets,
       accounting,
       clock,
       random,
