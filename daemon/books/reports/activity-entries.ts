@@ -67,6 +67,10 @@ function toEntry(books: BooksFile, sums: Record<string, unknown>): ActivityEntry
   // Only its charge tells of a print that was reported after its job had ended.
   const lines = first.kind === "charge" ? first.lines : (job?.lines ?? findPriceLines(books, job));
   const written = (job ?? first).activity;
+  const vat = defined({ vatRate: job?.vatRate ?? (first.kind === "job" ? undefined : first.vat?.permille) });
+  const items = isRefund
+    ? [{ kind: "refund" as const, ...total }]
+    : itemizeJob(total, { ...job, ...defined({ lines }) });
   return {
     activity,
     isRefund,
@@ -80,7 +84,7 @@ function toEntry(books: BooksFile, sums: Record<string, unknown>): ActivityEntry
       user: (sums["user"] ?? undefined) as UserId | undefined,
       movedFrom: written === activity ? undefined : written,
     }),
-    items: isRefund ? [{ kind: "refund", ...total }] : itemizeJob(total, { ...job, ...defined({ lines }) }),
+    items: items.map((item) => ({ ...item, ...vat })),
   };
 }
 

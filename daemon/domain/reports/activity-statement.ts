@@ -19,6 +19,8 @@ export interface StatementItem {
   /** The price of one page. Absent if the job has several papers and only their total is known. */
   readonly price?: number;
   readonly amount: number;
+  /** The VAT in the prices when the job ended, in permille. Absent if the ledger does not say. */
+  readonly vatRate?: number;
 }
 
 export interface ActivityEntry {

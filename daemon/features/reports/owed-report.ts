@@ -82,7 +82,10 @@ async function readOwed({ accounting, books }: Core, query: OwedQuery) {
 }
 
 /** An invoice is in whole coins, and its VAT is rounded once for each rate. */
-function splitVat(parts: readonly OwedPart[], currency: string): [net: number, vat: number, gross: number] {
+export function splitVat(
+  parts: readonly Omit<OwedPart, "user">[],
+  currency: string,
+): [net: number, vat: number, gross: number] {
   const rates = [...Map.groupBy(parts, ({ permille }) => permille)].map(([permille, ofRate]) => {
     const amount = roundToCoin(totalAmount(ofRate), currency);
     const included = vatIn(money(Math.abs(amount)), permille).amount;

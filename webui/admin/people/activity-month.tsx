@@ -149,7 +149,7 @@ function MoveButton({ name, entry: { job: id, isRefund, document, items } }: Ent
 const hasAmount = ({ price, amount }: ActivityStatementView["lines"][number]): boolean =>
   price !== undefined || amount !== 0;
 
-function StatementCard({ name, statement: { month, lines, total, jobs } }: Props) {
+function StatementCard({ name, statement: { month, lines, total, jobs, vatNotes } }: Props) {
   const { say, count, money, language } = useWords();
   const { linkTo, error, pendingUrl } = useFileLinks();
   const title = say("billing.statement.of", { month: formatMonth(language, month) });
@@ -167,8 +167,8 @@ function StatementCard({ name, statement: { month, lines, total, jobs } }: Props
           </tr>
         </thead>
         <tbody>
-          {lines.map((line) => (
-            <tr key={`${line.label} ${line.price}`}>
+          {[...lines.entries()].map(([position, line]) => (
+            <tr key={position}>
               <td>{line.label}</td>
               <td data-figure>{line.pages === 0 ? "" : count(line.pages)}</td>
               <td data-figure className={classes.price}>
@@ -188,6 +188,9 @@ function StatementCard({ name, statement: { month, lines, total, jobs } }: Props
           </tr>
         </tfoot>
       </Table>
+      {vatNotes.map((note) => (
+        <Hint key={note}>{note}</Hint>
+      ))}
       <DownloadLink
         variant="filled"
         loading={pendingUrl !== undefined}

@@ -44,6 +44,7 @@ const statementView = z
       .object({ n: z.int(), ...sums })
       .exactOptional()
       .describe("Sums up the entries that are left out."),
+    vatNotes: z.array(z.string()),
     notes: z.array(z.string()),
   })
   .meta({ id: "ActivityStatement" });

@@ -10,7 +10,7 @@ import type { FileAnswer } from "#http/handler.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { toFileName } from "#words/file-name.ts";
-import { formatDay } from "#words/format.ts";
+import { formatDay, formatPercent } from "#words/format.ts";
 import { type Key, type Language, say } from "#words/index.ts";
 import { nameSize } from "#words/printing/papers.ts";
 import { explainDeletedTitles } from "../deleted-titles.ts";
@@ -25,6 +25,7 @@ import {
   describeEntry,
   explainEntries,
   explainMissingJobs,
+  explainVat,
   findActivity,
   labelItem,
   planReading,
@@ -45,6 +46,7 @@ const columns = {
   pages: { head: "report.column.pages", kind: "count", width: 8 },
   price: { head: "billing.column.price", kind: "money", isExact: true, width: 10 },
   amount: { head: "report.column.amount", kind: "money", isExact: true, width: 12 },
+  vat: { head: "billing.column.vat", kind: "text", width: 14 },
 } as const satisfies Record<string, ReportTableColumn & { head: Key }>;
 
 const listColumns = (language: Language, ...names: readonly (keyof typeof columns)[]): ReportTableColumn[] =>
@@ -83,6 +85,7 @@ export async function exportActivityStatements(
       "pages",
       "price",
       "amount",
+      "vat",
     ),
     notes: [...notes, ...(hasJobRows ? explainDeletedTitles(context, language, reading.from) : [])],
   };
@@ -107,6 +110,7 @@ const toSheetRow = (
     item.paper ? nameSize(language, item.paper) : labelItem(language, item),
     item.paper ? say(language, item.paper.color ? "report.short.color" : "report.short.mono") : "",
     ...listFigures(item),
+    item.vatRate === undefined ? "" : `${formatPercent(language, item.vatRate)}%`,
   ],
 });
 
@@ -174,7 +178,7 @@ function layOutStatement(
     columns: listColumns(language, "paper", "pages", "price", "amount"),
     rows: lines.map((line) => ({ name: labelItem(language, line), values: listFigures(line) })),
     total: { name, values: [pages, null, amount] },
-    notes,
+    notes: [...explainVat(core, language, lines), ...notes],
   };
   const list = () => ({
     heading: say(language, "billing.jobs", { n: jobs }),

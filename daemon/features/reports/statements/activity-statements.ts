@@ -3,6 +3,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import { lastDayOfMonth } from "#domain/money/closed-month.ts";
+import { money } from "#domain/money/money.ts";
 import { type ActivityDescription, describeActivity } from "#domain/people/activity.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
@@ -15,10 +16,11 @@ import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/searc
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt } from "#runtime/days.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
-import { formatMonth } from "#words/format.ts";
+import { formatMoney, formatMonth, formatPercent } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { namePaper, toShownSize } from "#words/printing/papers.ts";
 import { explainDeletedTitles } from "../deleted-titles.ts";
+import { splitVat } from "../owed-report.ts";
 import type { ReportSources } from "../report-sources.ts";
 import type {
   ActivityEntryView,
@@ -109,7 +111,7 @@ export async function sumStatements(
     const { lines = new Map<string, StatementItem>(), count = 0, jobs = 0 } = sums.get(entry.activity) ?? {};
     sums.set(entry.activity, { lines, count: count + 1, jobs: jobs + Number(!entry.isRefund) });
     for (const item of entry.items) {
-      const key = `${labelItem(reading.language, item)} ${item.price}`;
+      const key = `${labelItem(reading.language, item)} ${item.price} ${item.vatRate}`;
       const before = lines.get(key);
       lines.set(key, before ? { ...item, ...sumItems([before, item]) } : item);
     }
@@ -156,6 +158,26 @@ export const explainMissingJobs = async (
   ...(context.scope ? [say(language, "billing.note.limited")] : []),
   ...(await describeMissingBoxes(context, to, language)),
 ];
+
+/** Says how much VAT the prices of these lines held, in one sentence for each rate. */
+export function explainVat(
+  { currency }: Core,
+  language: Language,
+  lines: readonly StatementItem[],
+): string[] {
+  const show = (amount: number): string => formatMoney(language, money(amount), currency);
+  return [...Map.groupBy(lines, ({ vatRate }) => vatRate)].flatMap(([permille, ofRate]) => {
+    const { amount } = sumItems(ofRate);
+    if (amount === 0) return [];
+    if (!permille)
+      return say(language, permille === 0 ? "billing.vat.none" : "billing.vat.unknown", {
+        amount: show(amount),
+      });
+    const [net, vat, gross] = splitVat([{ permille, amount }], currency);
+    const percent = formatPercent(language, permille);
+    return say(language, "billing.vat", { percent, net: show(net), vat: show(vat), gross: show(gross) });
+  });
+}
 
 /** Says why titles are gone among these entries. */
 export const explainEntries = (
@@ -207,6 +229,7 @@ export async function showActivityStatement(
       items: entry.items.map(toItemView),
     })),
     ...(earlier.n > 0 ? { earlier } : {}),
+    vatNotes: explainVat(context, language, lines),
     notes: [...(await explainMissingJobs(context, reading)), ...explainEntries(context, language, entries)],
   };
 }

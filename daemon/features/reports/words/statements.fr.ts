@@ -72,6 +72,10 @@ export const statements = {
   "billing.by-paper": "Par papier et couleur",
   "billing.of-client": "Client : {client}",
   "billing.jobs": { one: "{n} impression", other: "{n} impressions" },
+  "billing.column.vat": "TVA comprise",
+  "billing.vat": "Les prix comprennent la TVA à {percent} % : {net} HT, {vat} de TVA, {gross} TTC.",
+  "billing.vat.none": "Aucune TVA n'est comptée dans {amount} : le tarif n'avait pas de taux de TVA.",
+  "billing.vat.unknown": "Le taux de TVA compris dans {amount} n'a pas été enregistré.",
   "billing.note.limited": "Seules les impressions de certains sites ou départements sont comptées ici.",
   "billing.note.unfinished": "Relevé provisoire, établi le {day}. Le mois n'est pas terminé.",
   "billing.note.too-many-jobs":

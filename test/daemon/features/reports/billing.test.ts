@@ -52,12 +52,15 @@ test("two prices make two lines of a statement and refunds one, and its files na
     { document: "Sections", person: "Ann Martin", movedFrom: "gym" },
   ]);
   assert.deepEqual(await readCsv(it.socket, "of=statements"), [
-    "2417,Mill Lane,'=Habitat,A4,Black,4,0.05,0.20",
-    "2417,Mill Lane,'=Habitat,A4,Black,2,0.07,0.14",
-    "2417,Mill Lane,'=Habitat,Refunds,,,,-0.02",
+    "2417,Mill Lane,'=Habitat,A4,Black,4,0.05,0.20,0%",
+    "2417,Mill Lane,'=Habitat,A4,Black,2,0.07,0.14,0%",
+    "2417,Mill Lane,'=Habitat,Refunds,,,,-0.02,0%",
   ]);
   const rows = await readCsv(it.socket, "of=jobs&activity=mill");
-  assert.match(rows[0] ?? "", /^2417,Mill Lane,'=Habitat,[\d-]{10},Ann Martin,Plans,A4,Black,2,0.05,0.10$/);
+  assert.match(
+    rows[0] ?? "",
+    /^2417,Mill Lane,'=Habitat,[\d-]{10},Ann Martin,Plans,A4,Black,2,0.05,0.10,0%$/,
+  );
   assert.deepEqual([rows.length, rows.filter((row) => row.includes("gym"))], [5, []]);
   assert.match((await ask(it.socket, "GET /activity-statements/file?as=pdf")).text, /^%PDF/);
 
@@ -69,6 +72,46 @@ test("two prices make two lines of a statement and refunds one, and its files na
     );
   }
   assert.equal((await ask(it.socket, "GET /activities/mill/statement?month=9999-12")).status, 400);
+});
+
+test("a statement gives the VAT that the prices had at each job, also where the establishment pays", async () => {
+  await using it = await startFirm();
+  await must(it.socket, "PUT /payers/user/ann", { pays: "establishment" });
+  for (const vat of [0, 200]) {
+    await must(it.socket, "PUT /prices/default", { mono: 6_000, color: 6_000, vat });
+    await printPages(it, "ann", `Plans ${vat}`, "mill");
+  }
+  assert.deepEqual((await must(it.socket, "GET /activities/mill/statement")).vatNotes, [
+    "No VAT is counted in €1.20: the prices had no VAT rate.",
+    "Prices include VAT at 20%: €1.00 without VAT, €0.20 of VAT, €1.20 with VAT.",
+  ]);
+  const rows = await readCsv(it.socket, "of=statements");
+  assert.deepEqual(
+    rows.map((row) => row.split(",").at(-1)),
+    ["0%", "20%"],
+  );
+});
+
+test("the next list of projects is read with the columns chosen for the last, and a new heading is named", async () => {
+  await using it = await startFurnishedApi();
+  const first = "Dossier,Name,Billed to,Status\n2401,Mill,Habitat,Open";
+  const chosen = "recall=true&columns=code,name,client,enabled";
+  const preview = (query: string, list: string) =>
+    must(it.socket, `POST /imports/accounts/preview?${query}`, list);
+  await preview(chosen, first);
+  assert.equal((await preview("recall=true", first)).recalled, undefined);
+  await must(it.socket, `POST /imports/accounts?${chosen}`, first);
+
+  const next = "Name,Dossier,Billed to,Status\nMill Lane,2401,Habitat,Open";
+  const imported = await must(it.socket, "POST /imports/accounts?recall=true", next);
+  assert.deepEqual([imported.added, imported.changed, imported.recalled.unknown], [0, 1, []]);
+  const wider = await preview(
+    "recall=true",
+    "Name,Dossier,Billed to,Status,Town\nMill Lane,2401,Port,Open,Ely",
+  );
+  assert.deepEqual([wider.added, wider.changed, wider.recalled.unknown], [0, 1, ["Town"]]);
+  for (const query of ["kind=activity", "kind=department&recall=true"])
+    assert.equal((await preview(query, next)).recalled, undefined);
 });
 
 test("a file of statements or jobs holds only the activities that its search finds", async () => {
