@@ -231,6 +231,7 @@ export const firstRun = {
     "Behind a Wi-Fi router, for example. Nobody can claim a document from there.",
   "first-run.networks.shared.name": "Wi-Fi",
   "first-run.networks.none": "On no network.",
+  "first-run.portal": "Print in the portal",
   "first-run.finish": "Open the console",
   "first-run.prices.only": "Your prices",
   "first-run.step.patrons": "Library cards",

@@ -246,6 +246,7 @@ export const firstRun: Translation<typeof english> = {
     "Derrière un routeur Wi-Fi, par exemple. Personne ne peut y réclamer un document.",
   "first-run.networks.shared.name": "Wi-Fi",
   "first-run.networks.none": "Sur aucun réseau.",
+  "first-run.portal": "Imprimer depuis le portail",
   "first-run.finish": "Ouvrir la console",
   "first-run.prices.only": "Vos prix",
   "first-run.step.patrons": "Cartes",

@@ -26,6 +26,7 @@ export const admin = {
   "admin.nowhere.home": "Back to Home",
   "admin.not-yours": "{name}, this page is for administrators only.",
   "admin.not-yours.hint": "An administrator can give you access on your page.",
+  "admin.portal": "My portal",
   "admin.not-yours.portal": "Go to my documents",
   "admin.not-yours.other": "Sign in as somebody else",
 

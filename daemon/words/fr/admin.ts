@@ -28,6 +28,7 @@ export const admin: Translation<typeof english> = {
   "admin.nowhere.home": "Retour à l'accueil",
   "admin.not-yours": "{name}, cette page est réservée aux administrateurs.",
   "admin.not-yours.hint": "Un administrateur peut vous donner ce droit, sur votre fiche.",
+  "admin.portal": "Mon portail",
   "admin.not-yours.portal": "Aller à mes impressions",
   "admin.not-yours.other": "Se connecter sous un autre nom",
 

@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
-import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
@@ -111,6 +110,7 @@ async function bringNextList(window: Window): Promise<void> {
     /296 activités/,
   ])
     await panel.getByText(line).waitFor();
+  await page.getByText("Mêmes colonnes que le").waitFor();
   await show(window, "next-list");
   await press(page, "Les fermer");
   await press(page, "Importer 5 changements");
@@ -124,9 +124,9 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   timeout: 4 * browserTestMs,
 }, async (t) => {
   const data = await newDirectory();
-  const [box, printer] = [await startBoxProcess({ data }), await startFakePrinter({ pageMs: 0 })];
+  const box = await startBoxProcess({ data });
   t.after(async () => {
-    await Promise.all([box.kill(), printer.close()]);
+    await box.kill();
     await removeDirectory(data);
   });
   const browser = await openBrowser(t);
@@ -134,7 +134,7 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   const watched = await Promise.all(
     [admin, camille].map(({ page }) => watchAdministrator(page, "Connexion perdue")),
   );
-  await setUpFirm(admin, box, printer.uri);
+  await setUpFirm(admin, box, `folder:${data}/paper`);
   // The password of her slip, which she would replace in three more acts.
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "camille" },
@@ -147,6 +147,15 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   assert.ok(acts <= maxActs, `${acts} acts`);
 
   const { page } = admin;
+  await show(admin, "ready");
+  await press(page, "Imprimer depuis le portail");
+  await page.getByRole("link", { name: /^Payé par L.établissement/ }).waitFor();
+  await show(admin, "portal");
+  assert.equal((await box.client.call("GET /api/v1/first-run", {})).open, false);
+  await page.goto(`${box.ready.http}/admin/activities/2421`);
+  await page.getByText(/^Aucune TVA/).waitFor();
+  assert.equal(await page.getByRole("link", { name: "Mon portail" }).getAttribute("href"), "/");
+  await show(admin, "statement");
   await page.goto(`${box.ready.http}/admin/activities`);
   await bringNextList(admin);
   await press(page, "tout le personnel");

@@ -43,6 +43,11 @@ export function ReadyStep({ run, next, back }: StepProps) {
     meta: { isCostly: () => true },
     gcTime: 0,
   });
+  const openPortal = useApiAction(
+    "PUT /api/v1/first-run",
+    { body: { step: "done" } },
+    { onSuccess: () => location.assign("/"), refetch: false },
+  );
   const readiness = counted?.readiness;
   if (!status || !queues || !printers || !school || !readiness) return <Pending error={error} height={320} />;
   const able = countPeople(readiness.lines.filter(({ obstacle }) => !obstacle));
@@ -54,8 +59,14 @@ export function ReadyStep({ run, next, back }: StepProps) {
       title={able > 0 ? say("first-run.ready.able", { n: able }) : say("first-run.ready")}
       back={back}
       note={waiting.length > 0 && say("first-run.ready.waiting.hint")}
-      actions={<Button onClick={next}>{say("first-run.finish")}</Button>}
+      actions={
+        <>
+          <ActionButton action={openPortal}>{say("first-run.portal")}</ActionButton>
+          <Button onClick={next}>{say("first-run.finish")}</Button>
+        </>
+      }
     >
+      <ProblemNotice error={openPortal.error} />
       <div className={classes.columns}>
         <Stack gap="xl">
           <Readiness readiness={readiness} school={school} />

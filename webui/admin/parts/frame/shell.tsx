@@ -1,7 +1,7 @@
 // The layout of the console and of the setup wizard: a side bar, and one panel that holds the page.
 import { ActionIcon, Anchor, Burger, Tooltip } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import { IconLogout } from "@tabler/icons-react";
+import { IconArrowUpRight, IconLogout } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { HelpAddress } from "#help/chapters.ts";
@@ -72,6 +72,11 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
   const signOut = useSignOut();
   return (
     <div className={classes.foot}>
+      {/* The portal is a separate app, which the router does not know. */}
+      <Anchor href="/" size="sm" className={classes.portal}>
+        {say("admin.portal")}
+        <IconArrowUpRight size={14} aria-hidden />
+      </Anchor>
       <div className={classes.me}>
         <OwnAccountButton />
         <Tooltip label={say("portal.leave")}>
