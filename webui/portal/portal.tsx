@@ -1,6 +1,6 @@
 // Layout of the portal, designed for phones. The header shows who pays and the notifications; four tabs are
 // at the bottom.
-import { Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
+import { Anchor, Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -67,6 +67,7 @@ export function Portal() {
 function PortalLayout() {
   const { say } = useWords();
   const { data: me } = useQuery(meQuery);
+  const { permissions } = useSession();
   const [showsMessages, setShowsMessages] = useState(false);
   return (
     <Box className={classes.page}>
@@ -106,6 +107,11 @@ function PortalLayout() {
             </Switch>
           </ToastProvider>
         </MantineThemeProvider>
+        {permissions.includes("console.open") && (
+          <Anchor href="/admin" className={classes.console}>
+            {say("portal.console")}
+          </Anchor>
+        )}
       </main>
       <nav className={classes.tabs} aria-label={say("portal.tabs")}>
         {tabs.map((tab) => (
@@ -134,7 +140,7 @@ function PortalHeader({ me, isReading, read }: PortalHeaderProps) {
       {figure && (
         <UnstyledButton component={Link} href="/my/account" className={classes.credit}>
           <span>{payer}</span>
-          <b className="figures">{figure}</b>
+          <b className={me?.payer?.purse === "establishment" ? classes.payer : "figures"}>{figure}</b>
         </UnstyledButton>
       )}
       <Bell isOpen={isReading} toggle={read} />

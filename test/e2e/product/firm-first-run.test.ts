@@ -79,13 +79,15 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   await see(page, /peuvent imprimer/);
 }
 
-async function printOnProject(window: Window, box: BoxProcess): Promise<void> {
-  const { page } = window;
+async function signInCamille({ page }: Window, box: BoxProcess): Promise<void> {
   await page.goto(box.ready.http);
   await page.getByLabel("Identifiant").fill("camille");
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
   await press(page, "Se connecter");
   await page.getByRole("navigation").waitFor();
+}
+
+async function printOnProject({ page }: Window): Promise<void> {
   const buffer = Buffer.from(buildCalibrationPdf("Plans"));
   await page
     .locator("input[type=file]")
@@ -115,7 +117,7 @@ async function bringNextList(window: Window): Promise<void> {
   await press(page, "Les fermer");
   await press(page, "Importer 5 changements");
   await page.getByRole("link", { name: "Médiathèque" }).waitFor();
-  await waitForAmount(page.getByRole("row", { name: /^Total 3 (?!0,00)/ }));
+  await waitForAmount(page.getByRole("row", { name: /^Total 6 (?!0,00)/ }));
   await show(window, "activities");
 }
 
@@ -140,7 +142,8 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
     params: { login: "camille" },
     body: { password },
   });
-  await printOnProject(camille, box);
+  await signInCamille(camille, box);
+  await printOnProject(camille);
   assert.partialDeepStrictEqual(await waitForEndedJobs(box), [{ activity: "2421", purse: "establishment" }]);
   const acts = 3 + watched.reduce((sum, each) => sum + each.acts.length, 0);
   t.diagnostic(`${acts} acts`);
@@ -151,7 +154,13 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   await press(page, "Imprimer depuis le portail");
   await page.getByRole("link", { name: /^Payé par L.établissement/ }).waitFor();
   await show(admin, "portal");
+  await printOnProject(admin);
+  await waitForEndedJobs(box, 2);
+  t.diagnostic(`${watched[0]?.acts.length} acts if the administrator prints`);
   assert.equal((await box.client.call("GET /api/v1/first-run", {})).open, false);
+  assert.equal(await camille.page.getByRole("link", { name: "Ouvrir la console" }).count(), 0);
+  await page.getByRole("link", { name: "Ouvrir la console" }).click();
+  await page.waitForURL("**/admin");
   await page.goto(`${box.ready.http}/admin/activities/2421`);
   await page.getByText(/^Aucune TVA/).waitFor();
   assert.equal(await page.getByRole("link", { name: "Mon portail" }).getAttribute("href"), "/");
