@@ -324,6 +324,8 @@ export interface RefusalFacts extends ExtraFacts {
   "network-range": Named;
   "network-twice": Named;
   "public-address-unreadable": None;
+  "public-address-needed": None;
+  "network-open-to-all": None;
   "logo-too-large": None;
   "logo-unreadable": None;
   // With `removed`, the thing is what uses it. `n` counts the documents that wait in a queue.

@@ -14,6 +14,8 @@ export const maxLogoBytes = 45_000;
 export interface PlaceDescription {
   /** The origin of all links, such as `https://print.school.example`. Empty once it has been removed. */
   readonly publicAddress?: string;
+  /** The port of the public address's host at which personal addresses print from any network. 0 is off. */
+  readonly outsidePrintPort?: number;
   /** Where visitors fetch their paper. Empty once it has been removed. */
   readonly streetAddress?: string;
   readonly networks?: PlaceNetworks;

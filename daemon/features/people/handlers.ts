@@ -407,7 +407,9 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "POST /api/v1/users/{login}/queue-tokens": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
       const token = await addQueueToken(context, user, body.queue, by);
-      return isRefusal(token) ? token : { token, uri: await buildPersonalUri(context, body.queue, token) };
+      return isRefusal(token)
+        ? token
+        : { token, uri: await buildPersonalUri(context, user, body.queue, token) };
     }),
 
   "DELETE /api/v1/queue-tokens/{token}": (context, { params, by }) =>

@@ -1,5 +1,6 @@
 // The addresses at which computers reach the print queues: the shared ones, and each user's personal ones.
 
+import { isOpenToOutside } from "#domain/access/outside-printing.ts";
 import { networkAllows } from "#domain/access/place-networks.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName } from "#domain/ids.ts";
@@ -20,17 +21,30 @@ import type { PrintersContext } from "./service.ts";
  */
 const maxAddresses = 20;
 
+/** Returns the start of a user's personal addresses for a queue, if they print from any network. */
+export function findPublicBase(
+  { accounting }: Pick<PrintersContext, "accounting">,
+  user: User,
+  queue: QueueName,
+): string | undefined {
+  const published = accounting.query({ name: "outside-printing" });
+  return published && isOpenToOutside(accounting.query({ name: "queue", queue }), user)
+    ? `ipps://${published.host}:${published.port}/ipp/print`
+    : undefined;
+}
+
 /**
  * Builds a user's personal queue address. Uses TLS if available, because the token in the address is the only
  * credential.
  */
 export async function buildPersonalUri(
-  context: Pick<PrintersContext, "addresses">,
+  context: Pick<PrintersContext, "accounting" | "addresses">,
+  user: User,
   queue: QueueName,
   token: string,
 ): Promise<string> {
   const { ipp, ipps } = context.addresses();
-  return printAddress(ipps ?? ipp, queue, token);
+  return printAddress(findPublicBase(context, user, queue) ?? ipps ?? ipp, queue, token);
 }
 
 function buildInstallerPaths(
@@ -74,6 +88,17 @@ export async function describeMyAddresses(
     const queue = accounting.query({ name: "queue", queue: name });
     return queue?.leastStrength === "proven" && !trustsNamesFrom(queue, clientAddress, accounting);
   };
+  const queues = (await listQueueAddresses(context)).map((queue) => {
+    const publicBase = findPublicBase(context, me, queue.name);
+    return {
+      ...queue,
+      title: accounting.query({ name: "queue", queue: queue.name })?.title ?? queue.name,
+      personalName: personalQueueName(queue.name, me.login),
+      // A password would print only on the site.
+      asksPassword: !publicBase && mayAskPassword && asksPassword(queue.name),
+      ...(publicBase && { uri: printAddress(publicBase, queue.name), fromAnywhere: true as const }),
+    };
+  });
   return {
     addresses: accounting
       .query({ name: "queue-tokens", user: me.id })
@@ -83,24 +108,25 @@ export async function describeMyAddresses(
         createdAt,
         ...defined({ device, firstUsedAt }),
       })),
-    queues: (await listQueueAddresses(context)).map((queue) => ({
-      ...queue,
-      title: accounting.query({ name: "queue", queue: queue.name })?.title ?? queue.name,
-      personalName: personalQueueName(queue.name, me.login),
-      asksPassword: mayAskPassword && asksPassword(queue.name),
-    })),
-    ...defined({ network: describeNetwork(context, clientAddress) }),
+    ...offerQueues(context, queues, clientAddress),
   };
 }
 
-/** A queue's trusted computers count as shared too, since a printer is added for all of a computer's users. */
-function describeNetwork({ accounting }: PrintersContext, address: string): MyAddressesView["network"] {
+/** Returns the queues that the device at `address` can add, and what speaks against adding any. */
+function offerQueues(
+  { accounting }: PrintersContext,
+  all: MyAddressesView["queues"],
+  address: string,
+): Pick<MyAddressesView, "queues" | "network"> {
   const network = accounting.query({ name: "client-network", address });
-  if (!networkAllows(network, "print")) return "no-printing";
-  const queues = accounting.query({ name: "queues" });
-  return network.shared || queues.some((queue) => trustsNamesFrom(queue, address, accounting))
-    ? "shared"
-    : undefined;
+  const isInside = networkAllows(network, "print");
+  const queues = all.filter(({ fromAnywhere }) => isInside || fromAnywhere);
+  if (!isInside && queues.length === 0) return { queues: all, network: "no-printing" };
+  // A queue's trusted computers count as shared too, since a printer is added for all of a computer's users.
+  const isTrusted = accounting
+    .query({ name: "queues" })
+    .some((queue) => trustsNamesFrom(queue, address, accounting));
+  return network.shared || isTrusted ? { queues, network: "shared" } : { queues };
 }
 
 /**
@@ -129,7 +155,7 @@ export async function addPersonalAddress(
   if (isRefusal(made)) return made;
   return {
     id,
-    uri: await buildPersonalUri(context, queue, token),
+    uri: await buildPersonalUri(context, me, queue, token),
     name: personalQueueName(queue, me.login),
     ...buildInstallerPaths(queue, token),
   };

@@ -4,6 +4,7 @@
 import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { GuessDelay } from "#access/guess-delay.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName } from "#domain/ids.ts";
 import { personalQueueName, type Queue } from "#domain/printers/printing.ts";
@@ -13,7 +14,7 @@ import { createBrowser } from "#http/cookies-and-csrf.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import { fill, type Language, say } from "#words/index.ts";
 import { toCupsName } from "#words/printing/cups-name.ts";
-import { buildPersonalUri } from "./addresses.ts";
+import { buildPersonalUri, findPublicBase } from "./addresses.ts";
 import { buildChromeosPolicy } from "./installers/chromeos-policy.ts";
 import {
   buildDetectionScript,
@@ -142,6 +143,7 @@ export function addInstallers(
   context: PrintersContext,
   languageFor: (request: FastifyRequest) => Language,
 ): void {
+  const guesses = new GuessDelay(context.clock);
   app.get<{ Params: { queue: string; token: string; file: string } }>(
     "/add/:queue/:token/:file",
     async (request, reply) => {
@@ -151,12 +153,12 @@ export function addInstallers(
       const installer = Object.hasOwn(personalInstallers, file) ? personalInstallers[file] : undefined;
       const { address } = createBrowser(request, reply);
       if (!user) context.recordSecurityEvent({ kind: "wrong-try", way: "web", proof: "link", address });
+      if (!user && !(await guesses.wait(address))) return reply.code(429).send();
       if (!user || !installer) return reply.callNotFound();
-      const uri = withReachableHost(
-        request,
-        await buildPersonalUri(context, queue as QueueName, token),
-        context.certificates.publicName,
-      );
+      const personal = await buildPersonalUri(context, user, queue as QueueName, token);
+      const uri = findPublicBase(context, user, queue as QueueName)
+        ? personal
+        : withReachableHost(request, personal, context.certificates.publicName);
       const hex = Buffer.from(hash, "base64url").toString("hex");
       const name = personalQueueName(queue, user.login);
       const defaults = context.accounting.query({ name: "queue", queue: queue as QueueName })?.defaults;

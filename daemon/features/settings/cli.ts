@@ -1,7 +1,7 @@
 // The commands `undo`, and `establishment`, which shows or sets the establishment's name, logo and description.
 
 import type { Context } from "#cli/context.ts";
-import { choice, command, flag, type Say, text, usageError } from "#cli/declare.ts";
+import { choice, command, flag, numeric, type Say, text, usageError } from "#cli/declare.ts";
 import { readFileArgument } from "#cli/list-files.ts";
 import { maxLogoUploadBytes } from "#domain/boxes/establishment.ts";
 import { placeKinds, tabTopics } from "#domain/boxes/place-kind.ts";
@@ -23,6 +23,7 @@ export const establishmentCommand = command("establishment [name]", {
     logo: text("cli.option.logo").with({ conflicts: "remove-logo" }).parse(readLogo),
     "remove-logo": flag("cli.option.remove-logo"),
     "public-address": text("cli.option.public-address").bare(),
+    "outside-print-port": numeric("cli.option.outside-print-port"),
     kind: choice(placeKinds, "cli.option.place-kind"),
     vocabulary: choice(placeKinds, "cli.option.vocabulary"),
     languages: text("cli.option.languages").parse((typed) => parseList(typed, allLanguages)),
@@ -85,6 +86,9 @@ const describePlace = (say: Say, place: EstablishmentView): string[] => [
     : []),
   ...(place.chargesNothing ? [say("place.charges.nothing")] : []),
   ...(place.publicAddress ? [place.publicAddress] : []),
+  ...(place.publicAddress && place.outsidePrintPort
+    ? [say("public-address.outside.on", { port: String(place.outsidePrintPort) })]
+    : []),
 ];
 
 function describeName(say: Say, { name, subtitle, logo }: EstablishmentView): string[] {

@@ -40,6 +40,7 @@ import {
   getSubscriptions,
   renewSubscription,
 } from "./operations/subscriptions.ts";
+import { outsideOperations } from "./outside-access.ts";
 import { watchOperation } from "./refused-operations.ts";
 import { type Call, type Connection, type IppContext, isCall, parseCall } from "./request-validation.ts";
 import { type IppResponse, isSupportedVersion, okResponse, statusResponse, translated } from "./responses.ts";
@@ -141,7 +142,10 @@ export async function runOperation(
   document: AsyncIterable<Uint8Array>,
   context: IppContext,
 ): Promise<IppResponse | typeof authChallenge> {
-  const operation = userOperations.get(message.code) ?? adminOperations.get(message.code);
+  const isOffered = connection.outside === undefined || outsideOperations.includes(message.code);
+  const operation = isOffered
+    ? (userOperations.get(message.code) ?? adminOperations.get(message.code))
+    : undefined;
   if (operation === undefined && isSupportedVersion(message.version))
     return statusResponse(statuses.operationNotSupported, "This operation is not there.");
   const call = parseCall(message, connection, document, context);

@@ -13,6 +13,7 @@ import type { Language } from "#words/index.ts";
 import type { UnpackLimits } from "./compression.ts";
 import { chooseIppLanguage, type IppLanguages } from "./language.ts";
 import type { Notify } from "./notify/notify.ts";
+import type { OutsideCaller } from "./outside-access.ts";
 import type { PrintService } from "./print-service-interface.ts";
 import { type IppResponse, isSupportedVersion, statusResponse, translated } from "./responses.ts";
 import { type IppTarget, parseIppTarget } from "./target.ts";
@@ -29,6 +30,10 @@ export interface Connection {
   readonly authority: string;
   /** The user who signed in by HTTP Basic over TLS. */
   readonly signedIn?: User;
+  /** The public address, if the client called its printing port. The box's other ports may be unreachable there. */
+  readonly publicPages?: string;
+  /** Set if the client's network may not print, and only its personal queue URI admits it. */
+  readonly outside?: OutsideCaller;
 }
 
 /** Context that stays the same for every request of a server. */
@@ -213,32 +218,44 @@ const emptyTarget: RequestTarget = { queue: undefined, proven: undefined, token:
 /**
  * Looks up the queue that a request addresses. If the URI is personal (has a user's token in it), also looks
  * up that user. Returns undefined if the queue or the user does not exist, or if the user's account is
- * closed.
+ * closed. From outside, only the address by which the request was admitted exists.
  */
 function resolveTarget(
   target: IppTarget,
-  { address }: Connection,
-  { service, recordSecurityEvent }: IppContext,
+  { address, outside }: Connection,
+  context: IppContext,
 ): RequestTarget | undefined {
-  const user = target.token === undefined ? undefined : service.userOfToken(target.token);
-  if (target.token !== undefined && (user === undefined || user.closed)) {
-    recordSecurityEvent({
-      kind: user ? "sign-in-refused" : "wrong-try",
-      way: "ipp",
-      proof: "link",
-      user,
-      address,
-    });
-    return undefined;
-  }
+  const { service } = context;
   const { token } = target;
+  if (outside && token !== outside.token) return undefined;
+  const user = token === undefined ? undefined : authenticateToken(token, address, context);
+  if (token !== undefined && user === undefined) return undefined;
   const tokenHash = token === undefined ? undefined : service.hashToken(token);
   if (target.job !== undefined) return { queue: undefined, proven: user, token, tokenHash };
   const queue =
     target.queue === undefined
       ? service.query({ name: "default-queue" })
       : service.query({ name: "queue-by-name", typed: target.queue });
+  if (outside && queue?.name !== outside.queue) return undefined;
   return queue && { queue, proven: user, token, tokenHash };
+}
+
+/** Returns the owner of a personal queue URI's token, or logs the failed attempt. */
+export function authenticateToken(
+  token: string,
+  address: string,
+  { service, recordSecurityEvent }: IppContext,
+): User | undefined {
+  const user = service.userOfToken(token);
+  if (user && !user.closed) return user;
+  recordSecurityEvent({
+    kind: user ? "sign-in-refused" : "wrong-try",
+    way: "ipp",
+    proof: "link",
+    user,
+    address,
+  });
+  return undefined;
 }
 
 /** Says whether an attribute is there and all its values have one of the allowed tags. */

@@ -15,6 +15,7 @@ import type { Message } from "#ipp-protocol/message.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
 import {
   clientAddressOf,
   clientUsesTls,
@@ -34,6 +35,8 @@ import { type UnpackLimits, unpackLimits } from "./compression.ts";
 import { chooseIppLanguage } from "./language.ts";
 import { type Notify, openNotify } from "./notify/notify.ts";
 import { authChallenge, runOperation } from "./operations.ts";
+import type { OutsideCaller } from "./outside-access.ts";
+import { type Arrival, findPublished, OutsideAdmission } from "./outside-admission.ts";
 import { createIppPort } from "./port.ts";
 import type { PrintService } from "./print-service-interface.ts";
 import type { Connection, IppContext } from "./request-validation.ts";
@@ -151,13 +154,10 @@ export function createIppServer(deps: IppServerOptions): IppServer {
   const limiter = new ConnectionLimiter(limits.connectionsPerAddress, (address) => networkAt(address).shared);
   const { proxies = () => [] } = deps;
   const isFromProxy = (socket: Socket): boolean => isReverseProxy(peerAddressOf(socket), proxies());
+  const admission = new OutsideAdmission(context);
   const handle = (request: IncomingMessage, response: ServerResponse, expects: boolean): void => {
     deps.proxyWatch?.observe(request, proxies());
     const address = clientAddressOf(request, proxies());
-    if (!networkAllows(networkAt(address), "print")) {
-      context.recordSecurityEvent({ kind: "right-refused", way: "ipp", address, reason: "wrong-network" });
-      return sendText(response, 403, "Printing is not allowed from this network.\n", { connection: "close" });
-    }
     // A proxy's connections carry the requests of many clients, so there each client's requests are counted.
     if (isFromProxy(request.socket) && !limiter.count(address, response))
       return sendText(response, 503, "Too many requests at once.\n", { connection: "close" });
@@ -166,7 +166,10 @@ export function createIppServer(deps: IppServerOptions): IppServer {
       response,
       expects,
       address,
+      network: networkAt(address),
       secure: clientUsesTls(request, proxies()),
+      published: findPublished(request, context),
+      hasUnlistedProxy: request.headers["x-forwarded-for"] !== undefined && !isFromProxy(request.socket),
       acceptsPlain: deps.acceptsPlain?.() ?? true,
       context,
       limits,
@@ -174,7 +177,7 @@ export function createIppServer(deps: IppServerOptions): IppServer {
       tls: deps.tls,
       log,
     };
-    serve(exchange).catch((error: unknown) => {
+    admitAndServe(exchange, admission).catch((error: unknown) => {
       log.error("ipp request failed", { error });
       request.socket.destroy();
     });
@@ -186,8 +189,16 @@ export function createIppServer(deps: IppServerOptions): IppServer {
     keepAliveTimeout: limits.keepAliveMs,
     connectionsCheckingInterval: Math.min(5_000, limits.headMs),
   };
+  // The internet gets half of the connections, so that it cannot stop printing on the site.
+  const outsiders = new ConnectionLimiter(limits.connections / 2);
   // Counts a connection before its TLS handshake.
-  const admit = (socket: Socket): unknown => isFromProxy(socket) || limiter.admit(socket);
+  const admit = (socket: Socket): void => {
+    if (isFromProxy(socket)) return;
+    const peer = peerAddressOf(socket);
+    if (networkAllows(networkAt(peer), "print")) limiter.admit(socket);
+    else if (!limiter.count(addressGroupOf(peer), socket) || !outsiders.count("all", socket))
+      socket.destroy();
+  };
   const port = createIppPort({ ...deps, http: serverOptions, connections: limits.connections, admit });
   const server = port.http;
   server.on("request", (request, response) => handle(request, response, false));
@@ -206,18 +217,26 @@ export function createIppServer(deps: IppServerOptions): IppServer {
   };
 }
 
-interface Exchange {
-  readonly request: IncomingMessage;
+interface Exchange extends Arrival {
   readonly response: ServerResponse;
   readonly expects: boolean;
-  readonly address: string;
-  readonly secure: boolean;
+  readonly hasUnlistedProxy: boolean;
+  readonly outside?: OutsideCaller;
   readonly acceptsPlain: boolean;
   readonly context: IppContext;
   readonly limits: IppLimits;
   readonly signIns: SignIns;
   readonly tls: Tls | undefined;
   readonly log: Log;
+}
+
+async function admitAndServe(exchange: Exchange, admission: OutsideAdmission): Promise<void> {
+  const { response, network, context, hasUnlistedProxy } = exchange;
+  // A proxy that the settings forgot must not give the whole internet the rights of its own network.
+  const isInDoubt = hasUnlistedProxy && context.service.query({ name: "outside-printing" }) !== undefined;
+  if (networkAllows(network, "print") && !isInDoubt) return serve(exchange);
+  const refusal = await admission.admit(exchange, (outside) => serve({ ...exchange, outside }));
+  if (refusal) sendText(response, refusal.status, refusal.sentence, { connection: "close" });
 }
 
 async function serve(exchange: Exchange): Promise<void> {
@@ -244,7 +263,7 @@ async function serve(exchange: Exchange): Promise<void> {
   if (authorization !== undefined && signedIn === undefined) return sendUnauthorized(response);
   if (exchange.expects) response.writeContinue();
   const body = new Body(request, context.clock, limits);
-  const connection = connectionOf(request, secure, address, signedIn);
+  const connection = connectionOf(exchange, signedIn);
   try {
     const result = await handleIppRequest(body, connection, exchange);
     if (!(await body.drain(limits.drain))) response.setHeader("connection", "close");
@@ -341,9 +360,7 @@ async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<
 }
 
 function connectionOf(
-  request: IncomingMessage,
-  secure: boolean,
-  address: string,
+  { request, secure, address, published, outside }: Exchange,
   signedIn: User | undefined,
 ): Connection {
   const { localAddress = "localhost", localPort = 631 } = request.socket;
@@ -360,7 +377,9 @@ function connectionOf(
     path: request.url ?? "/",
     authority,
     ...(userAgent === undefined ? {} : { userAgent: userAgent.slice(0, 200) }),
-    ...defined({ signedIn }),
+    ...(secure &&
+      published && { authority: `${published.host}:${published.port}`, publicPages: published.pages }),
+    ...defined({ signedIn, outside }),
   };
 }
 

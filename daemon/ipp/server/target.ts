@@ -56,6 +56,12 @@ function parsePath(path: string): IppTarget | undefined {
   return { ...defined({ queue, token }) };
 }
 
+/** Reads the path of a personal queue URI, in the form that the box hands out. */
+export function parsePersonalPath(httpPath: string): { queue: string; token: string } | undefined {
+  const { queue, token } = (httpPath.startsWith("/ipp/print/") && parsePath(pathOf(httpPath))) || {};
+  return queue === undefined || token === undefined ? undefined : { queue, token };
+}
+
 function decodePathSegment(part: string | undefined): string | undefined {
   if (part === undefined) return undefined;
   try {

@@ -23,10 +23,20 @@ export class ConnectionLimiter {
 
   /** Counts a connection or a response until it closes. Returns false if the address is at its limit. */
   count(address: string, stream: Pick<EventEmitter, "once">): boolean {
+    const hasRoom = this.#enter(address);
+    if (hasRoom) stream.once("close", () => this.#leave(address));
+    return hasRoom;
+  }
+
+  /** Counts some work until it ends. Returns undefined, without running it, if the address is at its limit. */
+  during<T>(address: string, work: () => Promise<T>): Promise<T> | undefined {
+    return this.#enter(address) ? work().finally(() => this.#leave(address)) : undefined;
+  }
+
+  #enter(address: string): boolean {
     const open = this.#open.get(address) ?? 0;
     if (open >= this.#maxPerAddress * (this.#isShared(address) ? sharedAddressFactor : 1)) return false;
     this.#open.set(address, open + 1);
-    stream.once("close", () => this.#leave(address));
     return true;
   }
 

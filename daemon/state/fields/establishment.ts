@@ -19,6 +19,7 @@ import { type FieldTable, title, within } from "./field-table.ts";
 export const establishmentFields = {
   name: { audit: "name", storedAs: "establishment" },
   publicAddress: { audit: "name", storedAs: "publicAddress" },
+  outsidePrintPort: { isNew: true, audit: "name", label: "public-address.port", read: String },
   streetAddress: { audit: "name", storedAs: "streetAddress" },
   networks: { audit: "name", storedAs: "networks", read: describeNetworks },
   kind: { audit: "word", words: "place.kind", storedAs: "placeKind" },

@@ -523,6 +523,8 @@ export const refusalRules = {
   "network-range": { ...badRequest, more: { named: ["name"] } },
   "network-twice": { ...badRequest, more: { named: ["name"] } },
   "public-address-unreadable": badRequest,
+  "public-address-needed": conflict,
+  "network-open-to-all": conflict,
   "logo-too-large": unusable,
   "logo-unreadable": unusable,
   "still-in-use": {

@@ -47,6 +47,8 @@ export class MemoryService implements PrintService {
   ];
   readonly users: User[] = [];
   readonly passwords = new Map<string, string>();
+  networks = openNetworks;
+  outsidePrinting: Answer<"outside-printing">;
   readonly tokens = new Map<string, User>();
   /** Users who have a portal page open, by IP address. */
   readonly there = new Map<string, User>();
@@ -126,12 +128,14 @@ export class MemoryService implements PrintService {
   #answer(query: Query): unknown {
     switch (query.name) {
       case "client-network":
-        return findClientNetwork(openNetworks, query.address);
+        return findClientNetwork(this.networks, query.address);
       case "sending-address":
         return {
           shared: query.address === unknownAddress ? "shared-network" : undefined,
           carriesLogins: true,
         };
+      case "outside-printing":
+        return this.outsidePrinting;
       case "taught-name-owner":
       case "job-question":
         return undefined;

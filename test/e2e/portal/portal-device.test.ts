@@ -67,6 +67,23 @@ test("only a document by the phone's own address confirms it, also after the pag
   await page.getByRole("button", { name: "C'est à moi" }).waitFor();
 });
 
+test("where printing from outside is on, the page gives the public name, however it was opened", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const { page, picture } = await openPortalAsAmelie(t, box, android);
+  await box.quoin("network", "set", "Office", "--ranges", "127.0.0.1", "--allows", "console");
+  await box.quoin("network", "elsewhere", "--allows", "portal");
+  await box.quoin("establishment", "--public-address", "print.example.org", "--outside-print-port", "443");
+  await page.goto(`${box.ready.http}/me`);
+  await page.getByText("Cela fonctionne aussi de chez vous").waitFor();
+  await press(page, "Copier l'adresse");
+  const address = await page.getByLabel("Adresse", { exact: true }).inputValue();
+  assert.equal(address.replace(/[^/]+$/, ""), "ipps://print.example.org:443/ipp/print/school/");
+  await picture("device-anywhere", true);
+});
+
 test("an iPhone gets a profile, and is told to type the password only where the queue asks for it", {
   skip: needs("chromium-headless-shell", "ipptool"),
   timeout,

@@ -54,6 +54,12 @@ test("an administrator names the networks and the public address, which every pa
   await press(page.getByRole("group", { name: "Internet" }), say("fr", "networks.allows.console"));
   await page.getByRole("menuitem", { name: say("fr", "networks.allows.portal") }).click();
   await untilEqual("the choice", async () => (await box.quoin("network", "list"))["elsewhere"], "portal");
+  await press(card, say("fr", "page.edit"));
+  await drawer.getByText(say("fr", "public-address.outside"), { exact: true }).click();
+  await drawer.getByLabel(say("fr", "public-address.port")).fill("631");
+  await desk.picture("outside-printing", true);
+  await save();
+  await card.getByText(say("fr", "public-address.outside.on", { port: "631" })).waitFor();
   await desk.assertAccessible();
 
   await press(card, say("fr", "public-address.poster"));

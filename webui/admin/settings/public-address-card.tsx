@@ -3,6 +3,7 @@ import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -19,16 +20,17 @@ const withoutHttps = (origin: string): string => origin.replace(/^https:\/\//, "
 
 export function PublicAddressCard() {
   const { say } = useWords();
-  const saved = useQuery(establishmentQuery).data?.publicAddress;
+  const { publicAddress: saved, outsidePrintPort: port = 0 } = useQuery(establishmentQuery).data ?? {};
   const { data, error } = useApi("GET /api/v1/establishment/networks");
   const editButton = (
     <AsideButton variant="subtle" label={say("page.edit")} title={say("public-address.title")}>
-      {(close) => <AddressForm saved={saved ?? ""} close={close} />}
+      {(close) => <AddressForm saved={saved ?? ""} port={port} close={close} />}
     </AsideButton>
   );
   return (
     <Section id="public-address" title={say("public-address.title")} aside={editButton} isBare>
       {data && <Address key={data.links} origin={data.links} isChosen={saved !== undefined} />}
+      {saved && port > 0 && <Hint mt="xs">{say("public-address.outside.on", { port: String(port) })}</Hint>}
       {!data && <Pending error={error} height={108} />}
     </Section>
   );
@@ -65,16 +67,26 @@ function Address({ origin, isChosen }: { readonly origin: string; readonly isCho
   );
 }
 
-function AddressForm({ saved, close }: { readonly saved: string; readonly close: () => void }) {
-  const { say } = useWords();
+interface FormProps {
+  readonly saved: string;
+  /** The port for printing from outside, or 0. */
+  readonly port: number;
+  readonly close: () => void;
+}
+
+function AddressForm({ saved, port, close }: FormProps) {
+  const { say, labelled } = useWords();
   const client = useQueryClient();
-  const form = useFields({ publicAddress: saved });
-  const save = useApiAction("PUT /api/v1/establishment", { body: form.values }, (establishment) => {
+  const form = useFields({ publicAddress: saved, isOpen: port > 0, outsidePrintPort: String(port || 443) });
+  const { publicAddress, isOpen } = form.values;
+  const outsidePrintPort = isOpen ? Number(form.values.outsidePrintPort) : 0;
+  const body = { publicAddress, ...((isOpen || port > 0) && { outsidePrintPort }) };
+  const save = useApiAction("PUT /api/v1/establishment", { body }, (establishment) => {
     setAnswer(client, "GET /api/v1/establishment", establishment);
     close();
   });
   return (
-    <Form action={save}>
+    <Form action={save} isReady={!isOpen || outsidePrintPort > 0}>
       <TextField
         label={say("public-address.title")}
         description={say("public-address.hint")}
@@ -82,6 +94,14 @@ function AddressForm({ saved, close }: { readonly saved: string; readonly close:
         {...form.bind("publicAddress")}
       />
       <Hint>{say("public-address.services")}</Hint>
+      <SwitchField {...labelled("public-address.outside")} {...form.bind("isOpen")} />
+      {isOpen && (
+        <TextField
+          {...labelled("public-address.port")}
+          inputMode="numeric"
+          {...form.bind("outsidePrintPort")}
+        />
+      )}
       <FormFoot label={say("page.save")} />
     </Form>
   );

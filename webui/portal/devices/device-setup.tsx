@@ -80,7 +80,7 @@ export function DeviceSetup(props: Props) {
       {links}
       {showsHelp && (
         <Stack gap="sm">
-          <Text size="sm">{say("adding.help.network")}</Text>
+          <Text size="sm">{say(queue.fromAnywhere ? "adding.help.anywhere" : "adding.help.network")}</Text>
           {usesPassword && (
             <Button variant="default" className={classes.action} onClick={() => setPrefersAddress(true)}>
               {say("adding.help.address")}
@@ -105,7 +105,7 @@ export function DeviceSetup(props: Props) {
   );
 }
 
-function Heading({ system, isThisDevice }: Props) {
+function Heading({ system, queue, isThisDevice }: Props) {
   const { say } = useWords();
   const device = system === "ios" && !navigator.userAgent.includes("iPhone") ? "ipad" : system;
   return (
@@ -115,7 +115,10 @@ function Heading({ system, isThisDevice }: Props) {
           ? say(`adding.title.${device}`)
           : say("adding.title.other", { system: say(`trust.${system}`) })}
       </Title>
-      <Text c="dimmed">{say("adding.what")}</Text>
+      <Text c="dimmed">
+        {say("adding.what")}
+        {queue.fromAnywhere && ` ${say("adding.anywhere")}`}
+      </Text>
     </div>
   );
 }
@@ -141,7 +144,10 @@ function usePersonalAddress({ system, queue, addresses, isThisDevice }: Props) {
   const made = awaited && make.data;
   return {
     make,
-    setup: made && { ...made, uri: withHostname(location.hostname, made.uri) },
+    setup: made && {
+      ...made,
+      uri: queue.fromAnywhere ? made.uri : withHostname(location.hostname, made.uri),
+    },
     firstUsedAt: awaited?.firstUsedAt,
     forget: () => setAwaitedId(undefined),
   };

@@ -6,6 +6,13 @@ export const reach = {
   "public-address.none": "None is set: links use the box's address.",
   "public-address.hint": "Like print.example.org. Leave empty to use the box's address.",
   "public-address.services": "After a change, give the new address to your sign-in and payment services.",
+  "public-address.outside": "Printing from outside",
+  "public-address.outside.hint":
+    "People's personal print addresses also work from home. Their documents wait for them.",
+  "public-address.outside.on": "Printing from outside is open, on port {port}.",
+  "public-address.port": "Port for printing from outside",
+  "public-address.port.hint":
+    "It must lead to the box's printing port. Usually 443 through a reverse proxy, otherwise 631.",
   "public-address.test": "Test the address",
   "public-address.poster": "Print the poster",
   "public-address.poster.title": "Print from your phone or computer",
@@ -51,6 +58,9 @@ export const reach = {
   "refused.network-twice": "A name or a range is listed twice. Keep one.",
   "refused.network-twice.named": "“{name}” is listed twice. Keep one.",
   "refused.public-address-unreadable": "Write an address like print.example.org, without a path.",
+  "refused.public-address-needed": "Printing from outside needs a public address.",
+  "refused.network-open-to-all":
+    "Anybody could print. First add your networks, and limit any other address to “Send and pay”.",
   "audit.field.publicAddress": "Public address",
   "audit.field.networks": "Networks",
   "cli.help.network": "The establishment's networks",
@@ -63,6 +73,7 @@ export const reach = {
   "cli.option.network-logins": "Its computers send their users' own logins; --no-logins if they do not",
   "cli.option.network-shared": "Many computers share each address",
   "cli.option.public-address": "The address in mails, slips and QR codes. Empty: the box's",
+  "cli.option.outside-print-port": "The public port at which personal addresses print from anywhere. 0: off",
   "cli.usage.network-new": "A new network needs --ranges and --allows.",
   "cli.usage.network-unknown": "No network is called “{name}”.",
   "cli.no-networks": "No named networks.",

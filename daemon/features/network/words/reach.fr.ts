@@ -9,6 +9,13 @@ export const reach: Translation<typeof english> = {
   "public-address.hint": "Par exemple imprimer.example.org. Vide : l'adresse du boîtier.",
   "public-address.services":
     "Après un changement, donnez la nouvelle adresse à vos services de connexion et de paiement.",
+  "public-address.outside": "Impression depuis l'extérieur",
+  "public-address.outside.hint":
+    "Les adresses d'impression personnelles servent aussi de chez soi. Les documents restent en attente.",
+  "public-address.outside.on": "L'impression depuis l'extérieur est ouverte, sur le port {port}.",
+  "public-address.port": "Port d'impression depuis l'extérieur",
+  "public-address.port.hint":
+    "Il doit mener au port d'impression du boîtier. En général 443 par un proxy inverse, sinon 631.",
   "public-address.test": "Tester l'adresse",
   "public-address.poster": "Imprimer l'affiche",
   "public-address.poster.title": "Imprimez depuis votre téléphone ou votre ordinateur",
@@ -57,6 +64,9 @@ export const reach: Translation<typeof english> = {
   "refused.network-twice": "Un nom ou une plage figure deux fois. Retirez le doublon.",
   "refused.network-twice.named": "« {name} » figure deux fois. Retirez le doublon.",
   "refused.public-address-unreadable": "Écrivez une adresse comme imprimer.example.org, sans chemin.",
+  "refused.public-address-needed": "L'impression depuis l'extérieur demande une adresse publique.",
+  "refused.network-open-to-all":
+    "N'importe qui pourrait imprimer. Ajoutez vos réseaux, puis limitez toute autre adresse à « Envoyer et payer ».",
   "audit.field.publicAddress": "Adresse publique",
   "audit.field.networks": "Réseaux",
   "cli.help.network": "Les réseaux de l'établissement",
@@ -70,6 +80,8 @@ export const reach: Translation<typeof english> = {
     "Ses ordinateurs donnent l'identifiant de leur utilisateur ; --no-logins sinon",
   "cli.option.network-shared": "Plusieurs ordinateurs partagent chaque adresse",
   "cli.option.public-address": "L'adresse des e-mails, fiches et codes QR. Vide : celle du boîtier",
+  "cli.option.outside-print-port":
+    "Le port public où les adresses personnelles impriment de partout. 0 : aucun",
   "cli.usage.network-new": "Un nouveau réseau demande --ranges et --allows.",
   "cli.usage.network-unknown": "Aucun réseau ne s'appelle « {name} ».",
   "cli.no-networks": "Aucun réseau nommé.",

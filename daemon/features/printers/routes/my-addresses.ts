@@ -29,6 +29,12 @@ const myAddressesView = z.object({
         personalName: z
           .string()
           .describe("The name under which a personal address of the queue appears on a device."),
+        fromAnywhere: z
+          .literal(true)
+          .exactOptional()
+          .describe(
+            "Set if a personal address of the queue has the public name, and prints from any network.",
+          ),
         asksPassword: z
           .boolean()
           .describe(

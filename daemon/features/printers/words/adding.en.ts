@@ -11,6 +11,7 @@ export const adding = {
   "adding.title.chromeos": "Print from this Chromebook",
   "adding.title.linux": "Print from this Linux computer",
   "adding.what": "Add the printer once. Your documents will always be in your name.",
+  "adding.anywhere": "It also works from home, and on mobile data.",
   "adding.queue": "Print to",
   "adding.prepare": "Get the address",
   "adding.once": "Keep it to yourself: it prints in your name. It is shown only once.",
@@ -50,6 +51,7 @@ export const adding = {
   "adding.help": "It doesn't work",
   "adding.help.network":
     "The device must be on this site's network. From anywhere else, use “Send a document”.",
+  "adding.help.anywhere": "Some networks block printing. Try another one, or use “Send a document”.",
   "adding.help.address": "Use a profile instead",
   "adding.upload": "In a hurry?",
   "adding.upload.shared":

@@ -14,6 +14,7 @@ export const adding: Translation<typeof english> = {
   "adding.title.chromeos": "Imprimer depuis ce Chromebook",
   "adding.title.linux": "Imprimer depuis cet ordinateur Linux",
   "adding.what": "Ajoutez l'imprimante une seule fois. Vos documents seront toujours à votre nom.",
+  "adding.anywhere": "Cela fonctionne aussi de chez vous, et en données mobiles.",
   "adding.queue": "Imprimer vers",
   "adding.prepare": "Obtenir l'adresse",
   "adding.once": "Ne partagez pas cet accès : il imprime à votre nom. Il ne s'affiche qu'une fois.",
@@ -54,6 +55,8 @@ export const adding: Translation<typeof english> = {
   "adding.help": "Cela ne marche pas",
   "adding.help.network":
     "L'appareil doit être sur le réseau de l'établissement. Ailleurs, utilisez « Envoyer un document ».",
+  "adding.help.anywhere":
+    "Certains réseaux bloquent l'impression. Changez de réseau, ou utilisez « Envoyer un document ».",
   "adding.help.address": "Utiliser plutôt un profil",
   "adding.upload": "Pas le temps ?",
   "adding.upload.shared":

@@ -25,6 +25,15 @@ const offeredLanguages = z
   .max(allLanguages.length)
   .describe("The first is the default.");
 
+const outsidePrintPort = z
+  .int()
+  .min(0)
+  .max(65_535)
+  .exactOptional()
+  .describe(
+    "The port of the public address at which personal queue URLs print from any network. 0 turns that off.",
+  );
+
 const usage = {
   region: z
     .enum(regions)
@@ -46,6 +55,7 @@ const establishmentView = z
       .exactOptional()
       .describe("`url` changes whenever the picture does."),
     publicAddress: z.string().exactOptional(),
+    outsidePrintPort,
     streetAddress: z.string().exactOptional(),
     kind: z.enum(placeKinds),
     vocabulary: z.enum(placeKinds).describe("The kind of establishment whose vocabulary the pages use."),
@@ -77,6 +87,7 @@ const establishmentChange = z.strictObject({
     .max(200)
     .exactOptional()
     .describe("The origin of all links. An empty text removes it."),
+  outsidePrintPort,
   streetAddress: line.exactOptional(),
   networks: placeNetworks.exactOptional().describe("Replaces all networks."),
   kind: z

@@ -8,6 +8,7 @@ import type { Group } from "#ipp-protocol/message.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { isCallersJob } from "../call-identity.ts";
 import { buildJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { isHiddenFrom } from "../outside-access.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import {
@@ -92,6 +93,7 @@ function* listCandidateJobs(
         // The number of another box's job would lead the client to a job of this box.
         job.spoolBox !== context.service.box ||
         (job.queue !== queue.name && !call.box) ||
+        isHiddenFrom(call.connection.outside, job) ||
         job.number < firstJobId ||
         (ids && !ids.has(job.number)) ||
         (onlyOwnJobs && !isCallersJob(call, job, context.service))

@@ -8,6 +8,7 @@ import { type Group, tags } from "#ipp-protocol/message.ts";
 import { trustsNamesFrom } from "#printing/jobs/job-sender.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { baseUriOf } from "../job-attributes.ts";
+import type { OutsideCaller } from "../outside-access.ts";
 import type { PrinterAttribute, PrinterSubject } from "../printer/attribute-types.ts";
 import { capabilityAttributes } from "../printer/capability-attributes.ts";
 import { derivePrinterUuid, identityAttributes } from "../printer/identity.ts";
@@ -85,6 +86,7 @@ export async function getPrinters(call: Call, context: IppContext): Promise<IppR
 }
 
 function buildPrinterGroup(call: Call, context: IppContext, queue: Queue): Group {
+  const { outside } = call.connection;
   let jobCounts: ReturnType<PrinterSubject["jobs"]> | undefined;
   const subject: PrinterSubject = {
     offer: getQueueOffer(queue, context.service),
@@ -98,11 +100,17 @@ function buildPrinterGroup(call: Call, context: IppContext, queue: Queue): Group
     uris: listQueueUris(call, context, queue),
     web: webUrlOf(call, context),
     reprints: context.service.reprints,
-    conditions: context.service.conditions(queue),
-    jobs: () => (jobCounts ??= context.jobsOf(queue.name)),
+    isOutside: outside !== undefined,
+    conditions: outside ? [] : context.service.conditions(queue),
+    jobs: () => (jobCounts ??= outside ? countOwnJobs(outside, context) : context.jobsOf(queue.name)),
   };
   return group(tags.printer, selectAttributes(call.operation, ["all"], printerAttributes, subject));
 }
+
+const countOwnJobs = ({ user, queue }: OutsideCaller, { service }: IppContext) => ({
+  queued: service.query({ name: "jobs", user, queue }).length,
+  processing: false,
+});
 
 const printerNameFor = ({ token, proven }: Call, { name }: Queue): string =>
   token === undefined || proven === undefined ? name : personalQueueName(name, proven.login);
@@ -125,7 +133,7 @@ function listQueueUris(call: Call, context: IppContext, queue: Queue): PrinterSu
     authentication: authentication(call.connection.secure),
   } as const;
   const sibling = context.sibling(call.connection.secure);
-  if (sibling === undefined) return [own];
+  if (sibling === undefined || call.connection.publicPages !== undefined) return [own];
   const secure = sibling.scheme === "ipps";
   return [
     own,
@@ -138,6 +146,8 @@ function listQueueUris(call: Call, context: IppContext, queue: Queue): PrinterSu
 }
 
 function webUrlOf(call: Call, context: IppContext): string | undefined {
+  const { publicPages } = call.connection;
+  if (publicPages !== undefined) return `${publicPages}/`;
   const web = context.web();
   return web && `${web.scheme}://${hostOf(call)}:${web.port}/`;
 }

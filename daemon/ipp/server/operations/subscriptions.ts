@@ -74,10 +74,10 @@ export function createSubscriptions(
   queue: Queue,
   job?: number,
 ): readonly Group[] {
-  const { userAgent } = call.connection;
+  const { userAgent, outside } = call.connection;
   const groups = groupsOf(call.message, tags.subscription).map((each) => {
     const target = { queue: queue.name, ...defined({ job, userAgent }) };
-    const request = parseSubscriptionRequest(each, target, call.language);
+    const request = outside ? statuses.forbidden : parseSubscriptionRequest(each, target, call.language);
     const subscription =
       typeof request === "number"
         ? request

@@ -9,6 +9,7 @@ import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { mayAccessJob } from "../call-identity.ts";
 import type { ClientJobState } from "../client-quirks.ts";
 import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { isHiddenFrom } from "../outside-access.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type IppResponse, okResponse, refusalResponse, statusResponse, translated } from "../responses.ts";
@@ -28,7 +29,11 @@ export const isAddressedJob = (value: AddressedJob | IppResponse): value is Addr
 export function findAddressedJob(call: Call, context: IppContext): AddressedJob | IppResponse {
   if (call.jobNumber === undefined) return statusResponse(statuses.badRequest, "There is no job-id.");
   const view = context.service.find(call.jobNumber);
-  if (view === undefined || (call.queue !== undefined && view.job.queue !== call.queue.name))
+  if (
+    view === undefined ||
+    isHiddenFrom(call.connection.outside, view.job) ||
+    (call.queue !== undefined && view.job.queue !== call.queue.name)
+  )
     return statusResponse(statuses.notFound, translated("ipp.job.unknown"));
   const queue = findJobQueue(view, context);
   return { view, queue, state: jobStateForCall(call, view, queue) };

@@ -31,6 +31,8 @@ export interface PrinterSubject {
   readonly jobs: () => { readonly queued: number; readonly processing: boolean };
   /** True if printed documents are kept for a while and can be reprinted. */
   readonly reprints: boolean;
+  /** True for a client that only its personal address admits. */
+  readonly isOutside: boolean;
   /** The last known condition of each of the queue's printers. */
   readonly conditions: readonly PrinterCondition[];
 }

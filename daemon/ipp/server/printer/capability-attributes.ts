@@ -6,6 +6,7 @@ import { tags } from "#ipp-protocol/message.ts";
 import { compressions } from "../compression.ts";
 import { maxJobPasswordLength, passwordEncryptions, takesPasswords } from "../job-password.ts";
 import { jobTemplateNames, settableJobAttributes } from "../job-template-reader.ts";
+import { outsideOperations } from "../outside-access.ts";
 import type { QueueOffer } from "../queue-capabilities.ts";
 import { documentUriSchemes } from "../reference/reference.ts";
 import { announcedVersions } from "../responses.ts";
@@ -16,8 +17,12 @@ export const capabilityAttributes: readonly PrinterAttribute[] = [
   declareDescription("ipp-versions-supported", () =>
     setOf("ipp-versions-supported", tags.keyword, announcedVersions),
   ),
-  declareDescription("operations-supported", ({ reprints }) =>
-    setOf("operations-supported", tags.enum, listSupportedOperations(reprints)),
+  declareDescription("operations-supported", ({ reprints, isOutside }) =>
+    setOf(
+      "operations-supported",
+      tags.enum,
+      isOutside ? outsideOperations : listSupportedOperations(reprints),
+    ),
   ),
   declareDescription("charset-configured", () => attribute("charset-configured", tags.charset, "utf-8")),
   declareDescription("charset-supported", () =>

@@ -216,10 +216,11 @@ export const readJoinToken: Reader<"/q/join/"> = ({ before, after }) => when(!be
 /** For records that say where backups go or whose payments are believed. */
 export const readSecretSetup: EffectReader<object> = (change) => when(differs(change, ["version"]), access);
 
-/** Sign-in links lead to the public address, and the networks say from where the console opens. */
+/** Sign-in links lead to the public address, and the networks and the port say who reaches the box. */
 export const readEstablishment: Reader<"/q/establishment"> = ({ before, after }, view) => [
   ...when(
     after?.publicAddress !== before?.publicAddress ||
+      after?.outsidePrintPort !== before?.outsidePrintPort ||
       JSON.stringify(after?.networks) !== JSON.stringify(before?.networks),
     access,
   ),

@@ -1,5 +1,5 @@
 // Decides the command that sets the establishment's name, logo and description.
-import { checkNetworks, keepLogins } from "#domain/access/place-networks.ts";
+import { checkNetworks, keepLogins, networkAllows, openNetworks } from "#domain/access/place-networks.ts";
 import {
   type Establishment,
   type Logo,
@@ -42,6 +42,17 @@ export const establishmentCommands: CommandTable<EstablishmentCommands> = {
   "set-establishment": { decide: setEstablishment, ...usualRules.operator("settings.change") },
 };
 
+/** While every address may print, a port that is opened to the internet would offer it all of IPP. */
+function checkOutsidePrinting({
+  publicAddress,
+  networks = openNetworks,
+}: PlaceDescription): Refusal | undefined {
+  if (!publicAddress) return refuse("public-address-needed");
+  return networkAllows({ allows: networks.elsewhere, shared: false }, "print")
+    ? refuse("network-open-to-all")
+    : undefined;
+}
+
 function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View): Establishment | Refusal {
   const before = view.get(keys.establishment);
   const { title, logo, description = {} } = command;
@@ -59,6 +70,8 @@ function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View)
   const networks = description.networks && keepLogins(before?.networks, description.networks);
   const badNetworks = networks && checkNetworks(networks);
   if (badNetworks) return badNetworks;
+  const unready = description.outsidePrintPort && checkOutsidePrinting({ ...before, ...description });
+  if (unready) return unready;
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const invalid = command.calendar && saveCalendar(view, command.calendar);
   if (invalid) return invalid;

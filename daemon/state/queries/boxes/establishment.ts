@@ -1,4 +1,5 @@
 // Queries about the establishment's name and logo, and about the first steps that it declined.
+import type { OutsidePrinting } from "#domain/access/outside-printing.ts";
 import { type ClientNetwork, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
 import type { Establishment, Letterhead } from "#domain/boxes/establishment.ts";
 import type { DeclinableStep } from "#domain/boxes/first-steps.ts";
@@ -11,6 +12,8 @@ export interface EstablishmentQueries {
   /** What a client at this IP address may do. */
   "client-network": { input: { address: string }; answer: ClientNetwork };
   "public-address": { input: object; answer: string | undefined };
+  /** Undefined unless personal addresses print from any network. */
+  "outside-printing": { input: object; answer: OutsidePrinting | undefined };
   "declined-steps": { input: object; answer: readonly DeclinableStep[] };
   /** Undefined until an administrator has named or described the establishment. */
   establishment: { input: object; answer: Establishment | undefined };
@@ -29,9 +32,15 @@ export const establishmentQueries: QueryTable<EstablishmentQueries> = {
     answer: (state) => state.get(keys.establishment)?.publicAddress || undefined,
     scope: "unscoped",
   },
+  "outside-printing": { answer: readOutsidePrinting, scope: "unscoped" },
   "declined-steps": { answer: (state) => state.get(keys.declinedSteps) ?? [], scope: "unscoped" },
   letterhead: { answer: readLetterhead, scope: "unscoped" },
 };
+
+function readOutsidePrinting(state: StateReader): OutsidePrinting | undefined {
+  const { publicAddress: pages, outsidePrintPort: port } = state.get(keys.establishment) ?? {};
+  return pages && port ? { host: new URL(pages).hostname, port, pages } : undefined;
+}
 
 function readLetterhead(state: StateReader): Letterhead | undefined {
   const establishment = state.get(keys.establishment);

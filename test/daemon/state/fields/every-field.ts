@@ -352,6 +352,7 @@ const description = {
   chargesNothing: true,
   activityGroups: ["staff"],
   needsActivity: true,
+  outsidePrintPort: 443,
 };
 const calendar = {
   yearStarts: "08-15",
