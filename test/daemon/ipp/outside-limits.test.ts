@@ -43,7 +43,7 @@ async function startListener(t: TestContext, limits: Partial<IppLimits> = {}) {
   );
   const ask = (token: string, address?: string) =>
     sendIpp(port, { code: operations.validateJob, ...viaProxy(token, address) });
-  return { port, clock, events, clients, ask };
+  return { service, port, clock, events, clients, ask };
 }
 
 test("wrong addresses wait and are logged, while a right one from the same computer is served", async (t) => {
@@ -91,6 +91,12 @@ test("a person's stalled requests hold up nobody else, and count no longer once 
   assert.deepEqual([(await ask(anns)).http, (await ask(bobs)).http], [503, 200]);
   clients[0]?.destroy();
   await untilEqual("room for Ann", async () => (await ask(anns)).http, 200);
+});
+
+test("a visitor's address prints only on the site", async (t) => {
+  const { service, ask } = await startListener(t);
+  service.tokens.set(bobs, { ...service.addUser("visitor"), visit: "a visit" });
+  assert.deepEqual([(await ask(bobs)).http, (await ask(bobs, "127.0.1.1")).http], [403, 200]);
 });
 
 test("idle connections from outside leave half of the port to the site", async (t) => {

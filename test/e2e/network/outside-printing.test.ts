@@ -47,7 +47,7 @@ await client.call("PUT /api/v1/queues/{queue}", {
   body: { mode: "direct", printers: ["hall"] },
 });
 await client.call("PATCH /api/v1/settings", {
-  body: { values: { "network.reverseProxies": `[${proxy}, 127.0.0.1]` } },
+  body: { values: { "network.reverseProxies": proxy } },
 });
 
 async function addAddress(login: string, queue = "school"): Promise<string> {
@@ -96,13 +96,13 @@ test("at home, the portal hands out the public address, whose document waits for
     params: { login: "amelie" },
     body: { password },
   });
-  const anonymous = { url: ready.http, headers: { "x-forwarded-for": home } };
+  const anonymous = { url: ready.http, from: home };
   const session = await requestApi(anonymous, "POST", "/api/v1/session", {
     body: { login: "amelie", password },
   });
   const page = {
     ...anonymous,
-    headers: { ...anonymous.headers, cookie: cookieOf(session), "quoin-csrf": session.json.csrf },
+    headers: { cookie: cookieOf(session), "quoin-csrf": session.json.csrf },
   };
   const { queues, network } = (await requestApi(page, "GET", "/api/v1/me/addresses")).json;
   assert.deepEqual([queues.length, queues[0].name, network], [1, "school", undefined]);
@@ -160,7 +160,7 @@ test("every operation is refused at every other path", async () => {
   for (const method of ["GET", "HEAD", "PUT", "OPTIONS"])
     for (const path of ["/", amelies])
       assert.equal(
-        (await requestApi({ url: `http://127.0.0.1:${port}`, headers }, method, path)).status,
+        (await requestApi({ url: `http://127.0.0.1:${port}`, from: proxy, headers }, method, path)).status,
         403,
       );
 });

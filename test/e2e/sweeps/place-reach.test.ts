@@ -55,7 +55,7 @@ test("an administrator names the networks and the public address, which every pa
   await page.getByRole("menuitem", { name: say("fr", "networks.allows.portal") }).click();
   await untilEqual("the choice", async () => (await box.quoin("network", "list"))["elsewhere"], "portal");
   await press(card, say("fr", "page.edit"));
-  await drawer.getByText(say("fr", "public-address.outside"), { exact: true }).click();
+  await drawer.getByRole("switch").check();
   await drawer.getByLabel(say("fr", "public-address.port")).fill("631");
   await desk.picture("outside-printing", true);
   await save();

@@ -344,7 +344,10 @@ const peopleSteps: readonly Step[] = [
 const description = {
   publicAddress: "https://print.school.example",
   streetAddress: "1 High Street",
-  networks: { named: [], elsewhere: "console" },
+  networks: {
+    named: [{ name: "Office", ranges: ["10.20.0.0/24"], allows: "console", shared: false }],
+    elsewhere: "portal",
+  },
   kind: "school",
   tabs: ["rules"],
   languages: ["fr", "en"],
