@@ -2,6 +2,7 @@
 // Otherwise, after a crash, the box could credit the same payment again offline, and the money could be spent
 // both here and elsewhere.
 import type { CommandId } from "#domain/ids.ts";
+import { parseAppendedLine } from "#runtime/formats/appended-line.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { GrowingFile, JournalFiles } from "./journal-files.ts";
@@ -23,11 +24,13 @@ export class PendingPayments {
   static async open(files: JournalFiles, log: Log): Promise<PendingPayments> {
     const open = new Set<string>();
     if ((await files.names()).includes(fileName)) {
-      // Ignore a last line without a newline: it was never durable, so its payment was never sent.
+      // A torn or unfinished line was never durable: either its payment was never sent, or it stays pending.
       const lines = (await files.read(fileName)).toString("utf8").split("\n").slice(0, -1);
       for (const line of lines) {
-        if (line.startsWith("+")) open.add(JSON.parse(line.slice(1)) as string);
-        if (line.startsWith("-")) open.delete(JSON.parse(line.slice(1)) as string);
+        const id = parseAppendedLine<string>(line.slice(1));
+        if (id === undefined) log.warn("a torn line of the pending payments is ignored");
+        else if (line.startsWith("+")) open.add(id);
+        else if (line.startsWith("-")) open.delete(id);
       }
     }
     if (open.size > 0)

@@ -14,11 +14,6 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     "daemon/cli/cached-texts.ts",
     "daemon/words/language-files.ts",
   ],
-  "logs of lines, which are appended to": [
-    "daemon/features/lists/imported-pins.ts",
-    "daemon/features/payments/report-log.ts",
-    "daemon/offline/pending-payments.ts",
-  ],
   "JSON that its encryption or checksum has proved sound": [
     "daemon/features/payments/notification-inbox.ts",
     "daemon/features/scans/scan-store.ts",

@@ -16,6 +16,7 @@ import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { isFault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { parseAppendedLine } from "#runtime/formats/appended-line.ts";
 import { readDispensableFile, storedText } from "#runtime/formats/json-file.ts";
 import { findPinRefusal, type MandateParts, sealPinMandate, usePinMandate } from "./pin-mandates.ts";
 import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
@@ -79,7 +80,7 @@ export class ImportedPins {
       const isOlder = ({ user }: { user: UserId }) => !this.#refused.some((each) => each.user === user);
       this.#refused = [...stored.filter(isOlder), ...this.#refused];
       const lines = await readFile(file, "utf8").catch(() => "");
-      for (const each of lines.split("\n").flatMap(parseLine<WaitingPin>))
+      for (const each of lines.split("\n").flatMap((line) => parseAppendedLine<WaitingPin>(line) ?? []))
         if (!this.#waiting.has(each.user)) this.#waiting.set(each.user, each);
       this.#begin();
     });
@@ -139,7 +140,7 @@ export class ImportedPins {
     await this.#written;
     const assigned = (await readFile(this.#assignedPinsFile(from), "utf8").catch(() => ""))
       .split("\n")
-      .flatMap(parseLine<AssignedPin>);
+      .flatMap((line) => parseAppendedLine<AssignedPin>(line) ?? []);
     for (const { user: id, mark } of assigned) {
       const user = accounting.query({ name: "user", id });
       if (user?.pin === undefined) continue;
@@ -249,11 +250,3 @@ export class ImportedPins {
 
 const fingerprintOf = ({ pin = "" }: Pick<User, "pin">): string =>
   createHash("sha256").update(pin).digest("base64url").slice(0, 22);
-
-function parseLine<T>(line: string): readonly T[] {
-  try {
-    return [JSON.parse(line) as T];
-  } catch {
-    return []; // a last line truncated by a crash
-  }
-}

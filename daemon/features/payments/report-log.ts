@@ -5,6 +5,7 @@ import type { ContractName } from "#domain/ids.ts";
 import { type Payment, type PaymentReport, reversalWindowMs } from "#domain/money/payment.ts";
 import type { NewPaymentFinding } from "#domain/money/payment-finding.ts";
 import { type Clock, dateOf } from "#runtime/clock.ts";
+import { parseAppendedLine } from "#runtime/formats/appended-line.ts";
 import { parseJsonFile } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
@@ -65,7 +66,7 @@ export class PaymentReportLog {
     const { log } = this.#parts;
     for (const name of await this.#listDailyFiles())
       for (const line of (await this.#folder.read(name)).split("\n")) {
-        const entry = line === "" ? undefined : parseLine(line);
+        const entry = line === "" ? undefined : parseAppendedLine<LoggedReport | Withdrawal>(line);
         if (entry) yield entry;
         else if (line !== "") log.warn("a line of the payment log cannot be read", { file: name });
       }
@@ -92,13 +93,5 @@ export class PaymentReportLog {
 
   async #listDailyFiles(): Promise<readonly string[]> {
     return (await this.#folder.names()).filter((name) => name.endsWith(".jsonl"));
-  }
-}
-
-function parseLine(line: string): LoggedReport | Withdrawal | undefined {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
   }
 }

@@ -5,6 +5,7 @@ import path from "node:path";
 import type { ReservationId } from "#domain/ids.ts";
 import { Fault, printerFault } from "#runtime/faults.ts";
 import { isMissing } from "#runtime/files.ts";
+import { parseAppendedLine } from "#runtime/formats/appended-line.ts";
 
 /** One log line: either a printed side or, with `final`, the end of a job. */
 export type PaperLine =
@@ -50,7 +51,7 @@ export async function readPaperCount(
   let count: PaperCount | undefined;
   try {
     for await (const line of file.readLines()) {
-      const entry = line.includes(reference) ? parseLine(line) : undefined;
+      const entry = line.includes(reference) ? parseAppendedLine<PaperLine>(line) : undefined;
       if (entry?.reference !== reference) continue;
       const before = count ?? { impressions: 0, sheets: 0 };
       count =
@@ -78,14 +79,6 @@ async function openToRead(directory: string): Promise<FileHandle | undefined> {
   if ((await file.stat()).size <= maxLogBytes) return file;
   await file.close();
   throw printerFault(`the paper log in ${directory} is over ${maxLogBytes} bytes; move it away`, "never");
-}
-
-function parseLine(line: string): PaperLine | undefined {
-  try {
-    return JSON.parse(line) as PaperLine;
-  } catch {
-    return undefined;
-  }
 }
 
 export interface PaperLog {
