@@ -461,8 +461,9 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     query: { creditAs: "carried-over" },
   }),
   ...forRoutes("POST /sources/{source}/preview, POST /sources/{source}/runs", readList),
+  // Only an OpenID Connect service keeps a secret.
   "PUT /sign-in-services/{service}": () => ({
-    body: { kind: "cas", address: "https://nowhere.invalid/cas" },
+    body: { kind: "cas", address: "https://nowhere.invalid/cas", secret: undefined },
   }),
   ...forRoutes("GET /me/visit, PATCH /me/visit, GET /me/visit/receipt", visitor),
   "POST /me/visit/voucher": async (walk) => {

@@ -17,6 +17,8 @@ const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
   // Terms are listed in their order within the year.
   "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/, yearStarts: /terms/ },
+  // A new domain turns the fence on.
+  "PUT /sign-in-services/{service}": { domain: /fenced/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
   // Unless it is set, a budget warns below a tenth of what it was given.

@@ -62,8 +62,10 @@ export const previews: Demand = {
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
-    if (written.length > 0 && listCommands().some(({ isOwn }) => !isOwn))
-      complain(`${request.route} changes the state`, written);
+    // Any request may begin or prolong its caller's session, while the box deletes records that have expired.
+    const sent = listCommands().filter(({ name, isOwn }) => !isOwn && !name.includes("session"));
+    if (written.length > 0 && sent.length > 0)
+      complain(`${request.route} changes the state`, { written, sent });
     return async (answer) => {
       const codes = [preview, answer].map((each) => (isDone(each) ? "done" : each.json.code));
       if (codes.some((code) => safeguard.test(code)) || hasOwnChanges()) return;
