@@ -153,7 +153,8 @@ export function addInstallers(
       const installer = Object.hasOwn(personalInstallers, file) ? personalInstallers[file] : undefined;
       const { address } = createBrowser(request, reply);
       if (!user) context.recordSecurityEvent({ kind: "wrong-try", way: "web", proof: "link", address });
-      if (!user && !(await guesses.wait(address))) return reply.code(429).send();
+      const isDelayed = !user && context.accounting.query({ name: "outside-printing" }) !== undefined;
+      if (isDelayed && !(await guesses.wait(address))) return reply.code(429).send();
       if (!user || !installer) return reply.callNotFound();
       const personal = await buildPersonalUri(context, user, queue as QueueName, token);
       const uri = findPublicBase(context, user, queue as QueueName)
