@@ -43,7 +43,7 @@ export class LocalCredit {
   /** Reads the state as it will be once the whole journal is booked. */
   readonly #readBooked: ReadText;
   readonly #plannedAmountOf: (user: UserId) => Money | undefined;
-  /** What an account owes for copies that this box has counted and not yet booked. */
+  /** What an account owes for copies that this box has counted and not yet booked, or that are about to come out. */
   unbookedCost: (account: AccountId) => number = () => 0;
 
   constructor(context: OfflineContext, policy: OfflinePolicy, readBooked: ReadText, isCutOff: () => boolean) {

@@ -12,7 +12,7 @@ import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
-import { type CopierRecord, endOpenSessions, type UnbookedPages } from "./copier-state-file.ts";
+import { type CopierRecord, endOpenSessions, type Slice, type UnbookedPages } from "./copier-state-file.ts";
 import { areCountsEqual, type Counts, counterDelta } from "./counts.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import { jobGapMs, PageBooking, runPauseMs } from "./page-booking.ts";
@@ -144,6 +144,12 @@ export class CopierPoint {
 
   get record(): CopierRecord {
     return this.#parts.file.record;
+  }
+
+  /** The session's slice, while copies are coming out of a copier that the box has unlocked. */
+  get runningSlice(): Slice | undefined {
+    const { meter, clock } = this.#parts;
+    return meter.open && clock.now() - this.#movedAt < maxPageGapMs ? this.#slices.wanted : undefined;
   }
 
   /** Resolves when everything that was asked of the controller so far is done. */

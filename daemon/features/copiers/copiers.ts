@@ -279,9 +279,16 @@ export class Copiers {
     return terms;
   }
 
-  /** Returns what a person's credit or a budget will be charged for this box's unbooked pages. */
+  /**
+   * Returns what a person's credit or a budget will be charged for this box's unbooked pages, and for the next
+   * few of a run, which the lock would come too late to stop.
+   */
   sumUnbookedCost(account: AccountId): number {
     let sum = 0;
+    for (const { point } of this.#running.values()) {
+      const slice = point.runningSlice;
+      if (slice && payingAccount(slice.user, slice.purse) === account) sum += slice.amount - slice.made;
+    }
     for (const [copier, { record }] of this.#files) {
       const candidates = record.unbooked.filter(
         ({ user }) => user && (isBudgetAccount(account) || payingAccount(user) === account),

@@ -72,6 +72,10 @@ export class SliceKeeper {
     this.#startedAt = parts.clock.monotonic();
   }
 
+  get wanted(): Slice | undefined {
+    return this.#wanted;
+  }
+
   /** Never rejects. The lock must not wait for it, since a voter may be slow to answer. */
   keep(slice: Slice | undefined): Promise<void> {
     this.#wanted = slice;

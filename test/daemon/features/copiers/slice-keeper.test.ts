@@ -47,6 +47,24 @@ test("a session reserves at sign-in, follows the pages that come out, and reserv
   assert.deepEqual([await readReserved(), place.jobs().length], [undefined, 1]);
 });
 
+test("a cut-off box keeps back the next sides of a run behind a lock, until the run pauses", async (t) => {
+  const place = await startCopierBox(t, {
+    address: "simulated:hall",
+    interface: "coin-box",
+    trial: { ...goodTrial, locked: true },
+  });
+  const account = userAccount(place.ann);
+  const findSlice = () => place.world.reader.get(keys.account(account))?.slices?.[0];
+  await place.signIn();
+  await place.passUntil("the slice", () => findSlice() !== undefined);
+  assert.equal(place.copiers.sumUnbookedCost(account), 0);
+  place.copiers.panel("hall" as TerminalName)?.press("copy", 1);
+  await place.passUntil("its renewal", () => Boolean(findSlice()?.made), shortStepMs);
+  assert.equal(place.copiers.sumUnbookedCost(account), 10_500);
+  place.clock.advance(6_000);
+  assert.equal(place.copiers.sumUnbookedCost(account), 500);
+});
+
 /** A copier's disk, and a cluster that answers as `answer` says. */
 function createKeepers(answer: (request: number) => unknown) {
   const clock = new ManualClock();
