@@ -81,6 +81,8 @@ export interface TrimmingParts {
   readonly allHave?: number;
   /** False while the clock is in doubt. The cleanup then keeps the records that people can still see. */
   readonly isClockRight?: boolean;
+  /** False while another box is silent, or has done something alone that is not booked yet. */
+  readonly areJournalsBooked?: boolean;
 }
 
 /** Deletes obsolete records from the store and returns how many were deleted. */
@@ -90,6 +92,7 @@ export async function trimStore({
   clock,
   allHave = Number.POSITIVE_INFINITY,
   isClockRight = true,
+  areJournalsBooked = true,
 }: TrimmingParts): Promise<{ receipts: number; locks: number; sessions: number }> {
   const now = clock.now();
   const isOld = isOldAt(now);
@@ -104,7 +107,7 @@ export async function trimStore({
   await trimQuotas({ accounting, clock });
   await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs);
   await accounting.trim("/q/noticed-address/", (each) => hasLapsed(each, now));
-  await trimMoney({ accounting, clock });
+  await trimMoney({ accounting, clock }, areJournalsBooked);
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
   await trimMails({ accounting, clock });
@@ -147,7 +150,9 @@ type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
  * or, for a command that releases a job, the job is gone. So a wrong clock cannot make a command run twice. A
  * command that wrote no row under its id is given one, and a later call deletes its result.
  */
-async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<number> {
+async function trimIdempotencyRecords(
+  parts: Required<Omit<TrimmingParts, "areJournalsBooked">>,
+): Promise<number> {
   const { accounting, books, clock, allHave, isClockRight } = parts;
   const isOld = isOldAt(clock.now());
   const withoutRow: CommandId[] = [];
@@ -218,14 +223,18 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
 }
 
 /** Deletes refund requests and print-room orders that ended some weeks ago. */
-async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
+async function trimMoney({ accounting, clock }: TrimmingAccess, areJournalsBooked: boolean): Promise<void> {
   const isOld = isOldAt(clock.now());
   const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
   const isDecided = ({ decision, user }: RefundRequest): boolean =>
     (decision !== undefined && isOld(decision.at, unpaidRetentionMs)) || isErased(user);
   await accounting.trim("/q/refund/", isDecided);
+  // A cut-off box may have printed an order that the others have ended unpaid. Only the order has its price.
+  const mayBeCharged = ({ state }: PrintRoomOrder): boolean =>
+    !areJournalsBooked && (state === "canceled" || state === "refused");
   const isOverOrder = (order: PrintRoomOrder): boolean =>
-    !isOpenOrder(order) && (isOld(order.changedAt, unpaidRetentionMs) || isErased(order.user));
+    !isOpenOrder(order) &&
+    ((isOld(order.changedAt, unpaidRetentionMs) && !mayBeCharged(order)) || isErased(order.user));
   await accounting.trim("/q/order/", isOverOrder);
 }
 

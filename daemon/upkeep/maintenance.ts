@@ -47,6 +47,8 @@ export interface ClusterBooks {
   readonly mayTrim: () => boolean;
   /** The revision of the shared state up to which every box has copied all rows to its own ledger. */
   readonly allHave: () => number;
+  /** Says whether every other box answers, and has had its whole journal booked. */
+  readonly areJournalsBooked: () => boolean;
 }
 
 /**
@@ -96,7 +98,7 @@ async function trim({ accounting, books, clock, together, isClockRight }: Mainte
     books,
     clock,
     isClockRight: isClockRight(),
-    ...(together ? { allHave: together.allHave() } : {}),
+    ...(together ? { allHave: together.allHave(), areJournalsBooked: together.areJournalsBooked() } : {}),
   });
 }
 

@@ -69,6 +69,8 @@ export function startLedgerReplication({
     isInStep: () => replication.isInStep(),
     mayTrim: isExecutor,
     allHave: () => replication.allHave(),
+    areJournalsBooked: () =>
+      clustered.neighbours.all().every(({ silent, health }) => !silent && health?.undrained === 0),
   };
 }
 

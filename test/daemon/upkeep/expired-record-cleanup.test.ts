@@ -341,6 +341,24 @@ test("the cleanup of expired records yields to other work every thousand records
   await place.close();
 });
 
+test("cleanup keeps an old canceled order while a box that may have printed it is away", async () => {
+  const listKept = async (areJournalsBooked: boolean): Promise<string[]> => {
+    let states = ["canceled", "refused", "collected"];
+    const accounting = partial<BoxAccounting>({
+      trim: async (prefix: string, isOver: (order: object) => boolean) => {
+        if (prefix === "/q/order/") states = states.filter((state) => !isOver({ state, changedAt: 0 }));
+        return 0;
+      },
+      amend: async () => 0,
+      query: () => undefined,
+    });
+    const clock = { now: () => start };
+    await trimStore({ accounting, books: { findCommand: () => [] }, clock, areJournalsBooked });
+    return states;
+  };
+  assert.deepEqual([await listKept(false), await listKept(true)], [["canceled", "refused"], []]);
+});
+
 test("cleanup deletes no finished orders or refund requests while the box's clock is known to be wrong", async () => {
   const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
     const trimmed: string[] = [];

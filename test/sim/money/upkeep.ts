@@ -37,6 +37,7 @@ export async function runUpkeep(site: Site): Promise<void> {
     accounting: office,
     books: { findCommand: ledger.upTo(() => Number.POSITIVE_INFINITY) },
     clock,
+    areJournalsBooked: boxes.every(({ link, run }) => link.up && run?.offline.status.undrained === 0),
   });
 }
 
