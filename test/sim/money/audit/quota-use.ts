@@ -107,6 +107,14 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
   }
 }
 
+/** A job that was moved into an activity counts there by the terms at the time of that move, which this returns. */
+function findMoveInto({ endings, moves }: Records, job: string, owner: string): number | undefined {
+  if (!owner.startsWith("activity:")) return undefined;
+  return moves
+    .get(job)
+    ?.findLast((move, i, all) => move.activity !== (all[i - 1] ?? endings.get(job))?.activity)?.at;
+}
+
 /** Returns how much of `quota` is used in its current period, in one unit: pages, colour pages or money. */
 export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: QuotaUnit): QuotaUse {
   const now = records.now();
@@ -126,7 +134,8 @@ export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: 
   const parts = jobs.map((job): Range => {
     const { window, row, refund } = job;
     const takenFrom = window.isCutOff ? records.lastRestBefore(window.start) : window.start;
-    const terms = termsDuring(records, owner, takenFrom, window.end);
+    const movedAt = findMoveInto(records, job.paper.job, owner);
+    const terms = termsDuring(records, owner, movedAt ?? takenFrom, movedAt ?? window.end);
     const { size, refunded } = countJob(job, measure, quota.offered !== undefined, terms);
     const wasLimited = terms.every((each) => each?.limits[unit] !== undefined);
     const isCounted = row !== undefined && wasLimited && takenFrom >= start;

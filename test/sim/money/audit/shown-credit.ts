@@ -214,11 +214,12 @@ export class ShownCreditCheck implements Check {
     const early = this.#early.filter(
       (each) => each.user === user && (each.box ?? box) === box && each.from <= at,
     );
-    const explains = (version: Version<number>): boolean => {
+    const closedAt = this.#closedAt.get(user) ?? Number.POSITIVE_INFINITY;
+    const explains = (version: Version<number>, isClosed: boolean): boolean => {
       const expired = this.#grants.filter(
-        (each) => each.user === user && each.at <= version.from && each.next <= dateOf(at),
+        (each) => each.user === user && each.at <= version.from && (isClosed || each.next <= dateOf(at)),
       );
-      // Free credit that has expired is not shown, although it stays booked while a box has borrowed it.
+      // Free credit that has ended is not shown, although it stays booked while a box has borrowed it.
       // It still pays for what is reserved, unless the box has ended that print alone.
       const ended = sum(expired.map(({ amount }) => amount));
       const reserved = this.#reserved.of(user).during(version.from, version.from);
@@ -231,7 +232,8 @@ export class ShownCreditCheck implements Check {
         .values()
         .some((each) => Math.max(0, each - mostTaken) <= credit && credit <= Math.max(0, each + mostGiven));
     };
-    if (had.some(explains)) return;
+    if (had.some((version) => explains(version, false) || (closedAt <= at && explains(version, true))))
+      return;
     const credits = [...new Set(had.map(({ value }) => value))].join(" or ");
     this.#report("shown-credit", `${user} was shown ${credit} at ${box}, and had ${credits}`);
   }
