@@ -2,7 +2,7 @@
 // for a card with nothing to print, or after a key, a confirmation or a choice of who pays for copies.
 // Pages and coins prolong no other session. `copies.ts` checks that only the person for whom it was shown as open pays.
 import type { UserId } from "#domain/ids.ts";
-import type { Check, Observation, Report, ScreenChange } from "./observations.ts";
+import type { Answer, Check, Observation, Report, ScreenChange } from "./observations.ts";
 import type { Records } from "./records.ts";
 
 /** How long a session outlasts its last sign of life, with its countdown and some seconds for a slow box. */
@@ -36,6 +36,7 @@ export class CopierSessionCheck implements Check {
   observe(observation: Observation): void {
     if (observation.kind === "screen") this.#read(observation);
     if (observation.kind === "confirmation") this.#sessionAt(observation.box).hasAsked = true;
+    if (observation.kind === "answer") this.#noteChange(observation);
     if (observation.kind !== "input" && observation.kind !== "copy" && observation.kind !== "coin") return;
     const session = this.#sessionAt(observation.box);
     if (observation.kind === "input" || session.isOpen) session.activeAt = this.#records.now();
@@ -48,6 +49,13 @@ export class CopierSessionCheck implements Check {
         ["9", "photocopy"].includes(input) ||
         (input === "enter" && session.state === "result") ||
         (input === "payer" && session.state === "list" && session.isOpen);
+  }
+
+  /** At an open copier the time starts again when a request for change ends, even if no coin fell. */
+  #noteChange({ box, command }: Answer): void {
+    const session = this.#sessionAt(box);
+    const isChange = command.name === "pay-out-cash" && command.by.kind === "box";
+    if (isChange && command.user === session.user && session.isOpen) session.activeAt = this.#records.now();
   }
 
   #sessionAt(box: string): Session {

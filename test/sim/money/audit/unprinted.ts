@@ -2,7 +2,8 @@
 // while they stand there, and otherwise by a message. Somebody who stops or deletes their print knows already.
 // A terminal cannot see who presses a key, so a key that acts in a session which is still in use counts as its owner's.
 import type { UserId } from "#domain/ids.ts";
-import type { Check, Observation, Report, ScreenChange, ShownScreen } from "./observations.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Check, Observation, Report, Request, ScreenChange, ShownScreen } from "./observations.ts";
 import type { Records } from "./records.ts";
 
 interface ConfirmedDocument {
@@ -17,6 +18,8 @@ interface ConfirmedDocument {
 /** A session counts as deserted after this long without a key. */
 const desertedMs = 30_000;
 
+const minuteOf = (at: number): number => Math.floor(at / 60_000);
+
 interface Input {
   /** The user to whom the terminal attributes this input, since it cannot see who pressed. */
   readonly by: UserId | undefined;
@@ -29,6 +32,7 @@ export class UnprintedCheck implements Check {
   readonly #screens = new Map<string, ShownScreen | undefined>();
   readonly #inputs = new Map<string, Input>();
   readonly #users = new Map<string, UserId | undefined>();
+  readonly #inboxes = new Map<UserId, readonly Message[]>();
   readonly #records: Records;
   readonly #report: Report;
 
@@ -49,7 +53,9 @@ export class UnprintedCheck implements Check {
       const { job: deleted, by } = observation.command;
       this.#forget(({ job }) => job === deleted && by.kind === "user");
     }
+    if (observation.kind === "request") this.#noteRepeatedRefusal(observation);
     if (observation.kind !== "messages") return;
+    this.#inboxes.set(observation.user, observation.messages);
     for (const { title = "", event, at } of observation.messages) {
       const document = awaited.get(title);
       // Every waiting job is deleted in the evening, and that message comes too late.
@@ -64,6 +70,14 @@ export class UnprintedCheck implements Check {
       if (!this.#records.closed.has(user))
         this.#report("unprinted", `${job} of ${user} did not come out whole at ${box}, and nothing says so`);
     this.#awaited.clear();
+  }
+
+  /** The same refusal is told once in a minute, so the message that still stands counts for both attempts. */
+  #noteRepeatedRefusal({ command, sentAt }: Request): void {
+    if (command.name !== "tell-refusal") return;
+    const isSame = ({ job, problem, at }: Message): boolean =>
+      job === command.job && problem === command.refusal.refused && minuteOf(at) === minuteOf(sentAt);
+    if (this.#inboxes.get(command.user)?.some(isSame)) this.#forget(({ job }) => job === command.job);
   }
 
   #forget(isKnown: (document: ConfirmedDocument) => boolean): void {
