@@ -205,7 +205,7 @@ export interface RefusalFacts extends ExtraFacts {
   "panel-no-sign-in": None; // nobody signed in during the panel's trial
   "panel-trial-first": None; // a sign-in must be tried before a refusal
   "copier-not-counted": Named; // the copier counted nothing when tested with real copies
-  "order-file-away": { box?: string }; // the box that stores an order's document does not answer
+  "order-file-away": { box?: string; failed?: Flag }; // the box with an order's file is away, or the fetch failed
   "orders-off": None; // the print room is not taking orders
   "order-state": None; // the order was accepted, printed or canceled meanwhile
   "update-by-system": None; // the operating system manages updates

@@ -209,13 +209,14 @@ function approvalSentence(language: Language, message: Message, title: string, a
   return reason ? `${answer} ${say(language, "message.approval.word", { reason: String(reason) })}` : answer;
 }
 
-/** Says that a job was deleted, will expire soon, or has expired. */
+/** Says that a job was deleted or reassigned, will expire soon, or has expired. */
 function expirySentence(
   language: Language,
   facts: NonNullable<Message["facts"]>,
   title: string,
   zone: string | undefined,
 ): string {
+  if (facts["reassigned"]) return say(language, "message.reassigned", { title });
   if (facts["boxLost"] !== undefined) return say(language, "message.box-lost", { title });
   if (isOwnReason(String(facts["reason"]))) return say(language, "message.deleted.plain", { title });
   if (facts["reason"] !== undefined)

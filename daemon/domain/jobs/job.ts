@@ -301,6 +301,9 @@ export const maySenderBe = ({ sender }: Job, user: UserId, address: string): boo
 export const mayDisown = (job: Job): boolean =>
   rulesOf(job).mayChange === true && job.source !== "portal" && !job.rest;
 
+/** Says whether the staff chose a job's owner, who may therefore not be its sender. */
+export const wasAssigned = ({ sender }: Job): boolean => sender.steps?.includes("assigned") ?? false;
+
 export const isHeld = (job: Job): boolean => rulesOf(job).stage === "held";
 
 export const isReleased = (job: Job): boolean => rulesOf(job).stage === "released";

@@ -10,7 +10,8 @@ import type { User } from "../people/user.ts";
 import { totalAmount } from "../sum.ts";
 import type { Quote } from "./charges/price.ts";
 import type { Hold, QuotaHold, Reservation } from "./charges/reservation.ts";
-import { isHeld, type Job } from "./job.ts";
+import { isHeld, type Job, wasAssigned } from "./job.ts";
+import { isFinishKind } from "./options/option-choices.ts";
 import type { OrderTicket } from "./order-ticket.ts";
 
 /** An order is `refused` by the print room and `canceled` by the user. */
@@ -89,6 +90,8 @@ export interface PrintRoomOrder extends OrderRequest {
    * bears the same rate of VAT.
    */
   readonly charged?: OrderPart & { readonly vat: number };
+  /** Set from the end of its print until the print room says that the work by hand is done. */
+  readonly unfinished?: true;
   /** What was lost with a box: the outcome of a print, or the document. */
   readonly lost?: "print" | "document";
   /** The print room's note with its quote or refusal. */
@@ -158,17 +161,22 @@ export function holdsOfOrder(order: PrintRoomOrder): Required<Pick<Reservation, 
     : { holds: holds.map(withoutAmount), quotas: quotas.map(withoutAmount) };
 }
 
+/** Says whether an order may need work after its print. A note can ask for any, and a press may lack a finisher. */
+export const mayNeedHandWork = ({ binding, note, ticket }: PrintRoomOrder): boolean =>
+  Boolean(binding || note || ticket?.options.some(({ name }) => isFinishKind(name)));
+
 /** Says whether the order may still be printed. */
 export const isOpenOrder = ({ state }: Pick<PrintRoomOrder, "state">): boolean =>
   state === "asked" || state === "quoted" || state === "accepted";
 
 /**
  * Says whether somebody may see an order's pages and fetch its file. No permission gives this, so that
- * administrators, API keys and the box's token, which have them all, open no document.
+ * administrators, API keys and the box's token, which have them all, open no document. Nor does whoever was
+ * assigned the job, since an operator can assign another person's to themselves.
  */
-export function mayReadOrder(reader: User, order: PrintRoomOrder, owner: User): boolean {
+export function mayReadOrder(reader: User, order: PrintRoomOrder, owner: User, job: Job): boolean {
   if (!isOpenOrder(order)) return false;
-  if (reader.id === order.user) return true;
+  if (reader.id === order.user) return !wasAssigned(job);
   const reach = reader.scope ? { sites: [], departments: [], ...reader.scope } : "everywhere";
   return (reader.roles?.includes("print-room") ?? false) && isWithinReach(reach, owner);
 }

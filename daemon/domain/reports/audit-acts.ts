@@ -150,6 +150,7 @@ export const auditActs = {
   "order refused": { thing: "jobs", person: "subject" },
   "order downloaded": { thing: "jobs", person: "subject" },
   "order printed": { thing: "jobs", person: "subject" },
+  "order ready": { thing: "jobs", person: "subject" },
   "order collected": { thing: "jobs", person: "subject" },
   "scan assigned": { thing: "jobs" },
   "scan deleted": { thing: "jobs" },

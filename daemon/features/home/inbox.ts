@@ -185,7 +185,9 @@ function listPrintApprovals({ accounting }: HomeContext, me: User): Tasks {
 
 function listWaitingOrders({ accounting }: HomeContext): Tasks {
   const orders = accounting.query({ name: "orders" });
-  const times = orders.flatMap(({ state, at }) => (state === "asked" || state === "accepted" ? at : []));
+  const times = orders.flatMap(({ state, unfinished, at }) =>
+    state === "asked" || state === "accepted" || unfinished ? at : [],
+  );
   return toPile("orders", times);
 }
 

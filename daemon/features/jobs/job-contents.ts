@@ -4,7 +4,7 @@ import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import type { JobId, UserId } from "#domain/ids.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
@@ -37,7 +37,7 @@ const fileRoute: PersonalRoute = { path: "order-file", timeoutMs: 10_000 };
 export function mayReadOrderedJob({ accounting }: Core, user: UserId, job: Job): boolean {
   const [reader, owner] = [user, job.sender.user].map((id) => id && accounting.query({ name: "user", id }));
   const order = job.order && accounting.query({ name: "order", order: job.order });
-  return Boolean(reader && owner && order && mayReadOrder(reader, order, owner));
+  return Boolean(reader && owner && order && mayReadOrder(reader, order, owner, job));
 }
 
 const toQuestion = (job: Job, { user, signal }: ContentReader, body: object) => ({
@@ -82,8 +82,15 @@ export async function readJobPicture(
     .call(job.spoolBox, pictureRoute, toQuestion(job, reader, request), reader.shown)
     .then(async (answer) => JSON.parse(await readBodyText(answer)) as { png?: string })
     .then(({ png }) => (png === undefined ? undefined : Buffer.from(png, "base64")))
-    .catch(() => undefined);
+    .catch(logFailure(context, "a box did not give a job's picture", job.spoolBox, job, reader));
 }
+
+/** A browser that leaves the page cancels its requests, which is no failure. */
+const logFailure =
+  ({ log }: Core, message: string, box: BoxId, job: Job, { signal }: ContentReader) =>
+  (error: unknown): undefined => {
+    if (!signal.aborted) log.warn(message, { box, job: job.id, error });
+  };
 
 async function readOwnPicture(
   { locks, pictures, pagePictures }: JobsContext,
@@ -114,9 +121,10 @@ export async function openOrderedFile(
     if (holder === undefined || holder === box || others.neighbours.of(holder)?.silent) continue;
     const file = await new PersonalCalls(context, others)
       .call(holder, fileRoute, toQuestion(job, reader, {}), reader.shown)
-      .catch(() => undefined);
+      .catch(logFailure(context, "a box did not give an order's file", holder, job, reader));
     if (file) return isObserver ? file : ((await auditDownload(context, reader.user, job)) ?? file);
   }
+  if (!others.neighbours.of(job.spoolBox)?.silent) return refuse("order-file-away", { failed: 1 });
   return refuse(
     "order-file-away",
     defined({ box: accounting.query({ name: "box", id: job.spoolBox })?.name }),

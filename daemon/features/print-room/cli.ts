@@ -34,7 +34,7 @@ export const orderCommands = noun("order", [
     show: describeState,
   }),
   command("mark <order> <state>", {
-    options: { state: choice(["printed", "collected"]).with({ type: "string" }) },
+    options: { state: choice(["printed", "ready", "collected"]).with({ type: "string" }) },
     route: "PUT /api/v1/orders/{order}/state",
     show: describeState,
   }),

@@ -65,6 +65,9 @@ const myOrderView = z
     title: z.string(),
     ...orderFields,
     state: z.enum(orderStates),
+    unfinished: optionalFlag.describe(
+      "Set for a printed order that awaits work by hand, until it is marked as ready.",
+    ),
     price: moneyOut
       .exactOptional()
       .describe("The quoted price. It is the final charge, less the value of what is `offered`."),
@@ -134,6 +137,10 @@ const orderView = myOrderView
       .object({ box: z.string(), seenAt: time.exactOptional() })
       .exactOptional()
       .describe("The box that stores the document, if it does not answer."),
+    sentFrom: z
+      .string()
+      .exactOptional()
+      .describe("With several boxes: the site, place or name of the one that took the document."),
     login: z.string(),
     name: z.string(),
     estimate: moneyOut
@@ -232,13 +239,13 @@ export const routes = defineRoutes("jobs", {
   },
   "PUT /api/v1/orders/{order}/state": {
     summary: {
-      en: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
-      fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme retirée",
+      en: "Mark an accepted order as printed, which charges its quote, or a printed one as ready or collected",
+      fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme prête ou retirée",
     },
     permission: "orders.handle",
     ...usualSafeguards,
     params,
-    body: z.strictObject({ state: z.enum(["printed", "collected"]) }),
+    body: z.strictObject({ state: z.enum(["printed", "ready", "collected"]) }),
     answer: myOrderView,
   },
   "GET /api/v1/me/orders": {

@@ -1,6 +1,7 @@
 // Converts the print room's settings and orders to the form that the API returns.
 
 import type { Core } from "#core.ts";
+import { siteTitleOf } from "#domain/boxes/precautions.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
@@ -167,9 +168,10 @@ export function buildLiveOrderView(
   language: Language,
   me: User | undefined,
 ): OrderView | undefined {
-  const view = buildOrderView(context, order, language);
+  const stored = buildOrderView(context, order, language);
   const job = findJobOf(context, order);
-  if (!view) return undefined;
+  if (!stored) return undefined;
+  const view = { ...stored, ...defined({ sentFrom: nameBuilding(context, order, job) }) };
   if (!job)
     return order.state === "printed" && getsMails(context, order.user) ? { ...view, mailed: true } : view;
   const printed = view.printing ? context.progressOf?.(job.id)?.impressions : job.rest && 0;
@@ -177,6 +179,21 @@ export function buildLiveOrderView(
     printed === undefined ? undefined : Math.max(0, order.copies - countCopiesLeft(job, printed));
   const printer = view.printing ? job.printer : job.rest?.printer;
   return { ...view, ...describeOrderFile(context, job, me), ...defined({ copiesDone, printer }) };
+}
+
+/** Says where the box stands that took the document of an order on the board, if there are several boxes. */
+function nameBuilding(
+  { accounting, books }: Core,
+  order: PrintRoomOrder,
+  job: Job | undefined,
+): string | undefined {
+  const boxes = accounting.query({ name: "boxes" });
+  if (boxes.filter(({ removed }) => !removed).length < 2) return undefined;
+  const sent = order.state === "printed" ? books.endedJob(order.job) : job;
+  const box = boxes.find(({ id }) => id === sent?.spoolBox);
+  return (
+    box && (siteTitleOf(accounting.query({ name: "sites-with-boxes" }), box.id) || box.place || box.name)
+  );
 }
 
 const getsMails = ({ accounting, mailer, clock }: Core, id: UserId): boolean =>

@@ -91,7 +91,10 @@ export class PersonalScans {
     for (const box of this.#reachableBoxes()) {
       const question = { user, query: { scan: id }, body: { act } };
       const remoteResult = await this.#callPeer<Scan | Refusal>(box, actRoute, question, browserToken).catch(
-        () => localResult,
+        (error: unknown) => {
+          this.#parts.log.warn("a box did not act on a scan", { box, error });
+          return localResult;
+        },
       );
       if (!isRefusal(remoteResult) || remoteResult.refused !== "no-such-thing") return remoteResult;
     }
@@ -111,7 +114,7 @@ export class PersonalScans {
     for (const box of this.#reachableBoxes()) {
       const document = await this.#calls
         ?.call(box, documentRoute, { user, query: { scan: id }, body: {} }, browserToken)
-        .catch(() => undefined);
+        .catch((error: unknown) => void this.#parts.log.info("a box did not give a scan", { box, error }));
       if (document) return { scan, document };
     }
     return unknownScan(id);

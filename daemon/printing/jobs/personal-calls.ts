@@ -6,6 +6,7 @@ import type { BoxId, UserId } from "#domain/ids.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { tokenHash } from "#runtime/crypto/secrets.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { DocumentPeers } from "./remote-documents.ts";
 
@@ -18,6 +19,7 @@ export interface PersonalCallParts {
   readonly box: BoxId;
   readonly accounting: Pick<Accounting, "query">;
   readonly clock: Pick<Clock, "now">;
+  readonly log: Log;
 }
 
 type PeerHandler = Parameters<DocumentPeers["serve"]>[1];
@@ -71,7 +73,10 @@ export class PersonalCalls {
       if (!question.user || box === undefined || this.#isObserver(this.#parts.box)) return unanswered;
       return this.call(box as BoxId, route, { ...question, query }, "").then(
         (body) => ({ body }),
-        () => unanswered,
+        (error: unknown) => {
+          this.#parts.log.info("a question that was passed on got nothing", { box, path: route.path, error });
+          return unanswered;
+        },
       );
     });
   }

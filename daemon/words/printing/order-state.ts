@@ -5,6 +5,7 @@ interface ListedOrder {
   readonly state: OrderState;
   readonly stopped?: boolean;
   readonly printing?: boolean;
+  readonly unfinished?: boolean;
   /** What was printed before a stop. */
   readonly part?: object;
 }
@@ -13,10 +14,12 @@ export function orderStateKeyOf({
   state,
   stopped,
   printing,
+  unfinished,
   part,
-}: ListedOrder): `order.state.${OrderState | "stopped" | "rest-canceled"}` | "job.printing" {
+}: ListedOrder): `order.state.${OrderState | "stopped" | "unfinished" | "rest-canceled"}` | "job.printing" {
   if (printing) return "job.printing";
   if (stopped) return "order.state.stopped";
+  if (unfinished) return "order.state.unfinished";
   return part && (state === "refused" || state === "canceled")
     ? "order.state.rest-canceled"
     : `order.state.${state}`;

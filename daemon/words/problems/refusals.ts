@@ -227,7 +227,11 @@ export const refusalRules = {
     reason: "resources-are-not-ready",
     more: { named: ["box"] },
   },
-  "order-file-away": { ipp: "client-error-document-access-error", http: 503, more: { named: ["box"] } },
+  "order-file-away": {
+    ipp: "client-error-document-access-error",
+    http: 503,
+    more: { named: ["box"], failed: ["failed"] },
+  },
   "job-password-wait": { ...conflict, reason: "job-password-wait", more: { operator: ["number"] } },
   "job-not-possible": {
     ...conflict,

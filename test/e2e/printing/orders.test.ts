@@ -242,6 +242,36 @@ async function acceptOverQuota(phone: Window, { data }: TestBox): Promise<void> 
   await accept.click();
 }
 
+/** The spirals are still to fit. The print room marks another order by mistake, undoes that, and marks this one. */
+async function bindAfterSlip({ main }: Campus, desk: Window, phone: Window): Promise<void> {
+  const { page } = desk;
+  const follow = (name: string) => page.getByRole("main").getByRole("link", { name }).first().click();
+  const board = say("fr", "menu.orders");
+  await phone.page.getByText(say("fr", "order.mine.unfinished")).waitFor();
+  await phone.picture("order-unfinished");
+  await follow(board);
+  await follow("Cartes du littoral");
+  await page
+    .getByLabel(say("fr", "orders.on"), { exact: true })
+    .selectOption({ label: say("fr", "orders.on.other") });
+  await button(desk, "orders.mark.printed").click();
+  await button(desk, "page.undo").click();
+  await follow(board);
+  await page.getByText(say("fr", "orders.column.unfinished")).waitFor();
+  await desk.picture("print-room-board-unfinished");
+  const { orders } = await main.client.call("GET /api/v1/orders", {});
+  const [maps, thesis] = ["Cartes du littoral", "Thesis"].map((name) =>
+    orders.find(({ title }) => title === name),
+  );
+  assert.equal(maps?.state, "accepted");
+  assert.notEqual(thesis?.sentFrom, maps?.sentFrom);
+  await follow(`${thesis?.name} · ${thesis?.sentFrom}`);
+  await button(desk, "orders.mark.ready").click();
+  await desk.picture("order-undo");
+  await follow(board);
+  await follow("Thesis");
+}
+
 /** While the box that has the document is away, the order says so and its file cannot be had. */
 async function readAwayOrder({ main }: Campus, desk: Window, id: string): Promise<void> {
   const refused = await requestApi(await openSession(main, "remi"), "GET", `/api/v1/orders/${id}/file`);
@@ -296,6 +326,7 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
   const [row] = await waitForEndedJobs(main);
   assert.equal(await isQueueAdvised(), false);
   assert.deepEqual([row?.charged, row?.impressions, press.paper.length > 0], [28_000, 8, true]);
+  await bindAfterSlip(campus, desk, phone);
   await phone.page.getByText("Reprographie, salle 012").waitFor();
   await look(phone, "order-ready");
   await mail.mail(({ text }) =>
@@ -311,6 +342,11 @@ test("a print room's morning: orders from two buildings are seen, fetched, quote
     const [first] = (await amelie("GET", "me/jobs")).jobs;
     return first?.price === undefined ? undefined : first.id;
   });
+  const params = { order: (await amelie("POST", "me/orders", { job, copies: 1 })).id };
+  await main.client.call("PUT /api/v1/orders/{order}/quote", { params, body: { answer: "Plus de papier" } });
+  const refusal = phone.page.getByRole("note").filter({ hasText: say("fr", "order.mine.refused") });
+  await refusal.getByText("Plus de papier").waitFor();
+  await look(phone, "order-refused");
   const { id } = await amelie("POST", "me/orders", { job, copies: 1 });
   await phone.page.close();
   await boxes.at(1).stop();

@@ -15,6 +15,7 @@ import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { RestNotice } from "#shared/money/rest-notice.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Allowed } from "../parts/permissions.tsx";
+import { useMarking } from "./marking.tsx";
 import { type OrderProps, progressPollMs, useRecent } from "./order-parts.tsx";
 import classes from "./print-room.module.css";
 
@@ -27,7 +28,7 @@ export function OrderFoot({ order }: OrderProps) {
     case "accepted":
       return order.printing ? <RunningPrint order={order} /> : <PrintStep order={order} />;
     case "printed":
-      return <HandOverStep order={order} />;
+      return order.unfinished ? <FinishStep order={order} /> : <HandOverStep order={order} />;
     case "collected":
     case "refused":
     case "canceled":
@@ -123,9 +124,6 @@ function AwaitedAnswer({ order }: OrderProps) {
   );
 }
 
-const useMarking = ({ id }: OrderView, state: "printed" | "collected") =>
-  useApiAction("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state } });
-
 /** No printer has these names. */
 const otherMachine = "";
 const unchosen = " ";
@@ -151,12 +149,13 @@ function PrintStep({ order }: OrderProps) {
   );
   const marking = useMarking(order, "printed");
   const rest = useApi("GET /api/v1/jobs/{job}", { params, enabled: stopped }).data?.rest;
+  const hint = printer === otherMachine && <p>{say("orders.mark.hint", { name: order.name })}</p>;
   return (
     <Foot
       order={order}
       step="print"
       printer={printer}
-      notice={stopped && rest && <Rest job={order.job} rest={rest} />}
+      notice={marking.notice || (stopped && rest ? <Rest job={order.job} rest={rest} /> : hint)}
       error={release.error ?? marking.error}
     >
       {stopped && (
@@ -169,6 +168,7 @@ function PrintStep({ order }: OrderProps) {
           className={classes.inline}
           label={say("orders.on")}
           value={printer}
+          disabled={marking.isPending}
           onChange={(event) => choose(event.currentTarget.value)}
           data={[
             ...(printer === unchosen
@@ -249,12 +249,28 @@ function RunningPrint({ order }: OrderProps) {
   );
 }
 
+function FinishStep({ order }: OrderProps) {
+  const { say } = useWords();
+  const marking = useMarking(order, "ready");
+  const hint = <p>{say("orders.mark.hint", { name: order.name })}</p>;
+  return (
+    <Foot order={order} step="print" notice={marking.notice || hint} error={marking.error}>
+      <StatusBadge tone="held">{say("order.mine.unfinished")}</StatusBadge>
+      <Allowed to="orders.handle">
+        <ActionButton action={marking} variant="filled">
+          {say("orders.mark.ready")}
+        </ActionButton>
+      </Allowed>
+    </Foot>
+  );
+}
+
 function HandOverStep({ order }: OrderProps) {
   const { say } = useWords();
   const when = useRecent()(order.changedAt);
   const marking = useMarking(order, "collected");
   return (
-    <Foot order={order} step="hand-over" error={marking.error}>
+    <Foot order={order} step="hand-over" notice={marking.notice} error={marking.error}>
       <StatusBadge tone={order.mailed ? "ready" : "held"}>
         {say(order.mailed ? "orders.told.mail" : "orders.told.portal", { name: order.name, when })}
       </StatusBadge>

@@ -251,6 +251,7 @@ function Ticket({ order }: OrderProps) {
               {name} <span className={classes.quiet}>{moment(order.at)}</span>
             </>,
           ],
+          [say("orders.sent-from"), order.sentFrom],
           [
             say("payer.label"),
             isPaid

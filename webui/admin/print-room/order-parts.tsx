@@ -27,6 +27,9 @@ export const useOrders = () =>
       state.data?.orders.some(({ printing, away }) => printing || away) && progressPollMs,
   });
 
+/** An order's state, which tells a printed order that is ready from one that awaits work by hand. */
+export const stageOf = ({ state, unfinished }: OrderView) => (unfinished ? "unfinished" : state);
+
 export const orderUrl = ({ id }: OrderView): string => `/admin/orders/${id}`;
 
 /** Returns a function that words a past time, as in "yesterday, 16:25". */
@@ -76,7 +79,7 @@ export function DueBadge({ order, isPill = false }: OrderProps & { readonly isPi
       {text}
     </StatusBadge>
   );
-  if (!["asked", "quoted", "accepted"].includes(order.state))
+  if (!["asked", "quoted", "accepted", "unfinished"].includes(stageOf(order)))
     return badge(order.state === "printed" ? "ready" : "held", say(orderStateKeyOf(order)));
   if (order.due === undefined) return null;
   const days = (Date.parse(order.due) - Date.parse(formatLocalTime(zone, Date.now()).slice(0, 10))) / dayMs;

@@ -24,6 +24,7 @@ import {
   OrderedPage,
   type OrderProps,
   orderUrl,
+  stageOf,
   useOrders,
   useRecent,
 } from "./order-parts.tsx";
@@ -79,8 +80,8 @@ export function OrdersPage() {
 
 const fold = (text: string): string => text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
 
-function matches({ title, name, login, number }: OrderView, search: string): boolean {
-  const text = fold(`${title} ${name} ${login} ${number ?? ""}`);
+function matches({ title, name, login, number, sentFrom = "" }: OrderView, search: string): boolean {
+  const text = fold(`${title} ${name} ${login} ${sentFrom} ${number ?? ""}`);
   const typed = fold(search);
   // A card writes its number as "no. 5" or "n° 5".
   const [written = "", digits] = /\bn[o°º]\.?\s*(\d+)/.exec(typed) ?? [];
@@ -95,15 +96,19 @@ const byUrgency = (a: OrderView, b: OrderView): number =>
 
 const hasBegun = ({ printing, stopped }: OrderView): boolean => Boolean(printing ?? stopped);
 
+/** The orders that a column lists below its own. */
+const lowerStages = { asked: "quoted", accepted: "unfinished", printed: undefined } as const;
+
 function Board({ orders }: { readonly orders: readonly OrderView[] }) {
   const { say } = useWords();
-  const inState = (wanted: OrderView["state"]) =>
-    orders.filter(({ state }) => state === wanted).sort(byUrgency);
-  const quoted = inState("quoted");
+  const inState = (wanted: ReturnType<typeof stageOf> | undefined) =>
+    orders.filter((order) => stageOf(order) === wanted).sort(byUrgency);
   return (
     <div className={classes.board}>
       {(["asked", "accepted", "printed"] as const).map((state) => {
         const listed = inState(state);
+        const lowerStage = lowerStages[state];
+        const lower = inState(lowerStage);
         return (
           <section key={state} aria-label={say(`orders.column.${state}`)}>
             <h2>
@@ -112,10 +117,12 @@ function Board({ orders }: { readonly orders: readonly OrderView[] }) {
             {listed.map((order) => (
               <OrderCard key={order.id} order={order} />
             ))}
-            {state === "asked" && quoted.length > 0 && (
-              <p className={classes.quiet}>{say("orders.column.quoted")}</p>
+            {lowerStage && lower.length > 0 && (
+              <p className={classes.quiet}>{say(`orders.column.${lowerStage}`)}</p>
             )}
-            {state === "asked" && quoted.map((order) => <OrderCard key={order.id} order={order} />)}
+            {lower.map((order) => (
+              <OrderCard key={order.id} order={order} />
+            ))}
           </section>
         );
       })}
@@ -127,6 +134,7 @@ function OrderCard({ order }: OrderProps) {
   const { say, language, priceText } = useWords();
   const { title, name, number, copies, price, file } = order;
   const { size, color, paper, finishing } = nameOrderChoices(language, order);
+  const numbered = number !== undefined && say("order.number", { number: String(number) });
   const choices = [
     say("orders.copies.short", { n: copies }),
     `${size} ${color.toLowerCase()}`.trim(),
@@ -138,7 +146,7 @@ function OrderCard({ order }: OrderProps) {
       <OrderedPage order={order} page={file?.confidential ? undefined : 1} />
       <div>
         <h3 dir="auto">{title || say("portal.untitled")}</h3>
-        <p>{number === undefined ? name : `${name} · ${say("order.number", { number: String(number) })}`}</p>
+        <p>{[name, order.sentFrom, numbered].filter(Boolean).join(" · ")}</p>
         <p>{choices.filter(Boolean).join(" · ")}</p>
         <div className={classes.standing}>
           <ConfidentialMark order={order} />
@@ -150,7 +158,7 @@ function OrderCard({ order }: OrderProps) {
           )}
         </div>
         <div className={classes.standing}>
-          {order.state !== "printed" && <DueBadge order={order} />}
+          {stageOf(order) !== "printed" && <DueBadge order={order} />}
           <Standing order={order} />
           {price !== undefined && <b className="figures">{priceText(price)}</b>}
         </div>
@@ -163,7 +171,7 @@ function Standing({ order }: OrderProps) {
   const { say } = useWords();
   const when = useRecent()(order.changedAt);
   const { state, printing, stopped, away, copiesDone: done, copies: n } = order;
-  if (state === "printed")
+  if (stageOf(order) === "printed")
     return <StatusBadge tone="ready">{say("orders.ready-since", { when })}</StatusBadge>;
   if (state === "quoted") return <StatusBadge tone="held">{say("orders.sent", { when })}</StatusBadge>;
   if (printing || stopped)

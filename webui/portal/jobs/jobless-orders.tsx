@@ -1,4 +1,5 @@
 // The user's print room orders that have no waiting document: those to collect, and those that stopped half-way.
+// Also the notice on a document whose order was refused.
 import { Card, Stack, Text } from "@mantine/core";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import type { MyOrderView } from "#features/print-room/routes.ts";
@@ -27,7 +28,7 @@ export function JoblessOrders({ jobs }: { readonly jobs: readonly MyJobView[] })
             {title}
           </Text>
           {order.state === "printed" ? (
-            <ReadyOrder order={order} room={data.room} />
+            <PrintedOrder order={order} room={data.room} />
           ) : (
             <StoppedOrder order={order} />
           )}
@@ -36,12 +37,12 @@ export function JoblessOrders({ jobs }: { readonly jobs: readonly MyJobView[] })
     });
 }
 
-interface ReadyOrderProps {
+interface PrintedOrderProps {
   readonly order: MyOrderView;
   readonly room: Answer<"GET /api/v1/me/orders">["room"];
 }
 
-function ReadyOrder({ order, room: { place, hours } }: ReadyOrderProps) {
+function PrintedOrder({ order, room: { place, hours } }: PrintedOrderProps) {
   const { say, language, money, moment, charges } = useWords();
   const { number, copies, ticket, purse = "credit", purseTitle, price = 0, offered } = order;
   const volume = [
@@ -52,14 +53,22 @@ function ReadyOrder({ order, room: { place, hours } }: ReadyOrderProps) {
     <Stack gap="xs">
       <div>
         <Hint className="figures">{volume.flat().join(" · ")}</Hint>
-        <StatusBadge tone="ready">{say("order.ready-since", { when: moment(order.changedAt) })}</StatusBadge>
+        {order.unfinished ? (
+          <StatusBadge tone="held">{say("order.mine.unfinished")}</StatusBadge>
+        ) : (
+          <StatusBadge tone="ready">
+            {say("order.ready-since", { when: moment(order.changedAt) })}
+          </StatusBadge>
+        )}
       </div>
-      <div className={classes.counter}>
-        <p>{say(number === undefined ? "order.mine.printed" : "order.yours")}</p>
-        {number !== undefined && <strong>{say("order.number", { number: String(number) })}</strong>}
-        {place && <p dir="auto">{place}</p>}
-        {hours && <p dir="auto">{hours}</p>}
-      </div>
+      {!order.unfinished && (
+        <div className={classes.counter}>
+          <p>{say(number === undefined ? "order.mine.printed" : "order.yours")}</p>
+          {number !== undefined && <strong>{say("order.number", { number: String(number) })}</strong>}
+          {place && <p dir="auto">{place}</p>}
+          {hours && <p dir="auto">{hours}</p>}
+        </div>
+      )}
       {charges && (
         <div className={classes.line}>
           <span>{paidBySentence(language, purse, purseTitle)}</span>
@@ -84,5 +93,25 @@ export function StoppedOrder({ order: { id, part } }: { readonly order: MyOrderV
       <ProblemNotice error={cancel.error} />
       <ActionButton action={cancel}>{say("orders.end-rest")}</ActionButton>
     </Stack>
+  );
+}
+
+/** Says so if the print room refused a waiting document's latest order. */
+export function RefusedOrder({ job }: { readonly job: MyJobView }) {
+  const { say } = useWords();
+  // The list of orders above keeps the answer fresh, so that each card need not ask again.
+  const order = useApi("GET /api/v1/me/orders", { enabled: false }).data?.orders.find(
+    (each) => each.job === job.id,
+  );
+  if (order?.state !== "refused") return null;
+  return (
+    <div role="note">
+      <StatusBadge tone="needs">{say("order.mine.refused")}</StatusBadge>
+      {order.answer && (
+        <Text size="sm" className="wraps" dir="auto">
+          {order.answer}
+        </Text>
+      )}
+    </div>
   );
 }

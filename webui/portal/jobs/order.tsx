@@ -77,7 +77,7 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
   return (
     <Stack gap="xs">
       <StatusBadge tone={state === "quoted" ? "waiting" : "held"}>{say(`order.mine.${state}`)}</StatusBadge>
-      <OrderSummary order={order} />
+      <OrderSummary order={order} hasFile={!job.senderSteps?.includes("assigned")} />
       {answer !== undefined && <Text size="sm">{answer}</Text>}
       {places.every(({ asksSize }) => asksSize) && places[0] && (
         <Text size="sm" fw={600}>
@@ -117,7 +117,7 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
 }
 
 /** Says what was ordered and for when, with a link to the file that the print room gets. */
-function OrderSummary({ order }: { readonly order: MyOrderView }) {
+function OrderSummary({ order, hasFile }: { readonly order: MyOrderView; readonly hasFile: boolean }) {
   const { say, language } = useWords();
   const { linkTo, error } = useFileLinks();
   const { ticket, due, number } = order;
@@ -128,14 +128,16 @@ function OrderSummary({ order }: { readonly order: MyOrderView }) {
     <div className={classes.summary}>
       <p>{[numbered, size, paper, color, sides, finishing].filter(Boolean).join(" · ")}</p>
       {due && <p>{say("order.for", { day: formatDueDay(language, due) })}</p>}
-      <Anchor
-        inherit
-        display="inline-block"
-        py={10}
-        {...linkTo(apiUrl("GET /api/v1/me/orders/{order}/file", { order: order.id }))}
-      >
-        {say("order.download")}
-      </Anchor>
+      {hasFile && (
+        <Anchor
+          inherit
+          display="inline-block"
+          py={10}
+          {...linkTo(apiUrl("GET /api/v1/me/orders/{order}/file", { order: order.id }))}
+        >
+          {say("order.download")}
+        </Anchor>
+      )}
       <ProblemNotice error={error} />
     </div>
   );

@@ -7,6 +7,7 @@ import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { ErrorAlert, Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "#shared/layout/states.tsx";
 import { OfferNotice } from "#shared/money/offer-notice.tsx";
@@ -39,6 +40,10 @@ const PriceBreakdown = lazySection(
 const PayAnywayButton = lazySection(() => import("./pay-anyway.tsx").then((file) => file.PayAnywayButton), 0);
 const JobOrder = lazySection(() => import("./order.tsx").then((file) => file.JobOrder), 110);
 const PrintRoomLink = lazySection(() => import("./order.tsx").then((file) => file.PrintRoomLink), 0);
+const RefusedOrder = lazyComponent(() => import("./jobless-orders.tsx").then((file) => file.RefusedOrder), {
+  coming: null,
+  lost: () => null,
+});
 const RuleNotices = lazySection(() => import("./rule-notices.tsx").then((file) => file.RuleNotices), 24);
 const PrintInBlackOffer = lazySection(
   () => import("./rule-notices.tsx").then((file) => file.PrintInBlackOffer),
@@ -155,6 +160,7 @@ function JobBody({ job, isEditing, isLost, fixed }: JobBodyProps): ReactElement 
     case "deleting":
       return (
         <>
+          <RefusedOrder job={job} />
           {!isLost && job.rest && <JobRest job={job} isEditing={isEditing} />}
           {isEditing && <JobOptions job={job} />}
           {!isLost && <JobRelease job={job} explained={isEditing} fixed={fixed} />}

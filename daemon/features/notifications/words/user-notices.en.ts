@@ -35,6 +35,7 @@ export const messages = {
     other: "“{title}” expired, and {n} sheets of paper were saved. Send it again to print it.",
   },
   "message.expiring": "“{title}” will be deleted at {at}. Print it before.",
+  "message.reassigned": "The front desk gave “{title}” to somebody else.",
   "message.deleted.plain": "“{title}” was deleted by the front desk.",
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",
   "message.budget-low": "The budget of “{name}” has {amount} left. Ask for an allocation before it runs out.",

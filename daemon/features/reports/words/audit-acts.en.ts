@@ -116,6 +116,7 @@ export const auditActs = {
   "audit.act.order downloaded": "{by} downloaded the file of order {detail} of {subject}.",
   "audit.act.order refused": "{by} refused a print room order of {subject}.",
   "audit.act.order printed": "{by} marked an order of {subject} as printed.",
+  "audit.act.order ready": "{by} marked an order of {subject} as ready.",
   "audit.act.order collected": "{by} marked an order of {subject} as collected.",
   "audit.act.scan assigned": "{by} gave a scan to its owner.",
   "audit.act.scan deleted": "{by} deleted a scan.",

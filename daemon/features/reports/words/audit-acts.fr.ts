@@ -117,6 +117,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.order downloaded": "{by} a téléchargé le fichier de la commande {detail} de {subject}.",
   "audit.act.order refused": "{by} a refusé une commande de reprographie de {subject}.",
   "audit.act.order printed": "{by} a marqué comme imprimée une commande de {subject}.",
+  "audit.act.order ready": "{by} a marqué comme prête une commande de {subject}.",
   "audit.act.order collected": "{by} a marqué comme retirée une commande de {subject}.",
   "audit.act.scan assigned": "{by} a attribué une numérisation.",
   "audit.act.scan deleted": "{by} a supprimé une numérisation.",

@@ -1,5 +1,5 @@
 // Decides commands on held jobs: accept, describe, change, claim, assign, move and cancel.
-import { mayUndo } from "#domain/access/actor.ts";
+import { isUser, mayUndo } from "#domain/access/actor.ts";
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, QueueName, UserId } from "#domain/ids.ts";
@@ -16,16 +16,18 @@ import {
   maySenderBe,
   type Sender,
   toHeldJob,
+  wasAssigned,
 } from "#domain/jobs/job.ts";
 import { checkJobFieldValues, type JobFieldValues, withJobFieldValues } from "#domain/jobs/job-field.ts";
 import { phaseOf, rulesOf } from "#domain/jobs/job-phase.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { budgetOwnerOf, isSameBudget, type Purse } from "#domain/limits/purse.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
-import { isUserActive } from "#domain/people/user.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { rememberActivity } from "#state/money/activities.ts";
 import { findPurseOutsideActivities, type NamedAccount } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -39,7 +41,7 @@ import {
   usualRules,
 } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { notifyUser, removeJobMessages } from "../reports/notifications.ts";
+import { notifyUser, notifyUserAlways, removeJobMessages } from "../reports/notifications.ts";
 import { ownerOfJob } from "../users.ts";
 import { endJob, hasJobEnded } from "./job-ending.ts";
 import { checkPurseChoice } from "./job-purse.ts";
@@ -286,7 +288,12 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
   const { sender } = command;
   if (sender.user === undefined || !hasStrength(sender.strength, "bound")) return refuse("strength-too-low");
   if (!maySenderBe(job, sender.user, sender.address)) return refuse("account-authorization-failed");
-  const claimant = { ...sender, named: job.sender.named };
+  // Otherwise disowning a job and claiming it would hide its assignment.
+  const claimant = {
+    ...sender,
+    named: job.sender.named,
+    ...(wasAssigned(job) && { steps: ["assigned" as const, ...(sender.steps ?? [])] }),
+  };
   const claimed = saveWithOwner(command, view, { ...job, sender: claimant }, "job claimed");
   if (command.teaching && !("refused" in claimed)) teachName(view, claimed, command.teaching);
   return claimed;
@@ -305,7 +312,7 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   if (before === command.user) return job;
   const ownerOnly = refuseIfOwnerOnly(job);
   if (ownerOnly) return ownerOnly;
-  const from = before && view.get(keys.user(before))?.login;
+  const former = ownerOfJob(view, job);
   if (before) removeJobMessages(view, before, job.id);
   disputeNameOf(view, job.sender);
   // A tracked queue keeps the sender's strength, because it decides there whether the job is charged.
@@ -315,7 +322,23 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   const steps = appendStep(sent.steps, "assigned");
   const sender: Sender = { ...sent, user: command.user, strength, steps, notOwnersAddress: true };
   const { unsent: _byItself, purse: _chosen, ...rest } = job;
-  return saveWithOwner(command, view, { ...rest, sender }, "job assigned", command.reason, from);
+  const assigned = saveWithOwner(
+    command,
+    view,
+    { ...rest, sender },
+    "job assigned",
+    command.reason,
+    former?.login,
+  );
+  if (former && !("refused" in assigned) && !isUser(command.by, former)) notifyFormerOwner(view, former, job);
+  return assigned;
+}
+
+/** The message stays until it is read. A box of the previous release would say that the job has expired. */
+function notifyFormerOwner(view: View, former: User, { id, title }: Job): void {
+  if (former.closed || !isEveryBoxUpdated(view)) return;
+  const message = { id: `${id} reassigned`, title, facts: { reassigned: 1 } };
+  notifyUserAlways(view, { ...former, notices: { expired: "confirm" } }, "expired", message);
 }
 
 /** A move to a tracked queue is refused, because the job would be free there. */

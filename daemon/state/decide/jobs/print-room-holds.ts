@@ -7,12 +7,14 @@ import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
 import type { Funding, QuotaHold, Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { isFirstPart, isSecondPrint } from "#domain/jobs/job-parts.ts";
+import { describeOrderTicket } from "#domain/jobs/order-ticket.ts";
 import {
   addOrderParts,
   amountDueFor,
   dueFor,
   holdsOfOrder,
   isOpenOrder,
+  mayNeedHandWork,
   type OrderPart,
   type OrderState,
   type PrintRoomOrder,
@@ -39,10 +41,18 @@ const notifiedStates: ReadonlySet<OrderState> = new Set<OrderState>(["quoted", "
 
 /** Stores an order in a new state, and notifies its owner of the states that concern them. */
 export function putOrder(view: View, before: PrintRoomOrder, state: OrderState): PrintRoomOrder {
-  const order: PrintRoomOrder = { ...before, state, changedAt: view.at };
+  const order: PrintRoomOrder = { ...withTicket(view, before), state, changedAt: view.at };
   view.put(keys.order(order.id), order);
-  if (notifiedStates.has(state)) notifyOwner(view, order, state, order.price && amountDueFor(order));
+  if (notifiedStates.has(state) && !order.unfinished)
+    notifyOwner(view, order, state, order.price && amountDueFor(order));
   return order;
+}
+
+/** An order has no ticket if it was placed before its document was inspected, or before every box was updated. */
+function withTicket(view: View, order: PrintRoomOrder): PrintRoomOrder {
+  if (order.ticket || !isEveryBoxUpdated(view)) return order;
+  const job = view.get(keys.job(order.job));
+  return { ...order, ...defined({ ticket: job && describeOrderTicket(job) }) };
 }
 
 function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "stopped", amount?: Money): void {
@@ -126,7 +136,10 @@ export function chargePrintedOrder(
   const isPaid = order.state === "printed" || order.state === "collected";
   if (isPaid || settlement.none || !view.get(keys.user(order.user))) return { charged: zero };
   const part = partOfOrder(order, quote, printed);
-  if (printed.impressions >= quote.impressions) return chargeRestOfOrder(view, order, reservation, part);
+  if (printed.impressions >= quote.impressions) {
+    const isUnfinished = mayNeedHandWork(withTicket(view, order)) && isEveryBoxUpdated(view);
+    return chargeRestOfOrder(view, isUnfinished ? { ...order, unfinished: true } : order, reservation, part);
+  }
   // Two boxes that were apart may both have printed the first pages.
   if (order.charged && isFirstPart(job)) return { charged: zero };
   const profile = order.charged ?? reservation.profile;
@@ -137,7 +150,7 @@ export function chargePrintedOrder(
     quotas: quotas.map((hold) => ({ ...hold, amount: money(Math.min(hold.amount, usedOfHold(hold, part))) })),
   };
   view.put(keys.order(order.id), {
-    ...order,
+    ...withTicket(view, order),
     charged,
     quotas: quotas.map((hold) => ({
       ...hold,

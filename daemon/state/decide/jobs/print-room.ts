@@ -82,9 +82,9 @@ export interface PrintRoomCommands {
     } & AfterRecall;
     answer: PrintRoomOrder;
   };
-  /** Marks an order as printed, which charges the accepted price, or later as collected. */
+  /** Marks an order as printed, which charges the accepted price, or later as ready or collected. */
   "finish-order": {
-    input: { user: UserId; order: OrderId; state: "printed" | "collected" };
+    input: { user: UserId; order: OrderId; state: "printed" | "ready" | "collected" };
     answer: PrintRoomOrder;
   };
   /** Records that the print room or the owner fetches an order's file. Nobody gets the file without this. */
@@ -173,9 +173,10 @@ function logOrderDownload(
   const order = view.get(keys.order(id));
   const owner = view.get(keys.user(user));
   if (order?.user !== user || !owner) return notFound("order", id);
-  if (!isOpenOrder(order)) return notPossible;
+  const job = view.get(keys.job(order.job));
+  if (!isOpenOrder(order) || !job) return notPossible;
   const reader = findActingUser(view, by);
-  if (!reader || !mayReadOrder(reader, order, owner)) return refuse("account-authorization-failed");
+  if (!reader || !mayReadOrder(reader, order, owner, job)) return refuse("account-authorization-failed");
   appendAuditRow(view, { by }, "order downloaded", owner.login, String(order.number ?? id));
   return done;
 }
@@ -263,10 +264,13 @@ function finishOrder(
 ): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return notFound("order", id);
-  if (order.state === state) return order;
+  const { unfinished, ...finished } = order;
+  if (order.state === state || (state === "ready" && order.state === "printed" && !unfinished)) return order;
   appendAuditRow(view, { by }, `order ${state}`, loginOf(view, user));
-  if (state === "collected")
-    return order.state === "printed" ? putOrder(view, order, "collected") : notPossible;
+  if (state !== "printed")
+    return order.state === "printed"
+      ? putOrder(view, finished, state === "ready" ? "printed" : state)
+      : notPossible;
   const waiting = view.get(keys.job(order.job));
   const stopped = waiting ? undefined : findJobEndRow(view, order.job);
   const job = stopped ? toJobOfRow(restIdOf(order.job), { ...stopped, title: order.title }) : waiting;

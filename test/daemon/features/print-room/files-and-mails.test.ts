@@ -54,6 +54,23 @@ test("only the print room and the owner get an order's file, while it is open, a
   ]);
 });
 
+test("an operator who takes another's job can order it, but only the rest of the print room gets its file", async () => {
+  await using it = await startFurnishedApi();
+  await signInBrowser(it, "ben");
+  const olga = await signInBrowser(it, "olga", ["operator", "print-room"]);
+  const remi = await signInBrowser(it, "remi", ["print-room"]);
+  await must(it.socket, "PUT /print-room", room);
+  const job = it.box.hold(
+    "Exam",
+    it.box.deps.accounting.query({ name: "user-by-login", login: "ben" })?.id,
+  ).id;
+  await must(olga, `POST /jobs/${job}/assignment`, { login: "olga", reason: "mine" });
+  const { id } = await must(olga, "POST /me/orders", { job, copies: 1 });
+  for (const path of [`me/orders/${id}/file`, `orders/${id}/file`])
+    assert.equal((await ask(olga, `GET /${path}`)).status, 403, path);
+  assert.equal((await ask(remi, `GET /orders/${id}/file`)).text, `document ${job}`);
+});
+
 test("the print room serves somebody who has a role, and reaches no job that is not ordered", async () => {
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben", ["administrator"]);
@@ -129,6 +146,7 @@ test("beside the previous release, an order is stored as before, and the role, p
     await ask(it.socket, "PATCH /users/ben", { roles: ["print-room"] }),
     await ask(it.socket, "PUT /print-room", { ...room, place: "Room 12" }),
     await ask(ben, `GET /me/orders/${id}/file`),
+    await ask(it.socket, `PUT /orders/${id}/state`, { state: "ready" }),
   ])
     assert.equal(answer.json.code, "upgrade-under-way");
 });

@@ -353,3 +353,32 @@ test("the owner and the print room learn that an order's document was lost with 
   assert.partialDeepStrictEqual(world.get(keys.messages(amelie)), [{ facts: { boxLost: 1 } }]);
   assert.equal(account(world).reserved, 0);
 });
+
+test("the owner of a bound order hears that it is ready when the print room says so, not when the press ends", () => {
+  const world = createWithOrder();
+  const markReady = () =>
+    world.execute({ name: "finish-order", by: operator, user: amelie, order, state: "ready" });
+  const listTold = () => world.reader.get(keys.messages(amelie))?.map(({ facts }) => facts?.["order"]);
+  quote(world, 40_000);
+  answer(world, 40_000);
+  assert.equal(refusal(markReady()), "order-state");
+  release(world, operator);
+  settle(world, 9);
+  assert.deepEqual([listTold(), account(world).balance], [["quoted"], 10_000]);
+  assert.deepEqual(markReady(), markReady());
+  assert.deepEqual([listTold(), account(world).balance], [["quoted", "printed"], 10_000]);
+  assert.equal(world.reader.get(keys.order(order))?.unfinished, undefined);
+});
+
+test("an order that was stored without a ticket gets it before its job ends or stops", () => {
+  for (const impressions of [9, 4]) {
+    const world = createWithOrder();
+    quote(world, 40_000);
+    answer(world, 40_000);
+    const { ticket = assert.fail("no ticket"), ...stored } = world.get(keys.order(order)) as PrintRoomOrder;
+    world.apply(new Map([[keys.order(order), stored]]));
+    release(world, operator);
+    settle(world, impressions);
+    assert.deepEqual(world.reader.get(keys.order(order))?.ticket, ticket);
+  }
+});

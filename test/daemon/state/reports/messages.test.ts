@@ -153,7 +153,10 @@ test("the unauthenticated sender of a direct-print job is told that the job is r
   const bob = "u-bob" as UserId;
   world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
   world.must({ name: "assign-job", by: operator, job, user: bob, reason: "his" });
-  assert.deepEqual(messagesOf(world), [], "it waits for somebody else");
+  assert.deepEqual(
+    messagesOf(world).map((each) => [each.notice, messageSentence("en", each, "EUR", "Essay")]),
+    [["confirm", "The front desk gave “Essay” to somebody else."]],
+  );
 });
 
 test("a user is warned before a job expires, and afterwards told how much paper was saved", () => {
