@@ -10,7 +10,9 @@ import {
   type Observation,
   type Report,
   type RunQuery,
+  refusalOf,
   type ScreenChange,
+  sum,
 } from "./observations.ts";
 import type { Records } from "./records.ts";
 
@@ -19,6 +21,14 @@ interface Coin {
   readonly amount: number;
   /** Absent at the idle screen, where a coin begins a visit. */
   readonly user: UserId | undefined;
+}
+
+interface PayOut {
+  readonly box: string;
+  readonly id: string;
+  /** What has neither fallen out nor been booked back. */
+  missing: number;
+  isRepeatRefused?: boolean;
 }
 
 const nameOf = (row: Row): string => `${commandIdOf(row)} ${"till" in row && row.till?.act}`;
@@ -35,6 +45,7 @@ export class CoinCheck implements Check {
   readonly #voucherRows: MoneyRow[] = [];
   /** What a restore has lost is listed in the ledger that it set aside, and may be booked once more. */
   readonly #lost = new Set<string>();
+  readonly #payOuts: PayOut[] = [];
   readonly #records: Records;
   readonly #report: (text: string) => void;
 
@@ -47,6 +58,11 @@ export class CoinCheck implements Check {
     if (observation.kind === "screen") this.#read(observation);
     if (observation.kind === "booking") for (const row of observation.rows) this.#post(row);
     if (observation.kind === "restore") for (const row of observation.lost) this.#lost.add(nameOf(row));
+    if (observation.kind === "answer" && observation.command.name === "pay-out-cash") {
+      const payOut = this.#payOuts.find(({ id }) => id === observation.command.id);
+      if (payOut)
+        payOut.isRepeatRefused = ![undefined, "box-cut-off"].includes(refusalOf(observation.outcome));
+    }
     if (observation.kind !== "coin") return;
     const { box, amount } = observation;
     if (amount < 0) this.#oweChange(box, amount);
@@ -58,7 +74,8 @@ export class CoinCheck implements Check {
     for (const { box, amount, user = "a visitor" } of this.#unbooked)
       this.#report(`a coin of ${amount} from ${user} at ${box} is neither credit nor listed`);
     for (const [box, owed] of this.#changeOwed)
-      if (owed !== 0) this.#report(`the ledger has ${owed} more change than fell out at ${box}`);
+      if (owed !== this.#sumAbandoned(box))
+        this.#report(`the ledger has ${owed} more change than fell out at ${box}`);
     for (const [code, { user, amount }] of this.#vouchers)
       if (!this.#voucherRows.some((row) => row.user === user && -creditIn(row) === amount))
         this.#report(`the voucher ${code} of ${amount} was shown to ${user}, and is in no row`);
@@ -79,7 +96,17 @@ export class CoinCheck implements Check {
     if (voucher?.code) this.#vouchers.set(voucher.code, { user, amount: voucher.amount });
   }
 
+  /** If a restore has lost a debit and its repeat is refused, there is nothing to credit back. */
+  #sumAbandoned(box: string): number {
+    const abandoned = this.#payOuts.filter(
+      (each) => each.box === box && each.isRepeatRefused && this.#lost.has(`${each.id} paid-out`),
+    );
+    return sum(abandoned.map(({ missing }) => missing));
+  }
+
   #oweChange(box: string, amount: number): void {
+    const payOut = this.#payOuts.findLast((each) => each.box === box);
+    if (payOut) payOut.missing += amount;
     this.#changeOwed.set(box, (this.#changeOwed.get(box) ?? 0) + amount);
   }
 
@@ -89,6 +116,7 @@ export class CoinCheck implements Check {
     this.#voucherRows.push(...moneyRows([row]).filter(({ voucher }) => voucher !== undefined));
     if (!id.startsWith("coin.") || !line || this.#lost.delete(nameOf(row))) return;
     const cash = line.forms?.cash ?? 0;
+    if (line.act === "paid-out") this.#payOuts.push({ box: row.box, id, missing: 0 });
     if (line.act === "paid-out" || (line.act === "paid" && id.endsWith(".rest")))
       this.#oweChange(row.box, -cash);
     else if (line.act === "unclaimed" && id.endsWith(".rest.unclaimed"))
