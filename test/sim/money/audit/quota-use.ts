@@ -88,7 +88,9 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
       end: records.now(),
       isCutOff: false,
     };
-    const window = { start, end: Math.min(end, ending?.at ?? records.now()), isCutOff };
+    // The row of copies bears the time of their last side, but they are judged when their run has ended.
+    const judgedBy = ending && !records.copies.has(paper.job) ? ending.at : records.now();
+    const window = { start, end: Math.min(end, judgedBy), isCutOff };
     const profiles = row
       ? [{ department: row.report?.department, activities: [row.activity] }]
       : records.profiles.of(paper.user).during(start, end);
