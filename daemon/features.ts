@@ -440,6 +440,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
       printers.addInstallers(server, { ...core, ...services.printers }, languageFor);
       signIn.addSignInServices(server, { ...core, ...services.signIn });
       scim.addScimServer(server, { ...core, ...services.scim }, languageFor);
+      terminals.addPanelPages(server, { ...core, ...services.terminals });
       payments.addPaymentCallbacks(server, { ...core, ...services.payments });
     },
   };

@@ -89,12 +89,7 @@ export function identifyByCookie(
   audience: RouteAudience,
   admitsSlip = false,
 ): Principal {
-  if (audience === "kiosk") {
-    const screen = findByCookie(context, request, "kiosk", (id) =>
-      context.accounting.query({ name: "screen", id }),
-    );
-    return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
-  }
+  if (audience === "kiosk") return identifyScreen(context, request);
   const session = findByCookie(context, request, "session", (id) =>
     context.accounting.query({ name: "session", id }),
   );
@@ -128,6 +123,13 @@ export function identifyByCookie(
     touchSession(context, session.id);
   context.signedInPeople.seen(request.ip, session);
   return { kind: "person", user, session };
+}
+
+export function identifyScreen(context: Core, request: BrowserRequest): Principal {
+  const screen = findByCookie(context, request, "kiosk", (id) =>
+    context.accounting.query({ name: "screen", id }),
+  );
+  return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
 }
 
 /** Says whether the settings ask a user for a second factor, because of a role or as the head of a budget. */

@@ -18,7 +18,7 @@ import type { LanguageOfRequest, WebApp } from "./web-app.ts";
  * What printing needs: the terminals' screens, which another address would unpair, and the public files from
  * which computers are set up.
  */
-const printingPaths = /^\/((api\/v1\/)?kiosk(\/|$)|pages\/|trust\/quoin\.|add\/\{queue\}\/\{file\}$)/;
+const printingPaths = /^\/((api\/v1\/)?kiosk(\/|$)|panel$|pages\/|trust\/quoin\.|add\/\{queue\}\/\{file\}$)/;
 
 export function keepPagesEncrypted(
   app: FastifyInstance,

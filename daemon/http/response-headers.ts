@@ -18,6 +18,17 @@ export const defaultHeaders: Readonly<Record<string, string>> = {
   "x-frame-options": "DENY",
 };
 
+/** The further headers of a page without scripts whose forms go to the box. */
+export const formPageHeaders: Readonly<Record<string, string>> = {
+  "content-security-policy": defaultPolicy.replace("form-action 'none'", "form-action 'self'"),
+  // Under "no-referrer", browsers post a form with the origin "null", which the box refuses.
+  "referrer-policy": "same-origin",
+  // Old browsers each obey another of these.
+  "cache-control": "no-store, no-cache, must-revalidate",
+  pragma: "no-cache",
+  expires: "0",
+};
+
 /**
  * Builds the Content-Disposition header of a download (RFC 6266). A name that is not plain ASCII is sent a
  * second time, percent-encoded.

@@ -15,6 +15,7 @@ import type { Screen, ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
 import {
+  countdownMsFor,
   type Effect,
   type Input,
   isSignedIn,
@@ -69,6 +70,10 @@ export interface TerminalHandle {
   signedIn(): UserId | undefined;
   /** Number of card taps so far. */
   cards(): number;
+  /** A number that rises whenever somebody tries to sign in, signs in or is signed out. */
+  handovers(): number;
+  /** How long a screen that waits for something to be typed still accepts it, its countdown included. */
+  msUntilTimeout(): number;
   /** How many times a two-line display has turned its page since the screen changed. */
   page(): number;
   /** Calls `changed` whenever the screen changes or its page turns. Returns a function that unsubscribes. */
@@ -157,6 +162,7 @@ class TerminalShell implements TerminalHandle {
   #isDispatching = false;
   #closed = false;
   #cards = 0;
+  #handovers = 0;
   #lastScreen: string;
   #shownAt: number;
   #cancelWake: () => void = () => undefined;
@@ -318,6 +324,15 @@ class TerminalShell implements TerminalHandle {
     return this.#cards;
   }
 
+  handovers(): number {
+    return this.#handovers;
+  }
+
+  msUntilTimeout(): number {
+    const left = Math.max(0, (this.#session.wakeAt ?? 0) - this.#parts.clock.monotonic());
+    return left + (this.#visit ? countdownMsFor(this.#visit) : 0);
+  }
+
   page(): number {
     return Math.floor((this.#parts.clock.monotonic() - this.#shownAt) / pageMs);
   }
@@ -407,6 +422,7 @@ class TerminalShell implements TerminalHandle {
   #perform(effect: Effect): void {
     // Count card taps by their sign-in requests, so that a card left lying on the reader counts once.
     if (effect.name === "sign-in-by-card") this.#cards++;
+    if (effect.name === "signed-in" || effect.name.startsWith("sign-in-by-")) this.#handovers++;
     switch (effect.name) {
       case "signed-in": {
         this.#effects.noteSignIn();
@@ -474,6 +490,7 @@ class TerminalShell implements TerminalHandle {
   }
 
   #endSignIn(): void {
+    this.#handovers++;
     this.#signInToken = Symbol("visit");
     this.#unfollow();
     this.#unfollow = () => undefined;

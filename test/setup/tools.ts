@@ -54,6 +54,7 @@ export const debianPackages = {
   scanimage: "sane-utils", // a desktop scanning client
   python3: "python3", // provides a reader for Apple's property lists, and an FTP client
   "dist-packages/openpyxl": "python3-openpyxl", // reads Excel files, as pandas does
+  "dist-packages/PyQt5/QtWebKit.abi3.so": "python3-pyqt5.qtwebkit", // a browser engine of 2016
   setpriv: "util-linux",
   slapd: "slapd", // an LDAP server
   ldapsearch: "ldap-utils", // with ldapwhoami, a copier that asks who signs in

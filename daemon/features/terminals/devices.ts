@@ -179,6 +179,10 @@ export class BoxDevices implements Terminals {
     return this.#parts.running.screen(...args);
   }
 
+  handle(terminal: TerminalName): ReturnType<Terminals["handle"]> {
+    return this.#parts.running.handle(terminal);
+  }
+
   view(terminal: TerminalName): ReturnType<Terminals["view"]> {
     return this.#parts.running.view(terminal);
   }

@@ -19,11 +19,12 @@ import { say } from "#words/index.ts";
 import { removeReaderProfile } from "./device-settings.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
+import { panelAddress } from "./panel/address.ts";
 import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
 import type { routes } from "./routes.ts";
-import { addScreen, removeScreen } from "./screen-links.ts";
+import { addScreen, linkBrowser, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
@@ -100,24 +101,18 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     if (other && !report) return refuse("box-silent", { name: other.name });
     const token = await addScreen(context, params.terminal, by);
     if (isRefusal(token)) return token;
-    // The token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
-    return { token, address: `${report?.origin ?? boxOrigin(context, "this-box", origin)}/kiosk#${token}` };
+    const box = report?.origin ?? boxOrigin(context, "this-box", origin);
+    // A touch screen's token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
+    return { token, address: `${box}/kiosk#${token}`, panelAddress: box + panelAddress({ link: token }) };
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>
     removeScreen(context, params.terminal, params.screen, by),
 
   "POST /api/v1/kiosk": (context, { body, browser }) => {
-    const screen = context.accounting.query({ name: "screen", id: context.secrets.tokenHash(body.token) });
-    const event = { way: "web", proof: "link", address: browser.address, place: screen?.terminal } as const;
-    context.recordSecurityEvent({
-      ...event,
-      ...(screen ? { kind: "sign-in", by: "kiosk" } : { kind: "wrong-try" }),
-    });
-    if (!screen) return refuse("sign-in-failed");
-    browser.remember("kiosk", body.token);
-    return buildKioskView(context, screen.terminal);
+    const terminal = linkBrowser(context, browser, body.token);
+    return isRefusal(terminal) ? terminal : buildKioskView(context, terminal);
   },
 
   "GET /api/v1/kiosk": (context, { terminal }) => buildKioskView(context, terminal),

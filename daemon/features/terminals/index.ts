@@ -31,6 +31,7 @@ export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
 export { addTerminalDevice } from "./device-settings.ts";
 export { handlers } from "./handlers.ts";
 export { listLoneReaders } from "./lone-readers.ts";
+export { addPanelPages } from "./panel/panel-pages.ts";
 export { isValidPresenceCode } from "./rotating-qr-code.ts";
 export type { TerminalsService } from "./service.ts";
 export { describeSplit } from "./site/split-terminal.ts";

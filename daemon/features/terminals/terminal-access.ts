@@ -3,6 +3,7 @@ import type { CardFormProblem, CoinLine, DeviceFaultCode } from "#devices/index.
 import type { TerminalName } from "#domain/ids.ts";
 import type { CardForm } from "#domain/printers/reader-profile.ts";
 import type { Refusal } from "#domain/refusal.ts";
+import type { TerminalHandle } from "#terminals/terminal.ts";
 import type { Touch } from "#terminals/touch.ts";
 import type { Language } from "#words/index.ts";
 
@@ -15,6 +16,8 @@ export interface Screen {
 }
 
 export interface Terminals {
+  /** Returns the running session of a terminal, which is replaced when the terminal is changed. */
+  handle(terminal: TerminalName): TerminalHandle | undefined;
   /** Renders a terminal's screen as text. Returns undefined if the terminal is not running. */
   screen(terminal: TerminalName, language: Language, hidesTitles?: boolean): Screen | undefined;
   /**

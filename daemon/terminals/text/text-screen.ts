@@ -76,7 +76,7 @@ function headingLines(screen: Screen, viewer: Viewer): string[] {
   ];
 }
 
-const copiedText = (
+export const copiedText = (
   { pages, amount, offered, obstacle }: NonNullable<Header["copied"]>,
   viewer: Viewer,
 ): string =>
@@ -84,7 +84,7 @@ const copiedText = (
     ? say(viewer.language, obstacle ? "screen.copier-locked" : "screen.copier-open")
     : say(viewer.language, "screen.copied", { n: pages, amount: chargedText(viewer, amount, offered) });
 
-const creditText = ({ credit, debt }: Header, viewer: Viewer): string =>
+export const creditText = ({ credit, debt }: Header, viewer: Viewer): string =>
   [
     debt && say(viewer.language, "screen.debt", { amount: moneyText(viewer, debt) }),
     credit !== undefined && say(viewer.language, "screen.credit", { credit: priceText(viewer, credit) }),
@@ -221,7 +221,7 @@ const secretLines = (
   ...(digits > 0 ? [dots(digits)] : []),
 ];
 
-function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): string {
+export function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): string {
   const params = { title: titleText(viewer, screen.title), digits: screen.digits || `[${screen.now}]` };
   if (screen.state === "copies") return say(viewer.language, "screen.copies", params);
   const { from, resume } = screen;
@@ -291,7 +291,7 @@ export function questionText(
     : say(language, "screen.activity", { title: titleText(viewer, title) });
 }
 
-function newPriceText(
+export function newPriceText(
   { title, printer, before, total, effect, cutOff, paidBy }: ScreenOf<"price-changed">,
   viewer: Viewer,
 ): string {
@@ -342,9 +342,10 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
   ];
 }
 
-function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
+/** Says what was printed and charged, and then what was refunded, if anything. */
+export function resultSentences(screen: ScreenOf<"result">, viewer: Viewer): [string, ...string[]] {
   const { language } = viewer;
-  const { impressions, charged, waiting, sealed } = screen;
+  const { impressions, charged } = screen;
   const refunded = knownRefund(screen.ended);
   const unknown = countUnknownResults(screen.ended);
   const nothing =
@@ -352,20 +353,23 @@ function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
       ? say(language, "screen.result.unknown", { n: unknown })
       : say(language, "screen.result.none");
   return [
-    ...(impressions === 0 && charged === 0
-      ? wrapToCells(nothing, textColumns)
-      : [
-          say(language, "screen.result.printed", {
-            n: impressions,
-            charged: chargedText(viewer, charged, screen.offered),
-          }),
-        ]),
+    impressions === 0 && charged === 0
+      ? nothing
+      : say(language, "screen.result.printed", {
+          n: impressions,
+          charged: chargedText(viewer, charged, screen.offered),
+        }),
     ...(refunded > 0
-      ? wrapToCells(
-          say(language, "screen.result.refunded", { refunded: priceText(viewer, refunded) }),
-          textColumns,
-        )
+      ? [say(language, "screen.result.refunded", { refunded: priceText(viewer, refunded) })]
       : []),
+  ];
+}
+
+function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const { waiting, sealed } = screen;
+  return [
+    ...resultSentences(screen, viewer).flatMap((sentence) => wrapToCells(sentence, textColumns)),
     "",
     ...screen.ended.flatMap((ended) => endedLines(ended, viewer)),
     ...(sealed ? ["", ...wrapToCells(say(language, "screen.result.sealed"), textColumns)] : []),
@@ -375,8 +379,14 @@ function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
   ];
 }
 
+export const outcomeText = (ended: EndedView, { language }: Viewer): string =>
+  ended.waits
+    ? say(language, ended.impressions === undefined ? "screen.result.kept" : "screen.result.waits")
+    : isResultUnknown(ended)
+      ? say(language, "screen.result.unsure")
+      : say(language, "screen.result.partly", { out: ended.impressions ?? 0, n: ended.expected });
+
 function endedLines(ended: EndedView, viewer: Viewer): string[] {
-  const { language } = viewer;
   const title = titleText(viewer, ended.title);
   if (ended.problem)
     return [
@@ -384,13 +394,8 @@ function endedLines(ended: EndedView, viewer: Viewer): string[] {
       ...wrapToCells(problemText(viewer, ended.problem), textColumns - 4).map((line) => `    ${line}`),
     ];
   const cost = ended.charged === undefined ? "" : priceText(viewer, ended.charged);
-  const outcomeText = ended.waits
-    ? say(language, ended.impressions === undefined ? "screen.result.kept" : "screen.result.waits")
-    : isResultUnknown(ended)
-      ? say(language, "screen.result.unsure")
-      : say(language, "screen.result.partly", { out: ended.impressions ?? 0, n: ended.expected });
   const details = [endCausesText(viewer, ended), reviewText(viewer, ended.review)].filter(Boolean);
-  const rest = `  ${outcomeText}  ${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
+  const rest = `  ${outcomeText(ended, viewer)}  ${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
   return [
     `  ${alignLeft(title, textColumns - 2 - cellWidth(rest))}${rest}`,
     ...details.flatMap((text) => wrapToCells(text, textColumns - 4)).map((line) => `    ${line}`),

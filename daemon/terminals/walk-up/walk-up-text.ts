@@ -52,7 +52,7 @@ function listItems(screen: DrawnScreen, viewer: Viewer): Item[] {
   return screen.ending ? endingItems(screen.ending, words) : [say(viewer.language, "screen.change")];
 }
 
-const listTerms = (words: CopyWording, offer: CopyOffer): string[] =>
+export const listTerms = (words: CopyWording, offer: CopyOffer): string[] =>
   [changeSentence(words, offer), depositSentence(words, offer)].filter((each) => each !== undefined);
 
 /** A keypad shows no QR code, so it does not offer what only a phone can pay. */
@@ -87,7 +87,7 @@ function copyingItems(screen: ScreenOf<"copying">, words: CopierWording): Item[]
   ];
 }
 
-function endingItems({ receipt, kept, unsettled }: VisitEnding, { say, money }: CopyWording): Item[] {
+export function endingItems({ receipt, kept, unsettled }: VisitEnding, { say, money }: CopyWording): Item[] {
   if (!receipt)
     return [
       say("photocopy.unsettled"),

@@ -128,6 +128,7 @@ export const admin = {
   "admin.screens.unbind": "Unlink",
   "admin.screens.address": "Open this address on the screen",
   "admin.screens.address.hint": "It is shown only once. Don't share it.",
+  "admin.screens.address.panel": "For a copier or an old tablet",
   "admin.screens.address.label": "Screen address",
 
   "admin.page.vat": "VAT",

@@ -132,6 +132,7 @@ export const admin: Translation<typeof english> = {
   "admin.screens.unbind": "Délier",
   "admin.screens.address": "Ouvrez cette adresse sur l'écran",
   "admin.screens.address.hint": "Elle ne s'affiche qu'une fois. Ne la partagez pas.",
+  "admin.screens.address.panel": "Pour un copieur ou une vieille tablette",
   "admin.screens.address.label": "Adresse de l'écran",
 
   "admin.page.vat": "TVA",

@@ -9,6 +9,8 @@ const root = join(import.meta.dirname, "../../..");
 /** The files of the daemon that write to the public. */
 const daemonSources = [
   "daemon/terminals/*.ts",
+  "daemon/{,features/}terminals/panel/*.ts",
+  "daemon/terminals/text/text-screen.ts",
   "daemon/ipp/server/**/*.ts",
   "daemon/http/error-responses.ts",
   "daemon/features/credit/credit-breakdown-view.ts",

@@ -21,6 +21,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
   const gone = (terminal: string) => refuse("no-such-thing", { kind: "terminal", name: terminal });
 
   return {
+    handle: () => undefined,
     unused: async () => [],
     surveyCoinLine: async () => undefined,
     screen: (terminal) => (known(terminal) ? screen() : undefined),

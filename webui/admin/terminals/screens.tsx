@@ -52,6 +52,13 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
               <Code text={bind.data.address} label={say("admin.screens.address")} />
             </Box>
             <CopyField label={say("admin.screens.address.label")} value={bind.data.address} />
+            <CopyField label={say("admin.screens.address.panel")} value={bind.data.panelAddress} />
+            {/* The first run asks to scan "the code", so it shows only one. */}
+            {!bindsAtOnce && (
+              <Box w={144} h={144} bg="white">
+                <Code text={bind.data.panelAddress} label={say("admin.screens.address.panel")} />
+              </Box>
+            )}
           </Stack>
         </Alert>
       )}

@@ -101,7 +101,11 @@ export const kioskRoutes = defineRoutes("screen", {
     ...usualSafeguards,
     params: terminal,
     query: deviceBoxQuery,
-    answer: z.object({ address: z.string(), token: z.string() }),
+    answer: z.object({
+      address: z.string(),
+      panelAddress: z.string().describe("The same link for a browser that runs no scripts."),
+      token: z.string(),
+    }),
   },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {
     summary: { en: "Unpair a screen from its terminal", fr: "Dissocier un écran de son terminal" },

@@ -116,6 +116,16 @@ export const kiosk = {
   "kiosk.unbound.hint":
     "In the console, open this printer's terminal, then “Link a screen”. Open the address it shows here.",
 
+  "scriptless.keyboard": "Touch the field to open the keyboard.",
+  "scriptless.card": "I have a card",
+  "scriptless.no-code": "I have no code",
+  "scriptless.print-all": "Print all",
+  "scriptless.changed": "Not printed: the list[[ or a price]] has changed.",
+  "scriptless.expired": "This page has expired",
+  "scriptless.expired.hint": "Continue if you have just signed in.",
+  "scriptless.unlinked":
+    "In the console, link a screen to this terminal. Open the address for copiers and old tablets here. Cookies must be allowed.",
+
   "kiosk.help.code": "Code to scan: {address}",
   "kiosk.help.close": "Close",
   "kiosk.help.phone": "The whole manual on your phone",

@@ -119,6 +119,16 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.unbound.hint":
     "Dans la console, ouvrez le terminal de cette imprimante, puis « Lier un écran ». Ouvrez ici l'adresse affichée.",
 
+  "scriptless.keyboard": "Touchez la case pour ouvrir le clavier.",
+  "scriptless.card": "J'ai une carte",
+  "scriptless.no-code": "Je n'ai pas de code",
+  "scriptless.print-all": "Tout imprimer",
+  "scriptless.changed": "Rien n'est imprimé : la liste[[ ou un prix]] a changé.",
+  "scriptless.expired": "Cette page a expiré",
+  "scriptless.expired.hint": "Continuez si vous venez de vous identifier.",
+  "scriptless.unlinked":
+    "Dans la console, liez un écran à ce terminal. Ouvrez ici l'adresse pour copieur ou vieille tablette. Les cookies doivent être permis.",
+
   "kiosk.help.code": "Code à scanner : {address}",
   "kiosk.help.close": "Fermer",
   "kiosk.help.phone": "Tout le manuel sur votre téléphone",

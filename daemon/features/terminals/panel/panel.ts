@@ -1,0 +1,143 @@
+// Ties the pages of one terminal without scripts to its sessions: which page an address shows, and which form acts.
+import { createHash } from "node:crypto";
+import { fitsKeypad, performAction, type Typed } from "#terminals/panel/actions.ts";
+import type { PageFrame } from "#terminals/panel/html.ts";
+import {
+  listKeys,
+  navigationKey,
+  type PanelKey,
+  type PanelPage,
+  type PanelViewer,
+} from "#terminals/panel/page.ts";
+import { buildPanelPage, underCountdown } from "#terminals/panel/screen-page.ts";
+import { isStartScreen } from "#terminals/panel/sign-in-pages.ts";
+import type { Screen } from "#terminals/screen.ts";
+import type { TerminalHandle } from "#terminals/terminal.ts";
+import { type PanelQuery, panelAddress } from "./address.ts";
+
+export interface SentForm extends Typed {
+  readonly token: string;
+  /** The names of its fields, among them that of the key that was pressed. */
+  readonly names: readonly string[];
+}
+
+export interface ShownPage extends Pick<PageFrame, "reload"> {
+  readonly page: PanelPage;
+  nameOf(key: PanelKey): string;
+}
+
+/** A reload can swallow a touch, so pages on which people choose reload less often. */
+const reloadSeconds = { languages: 15, choosing: 5, watching: 2 } as const;
+const maxRememberedForms = 100;
+const reopenName = "reopen";
+
+const isVacant = (screen: Screen): boolean => isStartScreen(screen) || "signedOut" in screen;
+
+/**
+ * A key's name is a digest of all that it means, its price included. A form therefore acts only if the screen still
+ * has that very key. What a keypad's key means depends on the screen.
+ */
+function nameKey(screen: Screen, key: PanelKey): string {
+  const shown = underCountdown(screen);
+  const subject = [shown.state, "title" in shown && shown.title, "titles" in shown && shown.titles];
+  const isByKeypad = key.action.on === "keys" || (key.action.on === "digits" && !isStartScreen(shown));
+  const meaning = JSON.stringify([key, isByKeypad && subject]);
+  return `${key.terms === undefined ? "key" : "print"}-${createHash("sha256").update(meaning).digest("hex").slice(0, 16)}`;
+}
+
+export class Panel {
+  readonly #terminal: TerminalHandle;
+  readonly #id: string;
+  /** Where each of the latest forms led, by its token. */
+  readonly #outcomes = new Map<string, Promise<PanelQuery>>();
+  #lastForm: Promise<unknown> = Promise.resolve();
+
+  /** `id` is random, so that no page from before a restart fits a later session. */
+  constructor(terminal: TerminalHandle, id: string) {
+    this.#terminal = terminal;
+    this.#id = id;
+  }
+
+  get #session(): string {
+    return `${this.#id}.${this.#terminal.handovers()}`;
+  }
+
+  /** Returns the page of an address, or the address to go to instead. It sends nothing to the session. */
+  show(query: PanelQuery, viewer: PanelViewer): ShownPage | string {
+    const screen = this.#terminal.screen();
+    const session = this.#session;
+    // Every page that enters the browser's history names its session.
+    if (query.session === undefined) return panelAddress({ ...query, session });
+    if (query.session !== session)
+      return isVacant(screen) ? panelAddress({ session }) : showExpired(query, viewer);
+    const page: PanelPage = {
+      ...buildPanelPage(screen, viewer),
+      ...(query.notice === "changed" && { title: viewer.say("scriptless.changed") }),
+      ...(query.notice === "not-digits" && { heading: viewer.say("screen.not-recognised") }),
+    };
+    return { page, reload: this.#planReload(screen, page, query), nameOf: (key) => nameKey(screen, key) };
+  }
+
+  #planReload(screen: Screen, page: PanelPage, { notice: _, ...query }: PanelQuery): ShownPage["reload"] {
+    if (page.entry && isStartScreen(screen)) return undefined;
+    // Any other field is left alone for as long as the session would accept it.
+    if (page.entry)
+      return { seconds: Math.ceil(this.#terminal.msUntilTimeout() / 1000) + 1, address: panelAddress(query) };
+    const isChoosing = page.documents || page.choices?.length || "order" in screen;
+    const seconds =
+      query.view === "languages"
+        ? reloadSeconds.languages
+        : reloadSeconds[isChoosing ? "choosing" : "watching"];
+    const awaitsSignIn = isVacant(screen) || screen.state === "checking";
+    return { seconds, address: panelAddress(awaitsSignIn ? { language: query.language } : query) };
+  }
+
+  /** Carries out forms one at a time, and each only once. Returns where the browser goes next. */
+  submit(query: PanelQuery, form: SentForm, viewer: PanelViewer): Promise<PanelQuery> {
+    const known = this.#outcomes.get(form.token);
+    if (known) return known;
+    const outcome = this.#lastForm.then(() => this.#act(query, form, viewer));
+    this.#lastForm = Promise.allSettled([outcome]);
+    this.#outcomes.set(form.token, outcome);
+    const [oldest = ""] = this.#outcomes.keys();
+    if (this.#outcomes.size > maxRememberedForms) this.#outcomes.delete(oldest);
+    return outcome;
+  }
+
+  async #act({ notice: _, ...query }: PanelQuery, form: SentForm, viewer: PanelViewer): Promise<PanelQuery> {
+    if (form.names.includes(reopenName)) return { session: this.#session };
+    const screen = this.#terminal.screen();
+    // The page for the code never reloads, so it has to work however many sessions have come and gone.
+    if (query.session !== this.#session && !isStartScreen(screen)) return query;
+    const key = [screen, underCountdown(screen)]
+      .flatMap((each) => listKeys(buildPanelPage(each, viewer)))
+      .find((each) => form.names.includes(nameKey(screen, each)));
+    if (!key)
+      return form.names.some((name) => name.startsWith("print-")) ? { ...query, notice: "changed" } : query;
+    const { action } = key;
+    const here = { session: this.#session, language: query.language };
+    if (action.on === "digits" && !fitsKeypad(form.typed)) return { ...query, ...here, notice: "not-digits" };
+    const cards = this.#terminal.cards();
+    await performAction(this.#terminal, action, form, viewer);
+    if (action.on === "navigate") return { ...here, ...action.to };
+    const maySignIn = !("person" in underCountdown(screen)) && this.#terminal.cards() === cards;
+    if (!maySignIn) return here;
+    return {
+      ...here,
+      session: this.#session,
+      view: isStartScreen(this.#terminal.screen()) ? query.view : undefined,
+    };
+  }
+}
+
+/** Stands for a page of an earlier session while somebody is signed in, who may have just shown their card. */
+const showExpired = ({ session }: PanelQuery, { say, place }: PanelViewer): ShownPage => ({
+  page: {
+    title: place,
+    heading: say("scriptless.expired"),
+    sentences: [say("scriptless.expired.hint")],
+    right: navigationKey(say("kiosk.on"), {}),
+  },
+  reload: { seconds: reloadSeconds.choosing, address: panelAddress({ session }) },
+  nameOf: () => reopenName,
+});
