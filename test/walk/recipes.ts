@@ -383,6 +383,11 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ...forRoutes("POST /me/approvals/{job}, POST /print-approvals/{job}", askedApproval),
   "POST /me/jobs/{job}/approval": jobToApprove,
   "GET /me/quote": async (walk, as) => ({ query: { jobs: (await findWaitingJob(walk, as)).id } }),
+  "GET /printers/{printer}/rerouting": async (walk, as) => {
+    await stuckJob(walk, as);
+    await walk.life.take({ passMs: 0 });
+    return { as: "administrator", params: { printer: "hall" } };
+  },
   "POST /printers/{printer}/rerouting": async (walk, as) => ({
     params: { printer: "hall" },
     body: { to: "laser", jobs: [(await stuckJob(walk, as)).params.job] },
@@ -585,9 +590,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ...forRoutes(
     "GET /copiers/{copier}/codes, DELETE /copiers/{copier}, POST /copiers/{copier}/codes",
     async (walk) => {
-      const code = "40719253";
-      await walk.send("PUT /users/{login}/code", { params: { login: walk.name("user", 1) }, body: { code } });
-      const document = `User,Copier Black & White\n${code},${walk.chance.below(9)}\n`;
+      const document = `User,Copier Black & White\n40719253,${walk.chance.below(9)}\n`;
       return { ...(await addCopier(walk, { interface: "codes" })), as: "administrator", document };
     },
   ),
@@ -641,7 +644,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   "DELETE /locks/{kind}/{name}": async (walk) => {
     const body = { code: "AAAA-BBBB-CCCC-DDDD" };
     for (let tries = 0; tries < 6; tries++)
-      await walk.send("POST /session/recovery", { as: "stranger", body });
+      await walk.request("POST /session/recovery", { as: "stranger", body });
     const { kind, name } = (await walk.pickRow("GET /locks", {}, ({ person }) => !person)) ?? {};
     return name ? { params: { kind, name } } : {};
   },

@@ -22,8 +22,10 @@ const deadlineMs = 60_000;
 /** A simulated printer takes this long for a side. */
 const sideMs = 400;
 const maxSidesAwaited = 12;
+/** Within this time a box carries out an act that a second administrator has approved. */
+const approvalDelayMs = 2_000;
 const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
-const ownChanges = /^(reserve|begin-print|settle|void|refund|book-|refill|close-user)/;
+const ownChanges = /^(reserve|begin-print|settle|void|decide-refund|book-|refill|close-user)/;
 const passed: Answer = { status: 200, json: {} };
 
 /**
@@ -92,10 +94,13 @@ export class Site {
     return [...new Set([this.main, this.box])];
   }
 
-  /** Returns a function that lists the commands of all boxes from now on. */
+  /** Returns a function that lists the commands of all boxes from now on, except those for callers' sessions. */
   watchCommands(): () => WalkedBox["commands"] {
     const firsts = this.boxes.map(({ commands }) => commands.length);
-    return () => this.boxes.flatMap(({ commands }, n) => commands.slice(firsts[n]));
+    return () =>
+      this.boxes
+        .flatMap(({ commands }, n) => commands.slice(firsts[n]))
+        .filter(({ name }) => !name.endsWith("-session"));
   }
 
   /**
@@ -119,6 +124,7 @@ export class Site {
     if ("passMs" in action) return this.#pass(action.passMs).then(() => passed);
     if ("link" in action) return this.#setLink(action.link === "cut").then(() => passed);
     const answer = await this.#await(isRequest(action) ? callers.send(action, key) : this.#receive(action));
+    if (isRequest(action) && action.route === "POST /approvals/{act}") this.#clock.advance(approvalDelayMs);
     if (!isRequest(action)) await this.#settle();
     else if (!isReading(action.route) && isDone(answer))
       await this.#settle(/jobs|kiosk|terminals|printers|orders|test-print/.test(action.route));

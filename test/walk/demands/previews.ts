@@ -62,8 +62,7 @@ export const previews: Demand = {
     const preview = await site.perform(request);
     const written = listChangedKeys(before, site.box.records).filter((key) => !incidental.test(key));
     if (preview.status === 500) complain(`${request.route} answers 500`, site.box.takeLog().at(-1));
-    // Any request may begin or prolong its caller's session, while the box deletes records that have expired.
-    const sent = listCommands().filter(({ name, isOwn }) => !isOwn && !name.includes("session"));
+    const sent = listCommands().filter(({ isOwn }) => !isOwn);
     if (written.length > 0 && sent.length > 0)
       complain(`${request.route} changes the state`, { written, sent });
     return async (answer) => {
@@ -94,7 +93,11 @@ export const previews: Demand = {
         lines.filter((line) => !added?.some((unit) => line.includes(unit))),
       );
       if (!isDeepStrictEqual(shown, happened))
-        complain(`${route} previews other changes than it makes`, { shown, happened });
+        complain(`${route} previews other changes than it makes`, {
+          shown,
+          happened,
+          commands: listCommands(),
+        });
     };
   },
 };

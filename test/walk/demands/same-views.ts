@@ -68,10 +68,11 @@ async function compareWithConsole(
 
 export const sameViews: Demand = {
   watch(site, action, complain) {
-    const hasOwnChanges = site.watchOwnChanges();
+    // Both views are only read, so any command is other work, such as a deletion whose time for an undo is over.
+    const listCommands = site.watchCommands();
     return (answer) =>
       compareWithConsole(site, action, answer, (...complaint) => {
-        if (!hasOwnChanges()) complain(...complaint);
+        if (listCommands().length === 0) complain(...complaint);
       });
   },
   async audit(site, complain) {
