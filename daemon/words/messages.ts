@@ -247,7 +247,8 @@ function orderSentence(
   title: string,
   amount: string,
 ): string {
-  const { order, answer, partly } = facts;
+  const { order, answer, partly, unfinished } = facts;
+  if (unfinished) return say(language, "message.order.unfinished", { title, amount });
   if (partly) return `${say(language, "message.order.rest-canceled", { title })} ${answer ?? ""}`.trim();
   if (order === "refused")
     return say(language, `message.order.refused${answer ? ".why" : ""}`, {

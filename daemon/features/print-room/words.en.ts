@@ -20,6 +20,7 @@ export const orders = {
   "message.order.quoted":
     "“{title}”: the print room [[asks {amount}|has answered]]. Accept it under To print.",
   "message.order.printed": "“{title}” is ready in the print room.[[ {amount} charged.]]",
+  "message.order.unfinished": "“{title}” is printed, and not ready yet.[[ {amount} charged.]]",
   "message.order.stopped": "“{title}” stopped half-way in the print room.[[ {amount} charged so far.]]",
   "message.order.rest-canceled":
     "The print room canceled the rest of “{title}”. Only the printed pages count.",

@@ -23,6 +23,7 @@ export const orders: Translation<typeof english> = {
   "message.order.quoted":
     "« {title} » : la reprographie [[demande {amount}|a répondu]]. Acceptez sous À imprimer.",
   "message.order.printed": "« {title} » est prêt à la reprographie.[[ {amount} débités.]]",
+  "message.order.unfinished": "« {title} » est imprimé, mais pas encore prêt.[[ {amount} débités.]]",
   "message.order.stopped":
     "« {title} » s'est arrêté en route à la reprographie.[[ {amount} débités pour l'instant.]]",
   "message.order.rest-canceled":

@@ -43,8 +43,7 @@ const notifiedStates: ReadonlySet<OrderState> = new Set<OrderState>(["quoted", "
 export function putOrder(view: View, before: PrintRoomOrder, state: OrderState): PrintRoomOrder {
   const order: PrintRoomOrder = { ...withTicket(view, before), state, changedAt: view.at };
   view.put(keys.order(order.id), order);
-  if (notifiedStates.has(state) && !order.unfinished)
-    notifyOwner(view, order, state, order.price && amountDueFor(order));
+  if (notifiedStates.has(state)) notifyOwner(view, order, state, order.price && amountDueFor(order));
   return order;
 }
 
@@ -62,10 +61,11 @@ function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "sto
   const paidBy =
     state === "printed" ? toPaidByFacts(view, order.attribution?.purse, order.offered) : undefined;
   const partly = state === "refused" && order.charged ? { partly: 1 } : {};
-  const facts = { order: state, ...(answer === "" ? {} : { answer }), ...partly, ...paidBy };
+  const unfinished = order.unfinished && { unfinished: 1 };
+  const facts = { order: state, ...(answer === "" ? {} : { answer }), ...partly, ...unfinished, ...paidBy };
   const message = { id: `order ${id} ${state}`, title, facts, ...defined({ amount }) };
   // An order waits for its owner, who is therefore mailed whatever their preferences.
-  const isMailed = state !== "stopped" && user.email !== undefined && isEveryBoxUpdated(view);
+  const isMailed = state !== "stopped" && !unfinished && user.email !== undefined && isEveryBoxUpdated(view);
   notifyUserAlways(view, isMailed ? { ...user, mailed: [] } : user, "printed", message);
   if (!isMailed) return;
   const numbered = { ...message, facts: { ...facts, ...defined({ number: order.number }) } };

@@ -358,13 +358,16 @@ test("the owner of a bound order hears that it is ready when the print room says
   const world = createWithOrder();
   const markReady = () =>
     world.execute({ name: "finish-order", by: operator, user: amelie, order, state: "ready" });
-  const listTold = () => world.reader.get(keys.messages(amelie))?.map(({ facts }) => facts?.["order"]);
+  const listTold = () =>
+    world.reader
+      .get(keys.messages(amelie))
+      ?.map(({ facts }) => (facts?.["unfinished"] ? "unfinished" : facts?.["order"]));
   quote(world, 40_000);
   answer(world, 40_000);
   assert.equal(refusal(markReady()), "order-state");
   release(world, operator);
   settle(world, 9);
-  assert.deepEqual([listTold(), account(world).balance], [["quoted"], 10_000]);
+  assert.deepEqual([listTold(), account(world).balance], [["quoted", "unfinished"], 10_000]);
   assert.deepEqual(markReady(), markReady());
   assert.deepEqual([listTold(), account(world).balance], [["quoted", "printed"], 10_000]);
   assert.equal(world.reader.get(keys.order(order))?.unfinished, undefined);
