@@ -222,9 +222,18 @@ export class MoneySimulation {
       // A skipped night fires no timer, so the boxes still have to return what they hold of ended free credit.
       if (!this.#showsLedger())
         await this.#waitUntil("the ledger keeps credit that is not shown", this.#showsLedger);
+      // A box that was cut off when it ended a slice tries again within a minute.
+      if (this.#hasSlices()) await site.time.pass(bookingMs);
       site.auditor.audit((query) => site.office.query(query));
     }
     this.#readStatements();
+  }
+
+  #hasSlices(): boolean {
+    return this.site.cluster.durable.keys
+      .keys()
+      .map((key) => /^\/q\/account\/user\.(.+)/.exec(key)?.[1] as UserId | undefined)
+      .some((user) => user && this.site.office.query({ name: "user-credit", user })?.reservedAtCopier);
   }
 
   readonly #showsLedger = (): boolean => {
