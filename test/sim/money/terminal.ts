@@ -97,7 +97,16 @@ export class SimTerminal {
 
   turnOff(): void {
     if (this.user) this.#site.events.count("crash during a session");
-    if (this.screen) this.#offAt = this.#site.now;
+    const { screen, user } = this;
+    if (screen) this.#offAt = this.#site.now;
+    // The box writes a copier's session to its disk a moment before the screen shows its totals.
+    if (
+      screen?.state === "list" &&
+      screen.copier &&
+      !screen.copier.key &&
+      (screen.forCopies || screen.jobs === 0)
+    )
+      this.#closed = { user, choice: this.#choice, at: this.#offAt };
     this.#handle = undefined;
     this.#show();
   }
