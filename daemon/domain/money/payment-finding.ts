@@ -12,6 +12,7 @@ import type { PaymentDoubt } from "./payment.ts";
  * less than an administrator had booked as reversed. `unconfirmed`: the provider did not answer a status
  * query. `unreadable`: a signed notification cannot be parsed. `unverified`: a notification was acknowledged,
  * but the contract with the provider changed before the notification's signature was checked.
+ * `unrefunded`: the box has given up refunding what a visitor left, which is the finding's amount.
  */
 export const paymentFindingKinds = [
   "unknown",
@@ -23,6 +24,7 @@ export const paymentFindingKinds = [
   "unconfirmed",
   "unreadable",
   "unverified",
+  "unrefunded",
 ] as const;
 export type PaymentFindingKind = (typeof paymentFindingKinds)[number];
 

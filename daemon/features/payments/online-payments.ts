@@ -118,7 +118,7 @@ const minReuseMs = 2 * 60_000;
 const maxConcurrentRequests = 8;
 /** Payments that ended without credit are still polled once a day for this long. */
 const recheckEndedMs = 3 * dayMs;
-/** After this many refunds that the provider did not carry out, a rest is left to the desk. */
+/** After this many refunds that the provider did not carry out, a rest is left to an administrator. */
 const maxFailedRefunds = 3;
 /** By then, no request for a refund is still on its way. */
 const refundMs = 5 * minuteMs;
@@ -128,6 +128,8 @@ const dailyMs = 20 * hourMs;
  * payment is handed to an administrator to decide.
  */
 const giveUpAfterMs = 30 * dayMs;
+
+const isRefundGivenUp = ({ reinstatements = 0 }: Payment): boolean => reinstatements >= maxFailedRefunds;
 
 export class OnlinePayments {
   readonly records: PaymentRecords;
@@ -269,11 +271,7 @@ export class OnlinePayments {
 
   /** Says whether what a visitor leaves of a payment under this contract goes back to their card. */
   refunds(contract: ContractName): boolean {
-    const { accounting } = this.#parts;
-    const provider = findPaymentProvider(
-      accounting.query({ name: "payment-contract", contract })?.provider ?? "",
-    );
-    return provider?.refund !== undefined;
+    return this.#providerOf(contract)?.refund !== undefined;
   }
 
   /** Refunds what ended visits have left of their payments, and checks the last hour's refunds. */
@@ -287,20 +285,31 @@ export class OnlinePayments {
         const age = clock.now() - (payment.reversedAt ?? 0);
         if (payment.reversed && age >= refundMs && age < hourMs)
           await this.#bookkeeper.refreshPayment(payment);
-        else await this.#refundRest(payment, accounting.query({ name: "user-credit", user })?.own ?? 0);
+        else if (!isRefundGivenUp(payment)) await this.#refundRest(payment);
+        if (isRefundGivenUp(payment)) await this.#bookkeeper.reportUnrefunded(payment, this.#restOf(payment));
       }
     }
   }
 
-  async #refundRest(payment: Payment, rest: number): Promise<void> {
-    const { id, contract, state, mode, reference, reversed = 0, reinstatements = 0 } = payment;
-    const isRefundable = state === "paid" && mode === "live" && reinstatements < maxFailedRefunds;
-    if (rest <= 0 || !isRefundable || !reference || !this.refunds(contract)) return;
-    const open = this.#openContract(contract);
-    if (isRefusal(open)) return;
-    const most = Math.min(rest, payment.amount - reversed);
-    const amount = money(most - (most % open.provider.step(this.#parts.config.currency, mode)));
-    if (amount <= 0) return;
+  /** How much of a payment its payer has left, as far as the provider can refund it. */
+  #restOf({ user, contract, state, mode, amount, reversed }: Payment): Money {
+    const { accounting, config } = this.#parts;
+    const provider = this.#providerOf(contract);
+    if (state !== "paid" || mode !== "live" || !provider?.refund) return money(0);
+    const own = accounting.query({ name: "user-credit", user })?.own ?? 0;
+    const most = Math.max(0, Math.min(own, amount - (reversed ?? 0)));
+    return money(most - (most % provider.step(config.currency, mode)));
+  }
+
+  #providerOf(contract: ContractName): PaymentProvider | undefined {
+    const { accounting } = this.#parts;
+    return findPaymentProvider(accounting.query({ name: "payment-contract", contract })?.provider ?? "");
+  }
+
+  async #refundRest(payment: Payment): Promise<void> {
+    const { id, contract, reference } = payment;
+    const amount = this.#restOf(payment);
+    if (amount === 0 || !reference) return;
     const refusal = await this.#bookkeeper.refund(payment, amount, (total) =>
       this.#call(contract, async ({ provider, account }) => {
         await provider.refund?.(this.#tools, account, { id, reference }, total);
@@ -326,9 +335,7 @@ export class OnlinePayments {
       bookkeeper: this.#bookkeeper,
       reportLog: this.#reportLog,
       // Providers that do not sign notifications do not report reversals either.
-      isReviewable: ({ contract }) =>
-        findPaymentProvider(accounting.query({ name: "payment-contract", contract })?.provider ?? "")
-          ?.proof === "signature",
+      isReviewable: ({ contract }) => this.#providerOf(contract)?.proof === "signature",
       isStopped: () => this.#isStopped,
     });
   }

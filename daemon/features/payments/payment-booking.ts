@@ -122,6 +122,13 @@ export class Bookkeeper {
     return refusal;
   }
 
+  /** Keeps a finding for as long as a visitor has a rest that the box has given up refunding. */
+  async reportUnrefunded(payment: Payment, rest: Money): Promise<void> {
+    if (rest === 0) await this.withdrawFinding(findingId(payment.id, "unrefunded"));
+    else if (this.#parts.accounting.query({ name: "every-box-updated" }))
+      await this.recordFinding(buildFinding(payment, "unrefunded", { amount: rest }));
+  }
+
   /**
    * Records a payment status that the provider reported without being asked, whether or not Quoin knows that
    * payment.

@@ -90,6 +90,9 @@ export const payments = {
   "payments.finding.unverified": "Signature could not be checked",
   "payments.finding.unverified.hint":
     "The contract changed in between. Check at your provider before crediting.",
+  "payments.finding.unrefunded": "A visitor's refund failed",
+  "payments.finding.unrefunded.hint":
+    "It failed three times. Refund this amount at your provider, then test the contract.",
   "payments.finding.detail": "Detail",
   "payments.finding.contract": "Contract",
   "payments.settle.how": "What to do",
@@ -157,6 +160,9 @@ export const payments = {
   "contracts.trial.page-read": "Its state was read back: not paid yet.",
   "contracts.trial.page-ended": "The page was closed again.",
   "contracts.trial.disputes-readable": "The key can read disputes.",
+  "contracts.trial.refunds-allowed": "The key can refund.",
+  "contracts.trial.refunds-refused":
+    "The key cannot refund what visitors leave. Let it write “Charges and Refunds”.",
   "contracts.trial.endpoint-listed": "The webhook is set up with all the events needed.",
   "contracts.trial.page-misread": "The new page came back wrong ({detail}). Check the provider's address.",
   "contracts.trial.page-not-ended": "The test page could not be closed. It expires by itself.",

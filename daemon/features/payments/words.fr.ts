@@ -94,6 +94,9 @@ export const payments: Translation<typeof english> = {
   "payments.finding.unverified": "Signature impossible à vérifier",
   "payments.finding.unverified.hint":
     "Le contrat a changé entre-temps. Vérifiez chez le prestataire avant de créditer.",
+  "payments.finding.unrefunded": "Visiteur non remboursé",
+  "payments.finding.unrefunded.hint":
+    "Trois essais ont échoué. Remboursez ce montant chez votre prestataire, puis testez le contrat.",
   "payments.finding.detail": "Détail",
   "payments.finding.contract": "Contrat",
   "payments.settle.how": "Que faire",
@@ -162,6 +165,9 @@ export const payments: Translation<typeof english> = {
   "contracts.trial.page-read": "Son état a été relu : pas encore payée.",
   "contracts.trial.page-ended": "La page a été refermée.",
   "contracts.trial.disputes-readable": "La clé peut lire les litiges.",
+  "contracts.trial.refunds-allowed": "La clé peut rembourser.",
+  "contracts.trial.refunds-refused":
+    "La clé ne peut pas rembourser les visiteurs. Donnez-lui « Charges and Refunds » en écriture.",
   "contracts.trial.endpoint-listed": "Le webhook est déclaré avec tous les événements nécessaires.",
   "contracts.trial.page-misread":
     "La nouvelle page a été mal relue ({detail}). Vérifiez l'adresse du prestataire.",

@@ -258,6 +258,18 @@ async function checkEndpoint(
     : { name: "endpoint-listed" };
 }
 
+/** Asks to refund a charge that does not exist. Stripe looks for it only if the key may refund. */
+async function checkRefunds(tools: ProviderTools, credentials: ProviderCredentials): Promise<TrialNote> {
+  const post = { form: { charge: "ch_quoin_test" }, idempotencyKey: `refund-test-${tools.now()}` };
+  try {
+    await callApi(tools, credentials, "refunds", post);
+  } catch (error) {
+    if (!(error instanceof ProviderRefused)) throw error;
+    if (error.code !== "resource_missing") return { name: "refunds-refused" };
+  }
+  return { name: "refunds-allowed" };
+}
+
 export const stripe: PaymentProvider = {
   title: "Stripe",
   fields: [
@@ -350,9 +362,10 @@ export const stripe: PaymentProvider = {
       (): TrialNote => ({ name: "disputes-readable" }),
       (): TrialNote => ({ name: "disputes-unreadable" }),
     );
-    if (address === undefined) return [disputes];
+    const rights = [disputes, await checkRefunds(tools, credentials)];
+    if (address === undefined) return rights;
     return [
-      disputes,
+      ...rights,
       credentials["endpoint"] ? await checkEndpoint(tools, credentials, address) : { name: "secret-missing" },
     ];
   },

@@ -391,7 +391,7 @@ test("the Stripe connection test creates and expires a checkout, and lists missi
   const first = await box.trial();
   assert.equal(
     first.names,
-    "page-ordered page-read page-ended disputes-readable endpoint-missing payment notifications signature",
+    "page-ordered page-read page-ended disputes-readable refunds-allowed endpoint-missing payment notifications signature",
   );
   assert.deepEqual([first.known, server.payments.map(({ end }) => end)], ["sk_live", ["expired"]]);
   const endpoint = { url: `${origin}/payments/cards/notification`, status: "enabled" };
@@ -403,8 +403,8 @@ test("the Stripe connection test creates and expires a checkout, and lists missi
   );
   server.endpoints.push({ ...endpoint, enabled_events: missing.split(", ") });
   assert.match((await box.trial()).names, / endpoint-listed /);
-  server.forbidden.push("/v1/disputes", "/v1/webhook_endpoints");
-  assert.match((await box.trial()).names, / disputes-unreadable endpoint-unreadable /);
+  server.forbidden.push("/v1/disputes", "/v1/refunds", "/v1/webhook_endpoints");
+  assert.match((await box.trial()).names, / disputes-unreadable refunds-refused endpoint-unreadable /);
   assert.match((await box.trial({})).names, / payment no-address /);
 });
 

@@ -52,13 +52,23 @@ test("the whole cents of a rest go back to the card when the visit ends, once fo
   assert.deepEqual([refunded(), left()], [[15], 50]);
 });
 
-test("a refund that the provider refuses stays credit, and is tried three times", async (t) => {
-  const { boxes, stripe, refunded, left, end, box } = await payAsVisitor(t);
+test("a refund that the provider refuses three times stays credit, and is a finding until it is made", async (t) => {
+  const { boxes, stripe, refunded, left, end, box, wait } = await payAsVisitor(t);
   stripe.forbidden.push("/v1/refunds");
   end();
   for (let sweeps = 0; sweeps < 5; sweeps++) await boxes[0].refundRests();
   assert.deepEqual([refunded(), left()], [[], 1_550]);
   assert.equal(box.world.rows.filter((row) => "means" in row && row.means === "reversal").length, 6);
+  const findings = () => box.deps.accounting.query({ name: "payment-findings" });
+  assert.deepEqual(
+    findings().map(({ kind, amount }) => [kind, amount]),
+    [["unrefunded", 1_500]],
+  );
+  onlyPayment(stripe).refunds = [{ cents: 15, status: "succeeded" }];
+  wait(25 * 3_600_000);
+  await boxes[0].review();
+  await boxes[0].refundRests();
+  assert.deepEqual([findings(), left()], [[], 50]);
 });
 
 for (const status of [409, 500])
