@@ -221,6 +221,9 @@ export interface RefusalFacts extends ExtraFacts {
   // `effect` is what the print rules now do, if that changed. `cutOff` says that a cut keeps offered pages away.
   "price-changed": { total: Money; effect?: string; purse?: string; cutOff?: Flag };
   "payment-credited": None; // the payment that an administrator was to review is already credited
+  "payment-test-needless": None; // the provider's statuses are known without a test payment
+  "payment-test-not-canceled": { until: number }; // the page to cancel still has its first status
+  "payment-test-not-paid": None; // the page to pay has an error, or a status that was seen without money
   "payment-findings-full": None; // too many unbooked payment events wait for an administrator
   "payment-least": { total: Money }; // the provider's minimum amount
   "payment-off": None; // online payments are switched off

@@ -33,7 +33,7 @@ export const neverSucceeding = byRoute({
   "it needs a payment provider": `PUT /payment-contracts/{contract}, DELETE /payment-contracts/{contract},
     POST /payment-contracts/{contract}/trial, POST /payment-contracts/{contract}/statement, POST /me/payments,
     GET /payments/{payment}, POST /payments/{payment}/question, POST /payments/{payment}/reversal,
-    POST /payment-findings/{finding}/settlement`,
+    POST /payment-findings/{finding}/settlement, POST /payment-contracts/{contract}/test-payment`,
   "it needs a cloud, a sign-in service or a push service": `POST /me/clouds/{cloud}/sign-in,
     POST /me/clouds/{cloud}/permission, POST /me/clouds/{cloud}/folder, POST /me/clouds/{cloud}/documents,
     PUT /me/scanning/cloud, POST /session/entry, POST /session/proof/entry, PUT /me/push,

@@ -16,6 +16,8 @@ export const resultsOfTrialNotes = {
   "disputes-readable": "proven",
   "refunds-allowed": "proven",
   "endpoint-listed": "proven",
+  "status-learnt": "proven",
+  "status-not-learnt": "failed",
   "page-misread": "failed",
   "page-not-ended": "failed",
   "disputes-unreadable": "failed",

@@ -13,6 +13,7 @@ import type { PaymentDoubt } from "./payment.ts";
  * query. `unreadable`: a signed notification cannot be parsed. `unverified`: a notification was acknowledged,
  * but the contract with the provider changed before the notification's signature was checked.
  * `unrefunded`: the box has given up refunding what a visitor left, which is the finding's amount.
+ * `status`: the contract has not learnt the provider's status, which is in `detail`. The amount is the order's.
  */
 export const paymentFindingKinds = [
   "unknown",
@@ -25,6 +26,7 @@ export const paymentFindingKinds = [
   "unreadable",
   "unverified",
   "unrefunded",
+  "status",
 ] as const;
 export type PaymentFindingKind = (typeof paymentFindingKinds)[number];
 
@@ -83,4 +85,5 @@ export const uncreditedKinds: readonly PaymentFindingKind[] = [
   "account",
   "mismatch",
   "unconfirmed",
+  "status",
 ];

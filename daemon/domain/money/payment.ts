@@ -1,6 +1,13 @@
 // Online payments: a site's contracts with payment providers, and the life cycle of each payment.
 import type { BoxId, ContractName, PaymentId, UserId } from "../ids.ts";
 import { hourMs, minuteMs, secondMs } from "../time-units.ts";
+import {
+  awaitsTestPayment,
+  interpretStatus,
+  type LearntStatuses,
+  nothingLearnt,
+  type RawStatus,
+} from "./learnt-statuses.ts";
 import type { Money } from "./money.ts";
 
 /** `activation` is the final test that PayFiP requires. Only `live` moves money. */
@@ -24,10 +31,16 @@ export interface PaymentContract {
   /** Amounts offered as buttons. */
   readonly amounts: readonly Money[];
   readonly offered?: true;
+  /** Present if the provider does not publish what its statuses mean. */
+  readonly statuses?: LearntStatuses;
   readonly version?: number;
   /** Time of the last change, ms since 1970. */
   readonly changedAt?: number;
 }
+
+/** Whether people can pay with a contract: it is switched on, and the box can tell when they have paid. */
+export const isContractOffered = ({ offered, statuses }: PaymentContract): boolean =>
+  offered === true && !awaitsTestPayment(statuses);
 
 /**
  * `pending`: the bank has not decided yet. `doubt`: the provider's report does not match the requested
@@ -38,9 +51,9 @@ export type PaymentState = (typeof paymentStates)[number];
 
 /**
  * What differs between a payment and its provider's report. `account` means that the payer's account no
- * longer exists.
+ * longer exists. `status` means that the meaning of the provider's status is unknown.
  */
-export type PaymentDoubt = "amount" | "currency" | "mode" | "payment" | "account";
+export type PaymentDoubt = "amount" | "currency" | "mode" | "payment" | "account" | "status";
 
 export interface Payment {
   readonly id: PaymentId;
@@ -102,6 +115,21 @@ export interface PaymentReport {
   readonly mode: PaymentMode;
   /** Net total reversed so far; it can decrease. Absent if this report does not say, which differs from 0. */
   readonly reversed?: Money;
+  /** From a provider whose statuses are learnt. Such a provider reports neither a state nor an amount. */
+  readonly raw?: RawStatus;
+  /** The contract has not learnt what `raw` means, so `state` says nothing. */
+  readonly isUnknown?: true;
+}
+
+/** Completes a report that has only a raw status. `ordered` is the amount for which the box ordered that page. */
+export function completeReport(
+  report: PaymentReport,
+  { statuses = nothingLearnt }: PaymentContract,
+  ordered = report.amount,
+): PaymentReport {
+  if (!report.raw) return report;
+  const state = interpretStatus(statuses, report.raw);
+  return state ? { ...report, state, amount: ordered } : { ...report, isUnknown: true };
 }
 
 type Verdict = Pick<Payment, "state" | "doubt" | "reported">;

@@ -1,8 +1,10 @@
 // Works out which first steps are done, and which groups the first run creates.
+
 import type { Core } from "#core.ts";
 import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { type FirstStep, firstStepsOf } from "#domain/boxes/first-steps.ts";
 import { placeKinds } from "#domain/boxes/place-kind.ts";
+import { isContractOffered } from "#domain/money/payment.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import { controlOf } from "#domain/printers/copier.ts";
 import { foldForSearch } from "#domain/search-text.ts";
@@ -43,7 +45,7 @@ async function canVisitorsPhotocopy(context: FirstRunContext): Promise<boolean> 
     .filter((copier) => copier.interface === "coin-box" && controlOf(copier) === "locked")
     .filter(({ terminal }) => terminal && accounting.query({ name: "screens", terminal }).length > 0);
   if (!config.visits.open || copiers.length === 0) return false;
-  if (accounting.query({ name: "payment-contracts" }).some(({ offered }) => offered)) return true;
+  if (accounting.query({ name: "payment-contracts" }).some(isContractOffered)) return true;
   const devices = (await context.status()).devices.filter(
     ({ kind }) => kind === "cash" || kind === "card-terminal",
   );

@@ -3,6 +3,7 @@ import { mentionOlder } from "#cli/all-pages.ts";
 import {
   amount,
   type Context,
+  choice,
   command,
   flag,
   noun,
@@ -13,7 +14,8 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { formatSkippedInput } from "#cli/list-files.ts";
-import type { ContractTrialView } from "./routes/contracts.ts";
+import { testSteps } from "#domain/money/learnt-statuses.ts";
+import type { ContractTrialView, PaymentContractView } from "./routes/contracts.ts";
 
 const contractVerbs = [
   command("contracts", {
@@ -23,7 +25,13 @@ const contractVerbs = [
       list(contracts, "cli.no-contracts", [
         ["admin.name", "name"],
         ["contracts.provider", "provider"],
-        ["payments.state", ({ offered, mode }) => say(offered ? `contracts.mode.${mode}` : "contracts.off")],
+        [
+          "payments.state",
+          ({ offered, mode, testPayment }) =>
+            testPayment?.next
+              ? say("contracts.untested")
+              : say(offered ? `contracts.mode.${mode}` : "contracts.off"),
+        ],
       ]),
   }),
   command("set <contract>", {
@@ -41,11 +49,17 @@ const contractVerbs = [
       fields: parseFields([...field, ...(secretsStdin ? await readStdinLines(context) : [])]),
     }),
     done: "cli.payment-set",
+    show: formatTestPayment,
   }),
   command("test <contract>", {
     route: "POST /api/v1/payment-contracts/{contract}/trial",
     show: formatTrial,
     failed: ({ checks }) => checks.some(({ result }) => result === "failed"),
+  }),
+  command("prove <contract> <step>", {
+    options: { step: choice(testSteps), credit: text("cli.option.payment-credit").as("login") },
+    route: "POST /api/v1/payment-contracts/{contract}/test-payment",
+    show: formatTestPayment,
   }),
   command("remove <contract>", {
     route: "DELETE /api/v1/payment-contracts/{contract}",
@@ -78,6 +92,18 @@ function formatTrial({ say }: Context, { known, checks }: ContractTrialView): st
     ...group.map(({ text }) => `  ${text}`),
   ]);
   return [say("contracts.test.done", { known }), ...sections];
+}
+
+/** Says what the administrator has to do next, and the command that follows it. */
+function formatTestPayment({ say, money }: Context, { name, testPayment }: PaymentContractView): string[] {
+  if (!testPayment) return [];
+  const { next, amount, page, paidStatus = "" } = testPayment;
+  if (!next) return [say("contracts.proof.done", { status: paidStatus })];
+  return [
+    say(`contracts.proof.${next}.hint`, { amount: money(amount) }),
+    ...(page === undefined ? [] : [`  ${page}`]),
+    `  quoin payment prove ${name} ${next}${next === "start" ? " --credit LOGIN" : ""}`,
+  ];
 }
 
 const reason = text("cli.option.payment-reason").required();
@@ -131,7 +157,13 @@ export const paymentCommands = noun("payment", [
     show: ({ say, money, list }, { findings }) =>
       list(findings, "cli.no-payment-findings", [
         ["payments.at", { date: "at" }],
-        ["payments.findings.problem", ({ kind }) => say(`payments.finding.${kind}`)],
+        [
+          "payments.findings.problem",
+          ({ kind, detail = "" }) => [
+            say(`payments.finding.${kind}`),
+            ...(kind === "status" ? [detail] : []),
+          ],
+        ],
         ["payments.person", "login"],
         [
           "payments.amount",
@@ -149,6 +181,7 @@ export const paymentCommands = noun("payment", [
       reason,
       credit: text("cli.option.payment-credit").as("login"),
       amount: amount("cli.option.payment-amount"),
+      unpaid: flag("payments.settle.unpaid"),
     },
     route: "POST /api/v1/payment-findings/{finding}/settlement",
     show: ({ say }, _, { login }) =>

@@ -3,6 +3,7 @@
 
 import { ConnectionError } from "#domain/boxes/connection-failure.ts";
 import type { ContractName, PaymentId } from "#domain/ids.ts";
+import type { LearntStatuses } from "#domain/money/learnt-statuses.ts";
 import { money } from "#domain/money/money.ts";
 import type { PaymentReport } from "#domain/money/payment.ts";
 import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
@@ -36,6 +37,8 @@ export interface TrialOutcome {
   readonly known: string;
   /** What the test found. */
   readonly notes: readonly TrialNote[];
+  /** The page that the test ordered. The previous release leaves it out. */
+  readonly checkout?: StartedPayment;
 }
 
 interface Trial {
@@ -44,6 +47,7 @@ interface Trial {
   readonly account: ProviderCredentials;
   readonly payment: PaymentId;
   readonly currency: string;
+  readonly statuses?: LearntStatuses | undefined;
 }
 
 /**
@@ -71,12 +75,13 @@ export async function testContract(trial: Trial, request: TrialRequest): Promise
   const address = request.notified === undefined ? undefined : order.notification;
   const notes = [
     { name: "page-ordered" } as const,
-    checkNewCheckout(report, order),
+    checkNewCheckout(report, order, trial),
     await cancelCheckout(trial, checkout),
     ...(await provider.checkSetup(tools, account, address)),
+    noteRealPayment(trial),
     ...unprovenNotes(trial, address),
   ];
-  return { known: accountName, notes };
+  return { known: accountName, notes, checkout };
 }
 
 /** Adds who refused the connection to a trial's refusal. People who pay are not told about the site's network. */
@@ -85,11 +90,14 @@ export const withConnectionFailure = (refusal: Refusal, error: unknown): Refusal
     ? addFacts(refusal, { told: error.message })
     : refusal;
 
-function trialOrder({ tools, provider, payment, currency }: Trial, request: TrialRequest): CheckoutRequest {
+function trialOrder(
+  { tools, provider, account, payment, currency }: Trial,
+  request: TrialRequest,
+): CheckoutRequest {
   const { contract, notified, origin = notified ?? fallbackOrigin, language = "en" } = request;
   return {
     payment,
-    amount: money(Math.max(usualAmount, provider.minAmount(currency))),
+    amount: money(Math.max(usualAmount, provider.minAmount(currency, account))),
     currency,
     purpose: say(language, "payment.purpose"),
     language,
@@ -103,7 +111,12 @@ function trialOrder({ tools, provider, payment, currency }: Trial, request: Tria
  * Checks the status of a newly created checkout. An amount of 0 is fine, since the provider may have no
  * transaction yet.
  */
-function checkNewCheckout({ state, payment, amount }: PaymentReport, order: CheckoutRequest): TrialNote {
+function checkNewCheckout(
+  { state, payment, amount, raw }: PaymentReport,
+  order: CheckoutRequest,
+  { statuses }: Trial,
+): TrialNote {
+  if (raw && raw.value === statuses?.paid) return { name: "page-misread", detail: "paid" };
   if (state !== "open") return { name: "page-misread", detail: state };
   if (payment !== order.payment) return { name: "page-misread", detail: "id" };
   return amount === 0 || amount === order.amount
@@ -126,8 +139,13 @@ async function cancelCheckout(
   }
 }
 
+function noteRealPayment({ statuses }: Trial): TrialNote {
+  if (!statuses) return { name: "payment" };
+  return { name: statuses.paid === undefined ? "status-not-learnt" : "status-learnt" };
+}
+
 function unprovenNotes({ provider, account }: Trial, address: string | undefined): readonly TrialNote[] {
-  const notes: TrialNote[] = [{ name: "payment" }];
+  const notes: TrialNote[] = [];
   if (provider.modeOf(account) !== "live") notes.push({ name: "test-mode" });
   notes.push(address === undefined ? { name: "no-address" } : { name: "notifications", detail: address });
   if (provider.proof === "signature") notes.push({ name: "signature" });

@@ -90,6 +90,8 @@ export async function saveContract(
   const provider = findPaymentProvider(of);
   if (!provider)
     return badInput("provider", "options", { options: Object.keys(paymentProviders).join(", ") });
+  if (provider.learnsStatuses && !core.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const account = buildCredentials(core, name, provider, { ...before?.fields, ...typed });
   const refused = validateCredentials(provider, account, typed, before?.provider === of);
   if (refused) return refused;
@@ -112,7 +114,7 @@ export async function saveContract(
       mode: hasAllSecrets(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
     },
     ...(Object.keys(secrets).length > 0 ? { secrets } : {}),
-    ...defined({ version }),
+    ...defined({ version, learnsStatuses: provider.learnsStatuses }),
   });
 }
 

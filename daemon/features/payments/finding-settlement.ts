@@ -26,7 +26,7 @@ export function planFindingCredit(
 export async function settleFinding(
   { accounting }: Core,
   finding: string,
-  { login, amount, reason }: Settlement,
+  { login, amount, unpaid, reason }: Settlement,
   by: Actor,
 ): Promise<Outcome<"settle-payment-finding">> {
   const user = login === undefined ? undefined : accounting.query({ name: "user-by-login", login });
@@ -36,6 +36,6 @@ export async function settleFinding(
     by,
     finding,
     reason,
-    ...defined({ user: user?.id, amount }),
+    ...defined({ user: user?.id, amount, unpaid }),
   });
 }

@@ -14,6 +14,7 @@ import { findPayment, listPayments } from "./payment-search.ts";
 import { paymentProviders } from "./registry.ts";
 import type { routes } from "./routes.ts";
 import type { PaymentsContext } from "./service.ts";
+import { advanceTestPayment } from "./test-payment.ts";
 import {
   offerViews,
   toContractView,
@@ -54,6 +55,16 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
       language,
       ...defined({ origin: browser.origin && boxOrigin(context, "site", browser.origin) }),
     }),
+
+  "POST /api/v1/payment-contracts/{contract}/test-payment": async (
+    context,
+    { params, body, by, browser, language },
+  ) => {
+    const contract = await advanceTestPayment(context, params.contract, { ...body, by, browser, language });
+    return isRefusal(contract)
+      ? contract
+      : toContractView(context, contract, boxOrigin(context, "outside"), language);
+  },
 
   // Online payments. Operators see everybody's payments, and users see their own.
 

@@ -4,6 +4,7 @@ import { hash } from "node:crypto";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import { type ContractName, type PaymentId, paymentTime } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
 import type { PaymentContract, PaymentReport } from "#domain/money/payment.ts";
 import { findingId, type PaymentFindingKind } from "#domain/money/payment-finding.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
@@ -47,6 +48,7 @@ export interface ProviderAccess {
     id: PaymentId;
     contract: ContractName;
     reference?: string;
+    amount?: Money;
   }) => Promise<PaymentReport | Refusal>;
 }
 

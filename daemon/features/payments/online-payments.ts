@@ -11,9 +11,12 @@ import { type ContractName, type PaymentId, paymentId, type UserId } from "#doma
 import type { Actor } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import {
+  completeReport,
+  isContractOffered,
   isPaymentOver,
   type Payment,
   type PaymentContract,
+  type PaymentReport,
   paymentPollIntervalMs,
 } from "#domain/money/payment.ts";
 import type { User } from "#domain/people/user.ts";
@@ -51,6 +54,7 @@ import {
   type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
+  type StartedPayment,
 } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import { PaymentReportLog } from "./report-log.ts";
@@ -67,11 +71,16 @@ export interface PaymentStart {
   readonly notified: string;
   readonly purpose: string;
   readonly language: Language;
+  /** A page of the contract's test payment is always a new one, and leads back to the console. */
+  readonly isTest?: true;
 }
 
 /** The operations that need the provider secrets, each mapped to its request and response types. */
 export interface PaymentOperations {
-  begin: [PaymentStart, { readonly payment: PaymentId; readonly page: string } | Refusal];
+  begin: [
+    PaymentStart,
+    { readonly payment: PaymentId; readonly page: string; readonly reference?: string } | Refusal,
+  ];
   /** Verifies a notification and credits its payment. */
   hear: [ForwardedNotification, "heard" | "forged" | Refusal];
   /**
@@ -81,6 +90,8 @@ export interface PaymentOperations {
   await: [{ readonly user: UserId }, { readonly done: true } | Refusal];
   ask: [{ readonly payment: PaymentId; readonly user: UserId }, { readonly done: true } | Refusal];
   test: [TrialRequest, TrialOutcome | Refusal];
+  /** Fetches a report without booking it. */
+  read: [StartedPayment & { readonly contract: ContractName }, PaymentReport | Refusal];
 }
 export type PaymentOperation = keyof PaymentOperations;
 
@@ -192,12 +203,13 @@ export class OnlinePayments {
   offers({ site }: Pick<User, "site">, trials = false): readonly PaymentContract[] {
     if (!placeCharges()) return [];
     const { accounting, config } = this.#parts;
-    const offered = accounting.query({ name: "payment-contracts" }).filter(({ provider, mode, offered }) => {
+    const offered = accounting.query({ name: "payment-contracts" }).filter((contract) => {
+      const { provider, mode } = contract;
       const adapter = findPaymentProvider(provider);
       return (
         adapter &&
         (adapter.currencies?.includes(config.currency) ?? true) &&
-        offered &&
+        isContractOffered(contract) &&
         (mode === "live" || trials)
       );
     });
@@ -252,8 +264,11 @@ export class OnlinePayments {
     const isDue = (payment: Payment): boolean => {
       const sinceLastPoll = this.#msSinceLastPoll(payment, now);
       const { state, endedAt = now } = payment;
+      // A learnt or unknown status may be a passing one, so the page is watched for as long as it can be paid.
+      const mayGoOn =
+        state !== "paid" && now < payment.until && this.#providerOf(payment.contract)?.learnsStatuses;
       // Ended payments are rechecked daily for a few days, except for paid test-mode payments.
-      if (state !== "open" && state !== "pending")
+      if (state !== "open" && state !== "pending" && !mayGoOn)
         return state !== "paid" && Math.abs(now - endedAt) < recheckEndedMs && sinceLastPoll >= dailyMs;
       const waitingSince = this.#waitingSince.get(payment.user);
       return (
@@ -354,6 +369,7 @@ export class OnlinePayments {
       if (!payment) return notFound("payment", id);
       return (await this.#bookkeeper.refreshPayment(payment)) ?? { done: true };
     },
+    read: (page) => this.#access.fetchReport(page),
     test: async (request) => {
       const { clock, random, config } = this.#parts;
       const openContract = this.#openContract(request.contract);
@@ -361,7 +377,13 @@ export class OnlinePayments {
       try {
         const payment = paymentId(uuidv7(clock.now(), random));
         const outcome = await testContract(
-          { ...openContract, tools: this.#tools, payment, currency: config.currency },
+          {
+            ...openContract,
+            tools: this.#tools,
+            payment,
+            currency: config.currency,
+            statuses: openContract.contract.statuses,
+          },
           request,
         );
         this.#failures.delete(request.contract);
@@ -403,6 +425,7 @@ export class OnlinePayments {
     notified,
     purpose,
     language,
+    isTest,
   }: PaymentStart): PaymentOutcome<"begin"> {
     const { accounting, clock, random, config, box } = this.#parts;
     const user = accounting.query({ name: "user", id });
@@ -410,7 +433,7 @@ export class OnlinePayments {
     if (isRefusal(openContract)) return openContract;
     if (!user) return notFound("user", id);
     const { contract, provider } = openContract;
-    const minAmount = provider.minAmount(config.currency);
+    const minAmount = provider.minAmount(config.currency, contract.fields);
     if (amount < minAmount) return refuse("payment-least", { total: minAmount });
     const step = provider.step(config.currency, contract.mode);
     if (amount % step !== 0) return badInput("amount", "multiple-money", { total: step });
@@ -422,7 +445,7 @@ export class OnlinePayments {
     const same = open.find(
       (each) => each.contract === name && each.amount === amount && now < each.until - minReuseMs,
     );
-    if (same?.page !== undefined) return { payment: same.id, page: same.page };
+    if (same?.page !== undefined && !isTest) return { payment: same.id, page: same.page };
     if (open.length >= maxOpenPayments) return refuse("payments-open");
     const by = actorOfUser("user", user);
     const until = now + provider.openMs;
@@ -449,7 +472,7 @@ export class OnlinePayments {
       language,
       until,
       ...(user.email ? { email: user.email } : {}),
-      back: `${origin}/payments/${name}/return`,
+      back: `${origin}/payments/${name}/return${isTest ? "?test=1" : ""}`,
       notification: `${notified}/payments/${name}/notification`,
     };
     return this.#requestPage(openContract, order, by);
@@ -468,7 +491,7 @@ export class OnlinePayments {
         payment: order.payment,
         change: page,
       });
-      return isRefusal(changed) ? changed : { payment: order.payment, page: page.page };
+      return isRefusal(changed) ? changed : { payment: order.payment, ...page };
     } catch (error) {
       await accounting.execute({
         name: "change-payment",
@@ -506,9 +529,9 @@ export class OnlinePayments {
       this.#call(contract, async ({ provider, account }) =>
         provider.fetchSubject?.(this.#tools, account, subject),
       ),
-    fetchReport: ({ id, contract, reference = "" }) =>
-      this.#call(contract, ({ provider, account }) =>
-        provider.fetchStatus(this.#tools, account, { id, reference }),
+    fetchReport: ({ id, contract, reference = "", amount }) =>
+      this.#call(contract, async ({ provider, account, contract: terms }) =>
+        completeReport(await provider.fetchStatus(this.#tools, account, { id, reference }), terms, amount),
       ),
   };
 

@@ -14,6 +14,7 @@ import {
   reversalCommandId,
 } from "#domain/ids.ts";
 import { reversalRound } from "#domain/money/booked-payment.ts";
+import { awaitsTestPayment } from "#domain/money/learnt-statuses.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import {
@@ -55,7 +56,7 @@ interface BookkeeperParts extends Pick<Core, "box" | "log"> {
   readonly records: PaymentRecords;
   readonly reportLog: Pick<PaymentReportLog, "append">;
   readonly fetchReport: (
-    payment: Pick<Payment, "id" | "contract" | "reference">,
+    payment: Pick<Payment, "id" | "contract" | "reference" | "amount">,
   ) => Promise<PaymentReport | Refusal>;
   readonly config: { readonly currency: string };
   readonly clock: Pick<Clock, "now">;
@@ -73,6 +74,7 @@ export const paymentIdFor = (contract: ContractName, order: string): PaymentId =
     : paymentPrefixAt(0) + hash("sha256", `${contract}/${order}`).slice(0, 14).toUpperCase()) as PaymentId;
 
 const isLivePaid = ({ state, mode }: PaymentReport): boolean => state === "paid" && mode === "live";
+const lacksAmount = ({ raw, amount }: PaymentReport): boolean => raw !== undefined && amount === 0;
 const isPayerDeleted = (refusal: Refusal): boolean =>
   refusal.refused === "no-such-thing" && refusal.with?.kind === "user";
 const maxReferenceLength = 255;
@@ -138,6 +140,8 @@ export class Bookkeeper {
     const order = report.payment || subject;
     const id = paymentIdFor(contract, order);
     const payment = records.find(id);
+    // Without an amount in the report, only the page that the box ordered says anything about its payment.
+    if (payment && lacksAmount(report)) return payment.reference ? this.refreshPayment(payment) : undefined;
     // Two payment contracts can share one account at the provider, so a payment's status report can arrive
     // under the wrong contract. Only the contract that the payment was made with is trusted, so fetch the
     // status again using that contract.
@@ -222,6 +226,7 @@ export class Bookkeeper {
     const kind = doubt === "account" ? "account" : "mismatch";
     if (
       settledAt !== undefined ||
+      doubt === "status" ||
       mode !== "live" ||
       this.#parts.accounting.query({ name: "payment-finding", id: findingId(id, kind) })
     )
@@ -247,7 +252,7 @@ export class Bookkeeper {
     payment: Payment,
     change: Partial<Pick<Payment, "state" | "doubt" | "reported">>,
   ): RecordResult {
-    if (payment.state === change.state && payment.doubt === change.doubt) return undefined;
+    if (payment.state === change.state && (change.doubt ?? payment.doubt) === payment.doubt) return undefined;
     const changed = await this.#parts.accounting.execute({
       name: "change-payment",
       by: this.#by,
@@ -270,17 +275,35 @@ export class Bookkeeper {
 
   async #apply(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
     const { config, clock } = this.#parts;
+    if (report.isUnknown) return this.#reportUnknownStatus(payment, report);
     const verdict = judgePayment(payment, report, config.currency);
     if (verdict.state === "paid" && payment.mode === "live") return this.#credit(payment, report, source);
     if (verdict.doubt)
       return this.#markDoubtful(payment, report, { ...verdict, doubt: verdict.doubt }, source);
     if (isPaymentUndone(payment, report)) return this.#reverse(payment, payment.amount, source);
+    if (payment.state === "doubt" && payment.doubt === "status" && verdict.state !== "open") {
+      await this.withdrawFinding(findingId(payment.id, "status"));
+      return this.change(payment, verdict);
+    }
     // A payment in the state "doubt" (one that an administrator must review) can change only by being
     // credited. A paid payment can change only by being reversed.
     if (payment.state === "paid" || payment.state === "doubt") return undefined;
     if (verdict.state !== "open" && verdict.state !== "pending") return this.change(payment, verdict);
     if (payment.endedAt !== undefined) return undefined;
     return this.change(payment, isPaymentOver(payment, clock.now()) ? { state: "expired" } : verdict);
+  }
+
+  /** Leaves a payment to an administrator. Before the contract's test has passed, that waits until it is over. */
+  async #reportUnknownStatus(payment: Payment, { raw }: PaymentReport): RecordResult {
+    const { accounting, clock } = this.#parts;
+    const { contract, amount, state, mode, settledAt } = payment;
+    const statuses = accounting.query({ name: "payment-contract", contract })?.statuses;
+    if (awaitsTestPayment(statuses) && !isPaymentOver(payment, clock.now())) return undefined;
+    if (settledAt !== undefined) return undefined;
+    const finding = buildFinding(payment, "status", defined({ amount, detail: raw?.value }));
+    const refusal = mode === "live" ? await this.recordFinding(finding) : undefined;
+    if (refusal || state === "paid") return refusal;
+    return this.change(payment, { state: "doubt", doubt: "status" });
   }
 
   async #markDoubtful(
@@ -410,8 +433,9 @@ export class Bookkeeper {
     );
   }
 
-  #amountsOf({ amount, currency, mode, reversed }: PaymentReport): FindingAmounts {
-    if (mode !== "live") return {};
+  #amountsOf(report: PaymentReport): FindingAmounts {
+    const { amount, currency, mode, reversed } = report;
+    if (mode !== "live" || lacksAmount(report)) return {};
     if (currency.toUpperCase() === this.#parts.config.currency) return { amount, ...defined({ reversed }) };
     const foreign = (sum: Money): string => `${sum / currencyUnit} ${currency.toUpperCase().slice(0, 3)}`;
     return { detail: reversed ? `${foreign(amount)} − ${foreign(reversed)}` : foreign(amount) };

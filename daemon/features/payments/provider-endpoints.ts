@@ -42,11 +42,15 @@ export function addPaymentCallbacks(app: FastifyInstance, context: PaymentsConte
       scope.route({
         method,
         url: "/payments/:contract/return",
-        handler: ({ url }, reply) =>
-          reply.redirect(`/my/account?paid=${url.endsWith("?canceled=1") ? "not" : "back"}`, 303),
+        handler: (request, reply) => reply.redirect(pageAfterCheckout(request as ContractRequest), 303),
       });
     }
   });
+}
+
+function pageAfterCheckout({ url, params }: ContractRequest): string {
+  if (url.includes("?test=1")) return `/admin/payments/contracts?open=${encodeURIComponent(params.contract)}`;
+  return `/my/account?paid=${url.endsWith("?canceled=1") ? "not" : "back"}`;
 }
 
 async function handleNotification(

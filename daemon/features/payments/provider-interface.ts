@@ -98,7 +98,7 @@ export interface PaymentProvider {
   readonly title: string;
   readonly fields: readonly ContractField[];
   /** The minimum amount that the provider accepts. */
-  readonly minAmount: (currency: string) => Money;
+  readonly minAmount: (currency: string, fields?: ProviderCredentials) => Money;
   /** Amounts have to be multiples of this. */
   readonly step: (currency: string, mode: PaymentMode) => Money;
   /** The supported currencies. If absent, all are supported. */
@@ -110,6 +110,8 @@ export interface PaymentProvider {
    * ("question").
    */
   readonly proof: "signature" | "question";
+  /** The meaning of its statuses is not public. It reports them as `raw`, and each contract needs a test payment. */
+  readonly learnsStatuses?: true;
   /** True if the notification URL must be registered in the provider's dashboard. */
   readonly registersAddress: boolean;
   /** An address of the API that answers a GET with data and changes nothing, for the test of the proxy. */

@@ -11,7 +11,7 @@ const path = "payments";
  */
 const requestTimeoutMs = 25_000;
 
-const paymentOperations: readonly PaymentOperation[] = ["begin", "hear", "await", "ask", "test"];
+const paymentOperations: readonly PaymentOperation[] = ["begin", "hear", "await", "ask", "test", "read"];
 
 interface RemoteAct {
   readonly act: PaymentOperation;

@@ -5,6 +5,7 @@ import type { Core } from "#core.ts";
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { paymentCreditCommandId, rowId } from "#domain/ids.ts";
+import { mayLearnUnpaid } from "#domain/money/learnt-statuses.ts";
 import type { Payment, PaymentContract } from "#domain/money/payment.ts";
 import type { PaymentFinding } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
@@ -20,6 +21,7 @@ import type { PaymentContractView, PaymentProviderView } from "./routes/contract
 import type { PaymentFindingView } from "./routes/payment-findings.ts";
 import type { MyPaymentView, PaymentView, paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
+import { listTestPayments } from "./test-payment.ts";
 import { offeredAmounts } from "./top-up-amounts.ts";
 
 export function toContractView(
@@ -29,9 +31,11 @@ export function toContractView(
   language: Language,
 ): PaymentContractView {
   const { name, offered = false, version = 1 } = contract;
+  const { statuses: _statuses, ...shown } = contract;
   const failure = context.payments.failure(name);
   return completeView({
-    ...contract,
+    ...shown,
+    testPayment: toTestPaymentView(context, contract),
     offered,
     version,
     secrets: listSetSecrets(context, contract),
@@ -39,6 +43,18 @@ export function toContractView(
     back: origin && `${origin}/payments/${name}/return`,
     problem: explainConnectionLine(language, failure) ?? failure,
   });
+}
+
+function toTestPaymentView(
+  context: PaymentsContext,
+  { statuses, provider, fields }: PaymentContract,
+): PaymentContractView["testPayment"] {
+  const amount = findPaymentProvider(provider)?.minAmount(context.currency, fields);
+  if (!statuses || amount === undefined) return undefined;
+  if (statuses.paid !== undefined) return { amount, paidStatus: statuses.paid };
+  const [toCancel, toPay] = listTestPayments(context, statuses);
+  if (!toCancel) return { amount, next: "start" };
+  return { amount, next: toPay ? "debited" : "canceled", ...defined({ page: (toPay ?? toCancel).page }) };
 }
 
 /** An observer has no contract's secrets. It names those without which the contract could not be added. */
@@ -117,8 +133,12 @@ export function toFindingView(
   const login = user && accounting.query({ name: "user", id: user })?.login;
   const payment = payments.records.find(finding.payment, user);
   const isCredited = payment?.state === "paid" && payment.mode === "live";
+  const statuses = accounting.query({ name: "payment-contract", contract: finding.contract })?.statuses;
   return {
     ...finding,
+    ...(finding.kind === "status"
+      ? { learnable: !isCredited && mayLearnUnpaid(statuses, finding.detail) }
+      : {}),
     ...(login ? { login } : {}),
     ...userNameOf({ accounting }, { user, login }),
     creditable: finding.kind === "reinstated" ? Boolean(login) : !isCredited,
@@ -132,9 +152,9 @@ export const offerViews = (
 ): HandlerAnswer<(typeof paymentRoutes)["GET /api/v1/me/payments"]>["ways"] =>
   context.payments
     .offers(me, hasPermission(me, "settings.change"))
-    .flatMap(({ name, title, provider, amounts, mode }) => {
+    .flatMap(({ name, title, provider, amounts, mode, fields }) => {
       const known = findPaymentProvider(provider);
-      const minAmount = known?.minAmount(context.currency) ?? 0;
+      const minAmount = known?.minAmount(context.currency, fields) ?? 0;
       return known
         ? [
             {

@@ -20,6 +20,13 @@ export const payments: Translation<typeof english> = {
   "refused.payment-silent.named": "{name} ne répond pas. Réessayez dans un instant.",
   "refused.payment-credited": "Ce paiement est déjà crédité. Marquez-le plutôt comme traité.",
   "refused.payment-findings-full": "Trop de paiements sont à vérifier. Traitez-en sous Paiements en ligne.",
+  "refused.payment-test-needless": "Ce contrat se passe de paiement d'essai. Testez plutôt sa connexion.",
+  "refused.payment-test-not-canceled":
+    "Rien n'a changé chez le prestataire. Annulez le paiement sur sa page.",
+  "refused.payment-test-not-canceled.until":
+    "Rien n'a changé chez le prestataire. Annulez le paiement ou, si c'est fait, confirmez après {until}.",
+  "refused.payment-test-not-paid":
+    "Rien ne montre que ce paiement a abouti. Terminez-le, ou recommencez l'essai.",
   "refused.payments-open": "Trop de paiements sont inachevés. Terminez-en un, ou attendez quelques minutes.",
   "detail.multiple-money": "un multiple de {total}",
   "detail.no-statement": "il n'a pas de colonne de montants. Exportez les paiements en CSV ou Excel",
@@ -97,11 +104,15 @@ export const payments: Translation<typeof english> = {
   "payments.finding.unrefunded": "Visiteur non remboursé",
   "payments.finding.unrefunded.hint":
     "Trois essais ont échoué. Remboursez ce montant chez votre prestataire, puis testez le contrat.",
+  "payments.finding.status": "Statut inconnu",
+  "payments.finding.status.hint":
+    "Le boîtier ignore si ce paiement a abouti. Cherchez-le chez votre prestataire.",
   "payments.finding.detail": "Détail",
   "payments.finding.contract": "Contrat",
   "payments.settle.how": "Que faire",
   "payments.settle.credit": "Créditer une personne",
   "payments.settle.dismiss": "Marquer comme traité",
+  "payments.settle.unpaid": "Ce statut signifie toujours « non payé »",
   "payments.settle.login": "Identifiant",
   "payments.settle.credited": "Paiement crédité à {login}.",
   "payments.settle.dismissed": "Marqué comme traité.",
@@ -167,8 +178,10 @@ export const payments: Translation<typeof english> = {
   "contracts.trial.disputes-readable": "La clé peut lire les litiges.",
   "contracts.trial.refunds-allowed": "La clé peut rembourser.",
   "contracts.trial.refunds-refused":
-    "La clé ne peut pas rembourser les visiteurs. Donnez-lui « Charges and Refunds » en écriture.",
+    "La clé ne peut pas rembourser les visiteurs. Donnez-lui le droit d'écrire les remboursements.",
   "contracts.trial.endpoint-listed": "Le webhook est déclaré avec tous les événements nécessaires.",
+  "contracts.trial.status-learnt": "Un paiement d'essai a montré quel statut signifie « payé ».",
+  "contracts.trial.status-not-learnt": "Personne ne peut encore payer. Faites le paiement d'essai.",
   "contracts.trial.page-misread":
     "La nouvelle page a été mal relue ({detail}). Vérifiez l'adresse du prestataire.",
   "contracts.trial.page-not-ended": "La page de test n'a pas pu être fermée. Elle expirera seule.",
@@ -190,6 +203,26 @@ export const payments: Translation<typeof english> = {
   "contracts.trial.result.failed": "À corriger",
   "contracts.trial.result.proven": "Vérifié",
   "contracts.trial.result.unproven": "Non vérifié",
+  "contracts.untested": "Paiement d'essai à faire",
+  "contracts.statuses.paid": "Statut « payé »",
+  "contracts.statuses.unpaid": "Statuts « non payé »",
+  "contracts.proof": "Paiement d'essai",
+  "contracts.proof.start": "Commencer l'essai",
+  "contracts.proof.start.hint":
+    "Personne ne peut payer avant cet essai. Vous annulez un paiement, puis payez {amount}, rendus en crédit.",
+  "contracts.proof.login": "Identifiant à créditer, si ce n'est pas le vôtre",
+  "contracts.proof.canceled": "J'ai annulé",
+  "contracts.proof.canceled.hint":
+    "Étape 1 sur 2 : ouvrez la page et annulez, sans payer la somme de {amount}.",
+  "contracts.proof.debited": "Terminer l'essai",
+  "contracts.proof.debited.hint":
+    "Étape 2 sur 2 : ouvrez la page et payez {amount}. Attendez de voir le débit sur le compte du payeur.",
+  "contracts.proof.seen": "Je vois le débit de {amount} dans l'historique du payeur",
+  "contracts.proof.seen.hint": "Si vous confirmez un échec, les paiements échoués pourront donner du crédit.",
+  "contracts.proof.open": "Ouvrir la page de paiement",
+  "contracts.proof.again": "Recommencer",
+  "contracts.proof.done":
+    "Le statut « {status} » signifie payé. Une nouvelle adresse ou clé demande un nouvel essai.",
   "contracts.problem": "Dernier problème : {problem}",
 
   "cli.help.payment": "Les paiements en ligne",
@@ -209,6 +242,7 @@ export const payments: Translation<typeof english> = {
   "cli.help.payment.contracts": "Lister les contrats avec les prestataires de paiement",
   "cli.help.payment.set": "Ajouter ou modifier un contrat",
   "cli.help.payment.test": "Essayer un contrat sans payer, et lister ce qui reste à vérifier",
+  "cli.help.payment.prove": "Faire, étape par étape, le vrai paiement d'essai qu'exige Izly",
   "cli.help.payment.remove": "Supprimer un contrat",
   "cli.option.provider": "Prestataire de paiement, par exemple stripe",
   "cli.option.field": "Champ du formulaire du prestataire, sous la forme nom=valeur. À répéter pour chacun",

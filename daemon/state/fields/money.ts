@@ -132,6 +132,14 @@ export const contractFields = {
     read: (amounts) => amounts.map(String),
   },
   offered: { audit: "switch", label: "contracts.offered" },
+  statuses: {
+    fields: {
+      waiting: "internal",
+      unpaid: { audit: "name", label: "contracts.statuses.unpaid" },
+      paid: { audit: "name", label: "contracts.statuses.paid" },
+      test: "internal",
+    },
+  },
   changedAt: "internal",
   version: "internal",
 } as const satisfies FieldTable<PaymentContract>;

@@ -18,6 +18,7 @@ import { testsQuota, withMonochrome } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { type Account, fundsOf, openAccount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
+import { isContractOffered } from "#domain/money/payment.ts";
 import type { User } from "#domain/people/user.ts";
 import { countingOf } from "#domain/printers/printing.ts";
 import { isRefusal, isRefusedAs, type Refusal } from "#domain/refusal.ts";
@@ -309,7 +310,9 @@ export function listPlacesToPay(state: StateReader): {
 } {
   const all = [...state.scan("/q/till/", { limit: maxNamedTills })];
   const tills = all.filter(({ automatic }) => !automatic).map(({ name, title }) => title ?? name);
-  const online = [...state.scan("/q/contract/")].some(({ offered, mode }) => offered && mode === "live");
+  const online = [...state.scan("/q/contract/")].some(
+    (contract) => isContractOffered(contract) && contract.mode === "live",
+  );
   // A box that is cut off credits no payment from the web, and hears of no other box's till.
   return state.isAlone
     ? { tills: [], online: false }

@@ -21,6 +21,9 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "DELETE /restore",
     "POST /restore/start",
   ],
+  "it needs a person who pays at IZLY, and begins one payment as the portal does": [
+    "POST /payment-contracts/{contract}/test-payment",
+  ],
   "it needs the QR code of a locked copier, and reads only one visitor's account": [
     "GET /me/visit/copier",
     "POST /me/visit/copier",

@@ -359,6 +359,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "PUT /api/v1/payment-contracts/{contract}": "mts",
   "DELETE /api/v1/payment-contracts/{contract}": "mts",
   "POST /api/v1/payment-contracts/{contract}/trial": "mts",
+  "POST /api/v1/payment-contracts/{contract}/test-payment": "mts",
   "POST /api/v1/payment-contracts/{contract}/statement": "muts",
   "GET /api/v1/payments": "muts",
   "GET /api/v1/payments/{payment}": "muts",

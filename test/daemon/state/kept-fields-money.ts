@@ -290,6 +290,7 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     contract: { name: contract, provider: "stripe", title: `${n}` },
     secrets: { key: `${n}` },
   }),
+  "learn-payment-statuses": (_, n) => ({ by, contract, statuses: { waiting: [], unpaid: [], paid: `${n}` } }),
   "remove-payment-contract": (_, n) => ({ by, contract: n % 9 ? ("other" as ContractName) : contract }),
   "begin-payment": (world, n) => ({
     by,

@@ -48,7 +48,7 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/budgets": "budget, enveloppe, dotation, compte partagé, shared account",
   "/admin/vouchers": "bon, coupon, carte prépayée, voucher, topup card",
   "/admin/payments/contracts":
-    "paiement en ligne, carte bancaire, stripe, payfip, online payment, bank card, web payment, payment gateway",
+    "paiement en ligne, carte bancaire, stripe, payfip, izlypay, online payment, bank card, web payment, payment gateway",
   "/admin/refunds": "rembourser, remboursement, réclamation, refund",
   "/admin/refunds/leavers": "rembourser un départ, solde restant, leaver",
   "/admin/refunds/suspense": "non imputé, suspens, suspense",

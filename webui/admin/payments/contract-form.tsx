@@ -81,7 +81,10 @@ export function ContractForm({ contract, providers, done, added }: Props) {
       )}
       <TextField
         label={say("contracts.amounts")}
-        description={provider && say("contracts.amounts.hint", { amount: money(provider.least) })}
+        description={
+          provider &&
+          say("contracts.amounts.hint", { amount: money(contract?.testPayment?.amount ?? provider.least) })
+        }
         placeholder="5 10 20"
         {...form.bind("amounts")}
         error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}

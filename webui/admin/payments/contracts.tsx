@@ -10,6 +10,7 @@ import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
+import { TestPayment } from "./test-payment.tsx";
 
 export function PaymentContractsPage() {
   const words = useWords();
@@ -43,12 +44,25 @@ export function PaymentContractsPage() {
       <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close} size={600}>
         {selected && (
           <ReloadableForm key={selected.name}>
+            {selected.testPayment && (
+              <TestPayment
+                key={`${selected.testPayment.next} ${selected.testPayment.page}`}
+                contract={selected.name}
+                test={selected.testPayment}
+              />
+            )}
             <ContractForm contract={selected} providers={providers} done={aside.close} />
           </ReloadableForm>
         )}
       </Aside>
     </>
   );
+}
+
+function describeState({ offered, mode, problem, testPayment }: PaymentContractView) {
+  if (testPayment?.next) return { text: "contracts.untested", tone: "needs" } as const;
+  const tone = problem !== undefined ? "needs" : offered && mode === "live" ? "ready" : "unknown";
+  return { text: offered ? (`contracts.mode.${mode}` as const) : "contracts.off", tone } as const;
 }
 
 const buildColumns = (
@@ -71,17 +85,13 @@ const buildColumns = (
   {
     key: "state",
     head: say("payments.state"),
-    text: ({ offered, mode }) => say(offered ? `contracts.mode.${mode}` : "contracts.off"),
-    show: ({ offered, mode, problem }) => (
+    text: (contract) => say(describeState(contract).text),
+    show: (contract) => (
       <>
-        <StatusBadge
-          tone={problem !== undefined ? "needs" : offered && mode === "live" ? "ready" : "unknown"}
-        >
-          {say(offered ? `contracts.mode.${mode}` : "contracts.off")}
-        </StatusBadge>
-        {problem !== undefined && (
+        <StatusBadge tone={describeState(contract).tone}>{say(describeState(contract).text)}</StatusBadge>
+        {contract.problem !== undefined && (
           <Text size="sm" lineClamp={2}>
-            {problem}
+            {contract.problem}
           </Text>
         )}
       </>

@@ -4,6 +4,7 @@ import { Divider, Radio, Stack, Table, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import type { PaymentFindingView } from "#features/payments/routes/payment-findings.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
@@ -93,6 +94,7 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
       say(amount === undefined ? "payments.finding.detail" : "payments.amount"),
       formatFindingAmount(words, finding),
     ],
+    [say("payments.state"), kind === "status" ? (finding.detail ?? "") : ""],
     [say("payments.person"), finding.userName ?? login ?? ""],
     [say("payments.finding.contract"), contract],
     [say("payments.reference"), [payment, reference].filter(Boolean).join(" · ")],
@@ -111,19 +113,22 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
 function SettlementForm({ finding, onSettled }: FindingProps) {
   const { say } = useWords();
   const form = useFields({
-    isCredit: finding.creditable,
+    isCredit: finding.creditable && finding.kind !== "status",
+    unpaid: false,
     login: finding.login ?? "",
     amount: finding.amount,
     reason: "",
   });
-  const { isCredit, login, amount, reason } = form.values;
+  const { isCredit, login, amount, unpaid, reason } = form.values;
   // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount to
   // credit. The amount is the difference between the box's total and the payment provider's total. The credit
   // can go only to the original payer.
   const isFixed = finding.kind === "reinstated";
   const credit = isCredit
     ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }
-    : {};
+    : unpaid
+      ? { unpaid }
+      : {};
   const name = (login.trim() === finding.login && finding.userName) || login;
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
   const settle = useApiAction("POST /api/v1/payment-findings/{finding}/settlement", request, () =>
@@ -152,6 +157,9 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
           onAmount={form.set("amount")}
         />
       </Stack>
+      {finding.learnable && !isCredit && (
+        <CheckboxField label={say("payments.settle.unpaid")} {...form.bind("unpaid")} />
+      )}
       <ReasonInput {...form.bind("reason")} disabled={settle.isPending} />
       <FormFoot
         label={say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}

@@ -102,6 +102,7 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
   const isReady = amount !== undefined && amount >= method.least;
   return (
     <>
+      {ways.length === 1 && <Text size="sm">{method.title}</Text>}
       {ways.length > 1 && (
         <SegmentedControl
           aria-label={say("pay.title")}

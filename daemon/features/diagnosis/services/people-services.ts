@@ -2,6 +2,7 @@
 
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { money } from "#domain/money/money.ts";
+import { isContractOffered } from "#domain/money/payment.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -116,7 +117,7 @@ export const payment: ServiceEntry<DiagnosisContext> = {
   isOn: ({ accounting }) => accounting.query({ name: "payment-contracts" }).length > 0,
   listFacts({ accounting, currency }, language) {
     const contracts = accounting.query({ name: "payment-contracts" });
-    const offered = contracts.filter((contract) => contract.offered);
+    const offered = contracts.filter(isContractOffered);
     const amounts = offered.flatMap((contract) => contract.amounts).toSorted((a, b) => a - b);
     const ends = new Set([...amounts.slice(0, 1), ...amounts.slice(-1)]);
     const range = [...ends].map((amount) => formatMoney(language, amount, currency)).join(" – ");

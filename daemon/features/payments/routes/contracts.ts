@@ -3,9 +3,10 @@
 import { z } from "zod";
 import { type ContractName, namePattern } from "#domain/ids.ts";
 import { trialResults } from "#domain/money/contract-trial.ts";
+import { testSteps } from "#domain/money/learnt-statuses.ts";
 import { paymentModes } from "#domain/money/payment.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { amount, done, moneyOut, version } from "#http/schemas/shapes.ts";
+import { amount, done, login, moneyOut, version } from "#http/schemas/shapes.ts";
 
 export const contractName = z
   .string()
@@ -37,6 +38,17 @@ const contractView = z
       .exactOptional()
       .describe("The URL to which the payment provider sends the payer's browser back after the checkout."),
     problem: z.string().exactOptional().describe("The provider's last error message."),
+    testPayment: z
+      .object({
+        amount: moneyOut,
+        next: z.enum(testSteps).exactOptional(),
+        page: z.string().exactOptional(),
+        paidStatus: z.string().exactOptional(),
+      })
+      .exactOptional()
+      .describe(
+        "Present if the provider's statuses must be learnt. While there is a `next` step, nobody is offered the contract.",
+      ),
     version,
   })
   .meta({ id: "PaymentContract" });
@@ -122,5 +134,23 @@ export const contractRoutes = defineRoutes("books", {
     ...usualSafeguards,
     params,
     answer: trialView,
+  },
+  "POST /api/v1/payment-contracts/{contract}/test-payment": {
+    summary: {
+      en: "Take a step of the real payment from which an IZLY contract learns the status that means paid",
+      fr: "Avancer d'une étape le paiement réel qui apprend à un contrat IZLY le statut d'un paiement réussi",
+    },
+    permission: "settings.change",
+    ...usualSafeguards,
+    params,
+    body: z.strictObject({
+      step: z
+        .enum(testSteps)
+        .describe(
+          "`start` forgets what was learnt and orders a page to cancel. `canceled` orders a page to pay. `debited` confirms that the payer's account shows that debit.",
+        ),
+      login: login.exactOptional().describe("With `start`: who gets the credit. By default the caller."),
+    }),
+    answer: contractView,
   },
 });

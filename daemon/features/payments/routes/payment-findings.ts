@@ -25,6 +25,7 @@ const findingView = z
       .string()
       .exactOptional()
       .describe("The provider's message, or an amount in a foreign currency."),
+    learnable: z.boolean().exactOptional().describe("True if the settlement may have `unpaid`."),
     creditable: z
       .boolean()
       .describe("True if an administrator can resolve this payment problem by crediting a user."),
@@ -59,6 +60,10 @@ export const paymentFindingRoutes = defineRoutes("books", {
         .describe(
           "Amount to credit. Required if the finding states no amount, and otherwise at most that amount.",
         ),
+      unpaid: z
+        .boolean()
+        .exactOptional()
+        .describe("For an unknown status: from now on it means that nothing was paid."),
       reason: text,
     }),
     answer: z.object({ balance: moneyOut.exactOptional() }),

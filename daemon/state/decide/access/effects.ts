@@ -216,6 +216,13 @@ export const readJoinToken: Reader<"/q/join/"> = ({ before, after }) => when(!be
 /** For records that say where backups go or whose payments are believed. */
 export const readSecretSetup: EffectReader<object> = (change) => when(differs(change, ["version"]), access);
 
+/** Of what a contract learns, only the status that means "paid" can give money. */
+export const readContract: Reader<"/q/contract/"> = (change) => {
+  const paid = change.after?.statuses?.paid;
+  const learnsPaid = paid !== undefined && paid !== change.before?.statuses?.paid;
+  return when(learnsPaid || differs(change, ["version", "statuses"]), access);
+};
+
 /** Sign-in links lead to the public address, and the networks and the port say who reaches the box. */
 export const readEstablishment: Reader<"/q/establishment"> = ({ before, after }, view) => [
   ...when(

@@ -10,6 +10,7 @@ import {
   type UserId,
 } from "#domain/ids.ts";
 import { completePayment, reversalRound } from "#domain/money/booked-payment.ts";
+import { addStatus, mayLearnUnpaid } from "#domain/money/learnt-statuses.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import type { Payment } from "#domain/money/payment.ts";
 import {
@@ -21,7 +22,7 @@ import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/ref
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { creditPayment, dropFinding, reversePayment } from "./payments.ts";
+import { creditPayment, dropFinding, reversePayment, storeStatuses } from "./payments.ts";
 import { hasRow } from "./rows.ts";
 
 export interface PaymentFindingCommands {
@@ -29,10 +30,10 @@ export interface PaymentFindingCommands {
   "withdraw-payment-finding": { input: { finding: string }; answer: Done };
   /**
    * Settles a problem found with an online payment. With `user`, the payment is credited to that person.
-   * `amount` is needed if the finding has no amount.
+   * `amount` is needed if the finding has no amount. With `unpaid`, its status means "not paid" from now on.
    */
   "settle-payment-finding": {
-    input: { finding: string; user?: UserId; amount?: Money; reason: string };
+    input: { finding: string; user?: UserId; amount?: Money; unpaid?: boolean; reason: string };
     answer: { balance?: Money };
   };
 }
@@ -99,13 +100,19 @@ function settlePaymentFinding(command: Settlement, view: View): { balance?: Mone
   if (!finding) return notFound("payment finding", command.finding);
   if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   if (user === undefined && command.amount !== undefined) return badInput("login", "missing");
+  const refusal = command.unpaid ? learnUnpaid(command, view, finding) : undefined;
+  if (refusal) return refusal;
   const credit = finding.kind === "reinstated" ? reinstateFinding : creditFinding;
   const outcome = user === undefined ? {} : credit(command, view, finding, user);
   if (isRefusal(outcome)) return outcome;
   dropFinding(view, finding.id);
   const uncredited = view.get(keys.payment(finding.payment));
   if (uncredited?.state === "doubt")
-    view.put(keys.payment(finding.payment), { ...uncredited, settledAt: view.at });
+    view.put(keys.payment(finding.payment), {
+      ...uncredited,
+      settledAt: view.at,
+      state: uncredited.doubt === "status" ? "expired" : "doubt",
+    });
   for (const [place, act] of settlementActionIds(finding).entries()) {
     if (hasRow(view, act)) continue;
     const name = place === 0 ? "payment finding settled" : "reversal finding settled";
@@ -119,6 +126,16 @@ function settlePaymentFinding(command: Settlement, view: View): { balance?: Mone
     });
   }
   return outcome;
+}
+
+function learnUnpaid(command: Settlement, view: View, finding: PaymentFinding): Refusal | undefined {
+  const { kind, detail = "" } = finding;
+  const contract = view.get(keys.contract(finding.contract));
+  const isUnpaid = kind === "status" && command.user === undefined;
+  if (!isUnpaid || !contract?.statuses || !mayLearnUnpaid(contract.statuses, detail))
+    return badInput("unpaid", "options", { options: "false" });
+  storeStatuses(view, command, { ...contract, statuses: addStatus(contract.statuses, "unpaid", detail) });
+  return undefined;
 }
 
 /**

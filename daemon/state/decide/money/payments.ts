@@ -18,6 +18,7 @@ import {
 } from "#domain/ids.ts";
 import { type Account, freeOwnBalance, postAmount } from "#domain/money/account.ts";
 import { completePayment, reversalRound, withReversedTotal } from "#domain/money/booked-payment.ts";
+import { type LearntStatuses, nothingLearnt } from "#domain/money/learnt-statuses.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { contraAccountOf, movements } from "#domain/money/movement.ts";
@@ -25,6 +26,7 @@ import type { Payment, PaymentContract, PaymentState } from "#domain/money/payme
 import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { contractFields } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -43,14 +45,20 @@ import { reclaimWriteOff } from "./write-offs.ts";
 export interface PaymentCommands {
   /**
    * Adds or changes a contract with a payment provider. `secrets` are encrypted and keyed by the provider's
-   * field names; omitted secrets keep their value.
+   * field names; omitted secrets keep their value. With `learnsStatuses`, it needs a test payment.
    */
   "set-payment-contract": {
     input: {
       contract: Pick<PaymentContract, "name" | "provider"> &
-        Partial<Omit<PaymentContract, "offered"> & { offered: boolean }>;
+        Partial<Omit<PaymentContract, "offered" | "statuses"> & { offered: boolean }>;
       secrets?: Readonly<Record<string, string>>;
+      learnsStatuses?: true;
     } & SeenVersion;
+    answer: PaymentContract;
+  };
+  /** Stores what a step of the test payment has shown about this `version` of a contract. */
+  "learn-payment-statuses": {
+    input: { contract: ContractName; statuses: LearntStatuses } & SeenVersion;
     answer: PaymentContract;
   };
   "remove-payment-contract": { input: { contract: ContractName }; answer: Done };
@@ -85,6 +93,11 @@ export interface PaymentCommands {
 
 export const paymentCommands: CommandTable<PaymentCommands> = {
   "set-payment-contract": { decide: setPaymentContract, ...usualRules.operator("administrator") },
+  "learn-payment-statuses": {
+    decide: learnPaymentStatuses,
+    ...usualRules.operator("administrator"),
+    isNew: true,
+  },
   "remove-payment-contract": {
     decide: removePaymentContract,
     ...usualRules.operator("administrator"),
@@ -115,12 +128,14 @@ function setPaymentContract(command: Command<"set-payment-contract">, view: View
   const { name } = contract;
   const before = view.get(keys.contract(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "contract", name });
+  if (command.learnsStatuses && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const merged = {
     mode: "test",
     fields: {},
     amounts: [],
     ...before,
     ...contract,
+    statuses: keepStatuses(command, before),
     version: nextVersion(before),
     changedAt: view.at,
   };
@@ -144,6 +159,41 @@ function setPaymentContract(command: Command<"set-payment-contract">, view: View
     fields.join(", "),
   );
   return after;
+}
+
+/** What a test payment has shown holds only for the fields and secrets with which it was made. */
+function keepStatuses(
+  { contract, secrets, learnsStatuses }: Command<"set-payment-contract">,
+  before: PaymentContract | undefined,
+): LearntStatuses | undefined {
+  if (!before?.statuses || before.provider !== contract.provider) return learnsStatuses && nothingLearnt;
+  const { fields = before.fields } = contract;
+  const isSame = Object.keys({ ...before.fields, ...fields }).every(
+    (name) => fields[name] === before.fields[name],
+  );
+  return isSame && !secrets ? before.statuses : nothingLearnt;
+}
+
+/** The version stays, so that the form in which the test runs can still be saved. */
+function learnPaymentStatuses(
+  command: Command<"learn-payment-statuses">,
+  view: View,
+): PaymentContract | Refusal {
+  const { contract: name, statuses } = command;
+  const before = view.get(keys.contract(name));
+  if (!before) return notFound("contract", name);
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "contract", name });
+  return storeStatuses(view, command, { ...before, statuses });
+}
+
+export function storeStatuses(
+  view: View,
+  command: Parameters<typeof appendAuditRow>[1],
+  contract: PaymentContract,
+): PaymentContract {
+  view.put(keys.contract(contract.name), contract);
+  appendAuditRow(view, command, "payment contract changed", contract.name, "statuses");
+  return contract;
 }
 
 /** A contract's secrets go to the address in its fields; without one, to the provider's usual address. */

@@ -208,7 +208,7 @@ test("amounts round-trip through each payment provider's currency units", async 
       assert.deepEqual([payment.cents, report.amount, report.currency], [written, 5_000_000, currency]);
     }
   assert.deepEqual(
-    ["EUR", "GBP", "HUF", "SEK", "XPF"].map(stripe.minAmount),
+    ["EUR", "GBP", "HUF", "SEK", "XPF"].map((currency) => stripe.minAmount(currency)),
     [5_000, 3_000, 1_750_000, 30_000, 10_000],
   );
   assert.deepEqual(

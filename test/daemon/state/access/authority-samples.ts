@@ -379,6 +379,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { ...person, reservation: "r" as ReservationId, amount: money(100), reason: "a stain" },
   ],
   "set-payment-contract": ["an administrator", { contract: { name: contract, provider: "stripe" } }],
+  "learn-payment-statuses": ["an administrator", { contract, statuses: { waiting: [], unpaid: [] } }],
   "remove-payment-contract": ["an administrator", { contract }],
   "begin-payment": [
     "nobody there",

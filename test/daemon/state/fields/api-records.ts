@@ -122,8 +122,8 @@ export const apiRecords: readonly ApiRecord[] = [
     takes: [body("PUT /api/v1/payment-contracts/{contract}")],
     shows: [answer("PUT /api/v1/payment-contracts/{contract}")],
     view: "payments/views.ts toContractView",
-    notTaken: { mode: "follows from the secrets" },
-    notShown: {},
+    notTaken: { mode: "follows from the secrets", statuses: ownRoute },
+    notShown: { statuses: "are summed up in `testPayment`" },
   }),
   holdToApi(
     { secrets: {} },

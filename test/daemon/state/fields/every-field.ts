@@ -137,6 +137,10 @@ const moneySteps: readonly Step[] = [
   ["set-till", { till: { ...desk, name: "coins", automatic: true } }],
   ["set-payment-contract", { contract, secrets: { key: "private 1" } }],
   ["set-payment-contract", { contract: { ...contract, ...offer }, secrets: { key: "private 2" } }],
+  [
+    "learn-payment-statuses",
+    { contract: contract.name, statuses: { waiting: ["0"], unpaid: ["2"], paid: "1" } },
+  ],
   ["set-vat", { vat: { due: "payment", permille: 200 } }],
   ["set-bookkeeping", { settings: { ...frenchBookkeeping, siren: "123456789" } }],
 ];
