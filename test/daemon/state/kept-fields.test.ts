@@ -27,6 +27,7 @@ const rareLives: readonly (readonly CommandName[])[] = [
   ["set-lease", "set-lease-invoice", "remove-lease-invoice", "remove-lease"],
   ["ask-approval", "judge-act"],
   ["set-quota", "convert-quota"],
+  ["set-source", "sync-person", "doubt-entry", "confirm-entry"],
   ["put-scim-resource", "change-scim-members"],
   ["add-user", "close-user", "remove-user", "erase-user"],
   ["add-user", "close-user", "join-users"],
