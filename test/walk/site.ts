@@ -25,7 +25,7 @@ const maxSidesAwaited = 12;
 /** Within this time a box carries out an act that a second administrator has approved. */
 const approvalDelayMs = 2_000;
 const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
-const ownChanges = /^(reserve|begin-print|settle|void|decide-refund|book-|refill|close-user)/;
+const ownChanges = /^(reserve|begin-print|settle|void|decide-refund|book-|refill|(close|remove|erase)-user)/;
 const passed: Answer = { status: 200, json: {} };
 
 /**
@@ -104,7 +104,7 @@ export class Site {
   }
 
   /**
-   * Returns a function that says whether a box has since moved money or closed an account by itself. Two readings
+   * Returns a function that says whether a box has since moved money or ended an account by itself. Two readings
    * may then differ, although the step between them is not the cause.
    */
   watchOwnChanges(): () => boolean {

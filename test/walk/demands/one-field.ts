@@ -19,6 +19,8 @@ const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/, yearStarts: /terms/ },
   // A new domain turns the fence on.
   "PUT /sign-in-services/{service}": { domain: /fenced/ },
+  // A group may contain all people of a department.
+  "PUT /groups/{name}": { department: /members/ },
   // A source is of one kind.
   "PUT /sources/{source}": { list: /scim|password/, scim: /list|password/ },
   // Unless it is set, a budget warns below a tenth of what it was given.
