@@ -29,6 +29,7 @@ interface NotificationParts extends Pick<ProviderAccess, "check"> {
   readonly records: PaymentRecords;
   readonly reportLog: PaymentReportLog;
   readonly observes: () => boolean;
+  readonly isCutOff: () => boolean;
   /**
    * Verifies and handles a payment provider's notification. A voting box of the cluster does that itself; any
    * other box forwards the notification to a voting box.
@@ -61,6 +62,7 @@ export class PaymentNotifications {
   readonly #parts: NotificationParts;
   readonly #inProgress = new Set<string>();
   readonly #retries = new Map<string, Retry>();
+  #waitsForCluster = false;
   #replayed: string | undefined;
   /**
    * Entries of this box's payment log that must be processed again after a backup was restored, and that wait
@@ -102,7 +104,10 @@ export class PaymentNotifications {
    * backoff.
    */
   async workOff(): Promise<void> {
-    const { inbox, clock } = this.#parts;
+    const { inbox, clock, isCutOff } = this.#parts;
+    // Each attempt may ask the provider, and would do so every second for as long as the outage lasts.
+    this.#waitsForCluster &&= isCutOff();
+    if (this.#waitsForCluster) return;
     for (const stored of await inbox.waiting()) {
       const retry = this.#retries.get(stored.id);
       const isPaused = retry !== undefined && Math.abs(clock.now() - retry.lastAt) < retry.pauseMs;
@@ -111,7 +116,8 @@ export class PaymentNotifications {
       try {
         const refusal = await this.#handle(stored);
         // No voting box of the cluster is reachable, so the remaining notifications would fail too.
-        if (refusal?.refused === "box-cut-off") return;
+        this.#waitsForCluster = refusal?.refused === "box-cut-off";
+        if (this.#waitsForCluster) return;
         await this.#finish(stored, refusal);
       } finally {
         this.#inProgress.delete(stored.id);

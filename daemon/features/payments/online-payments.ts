@@ -111,6 +111,7 @@ interface OnlinePaymentsParts
   readonly secrets: Pick<Secrets, "encrypt" | "decrypt">;
   readonly books: RecordParts["books"];
   readonly config: { readonly currency: string };
+  readonly cutOff?: Pick<Core["cutOff"], "since">;
 }
 
 /** A contract with its provider and decrypted credentials. */
@@ -172,6 +173,7 @@ export class OnlinePayments {
       inbox: this.#inbox,
       handler: this.#handler,
       observes: this.#isObserver,
+      isCutOff: () => parts.cutOff?.since() !== undefined,
       forward: (notification) => this.act("hear", notification),
     });
   }

@@ -155,7 +155,14 @@ export class SiteBox {
     const own = withExecute(accounting, (command) => this.#audited(accounting, command, tools.life));
     const openFolder = (directory: string) => this.#paymentDisk.folder(directory, tools.step);
     const books = site.ledger.booksUpTo(() => this.#copy.keys.revision);
-    const payments = startPayments(site, this, { ...tools, accounting: atBrowser, books, openFolder });
+    const cutOff = createCutOffStatus({ offline, shutOut: () => undefined });
+    const payments = startPayments(site, this, {
+      ...tools,
+      accounting: atBrowser,
+      books,
+      openFolder,
+      cutOff,
+    });
     const printing = this.printers.start(own, tools);
     this.run = { offline, accounting: atBrowser, payments, releases: printing.releases };
     if (site.hasTerminals)
@@ -164,7 +171,7 @@ export class SiteBox {
         ...printing,
         offline,
         accounting: own,
-        cutOff: createCutOffStatus({ offline, shutOut: () => undefined }),
+        cutOff,
         stateFiles: this.deviceFiles.open(tools.step),
       });
     accounting.follow((fact) => {

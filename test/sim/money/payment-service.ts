@@ -23,7 +23,7 @@ export interface PaymentWorld extends World {
 
 type ServiceParts = Pick<
   ConstructorParameters<typeof OnlinePayments>[0],
-  "accounting" | "books" | "openFolder" | "clock" | "log"
+  "accounting" | "books" | "openFolder" | "clock" | "log" | "cutOff"
 >;
 
 /** A simulated folder with atomic file writes. The box may crash before or after each write. */
