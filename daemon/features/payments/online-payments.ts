@@ -9,7 +9,7 @@ import { actorOfUser } from "#domain/access/actor.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { type ContractName, type PaymentId, paymentId, type UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { type Money, money, smallestCoin } from "#domain/money/money.ts";
 import {
   completeReport,
   isContractOffered,
@@ -298,24 +298,35 @@ export class OnlinePayments {
     for await (const user of inTurns(accounting.query({ name: "visitor-ids" }))) {
       if (this.#isStopped) return;
       if (!accounting.query({ name: "user", id: user })?.closed) continue;
-      for (const payment of accounting.query({ name: "payments", user })) {
+      const payments = accounting.query({ name: "payments", user });
+      for (const payment of payments) {
         const age = clock.now() - (payment.reversedAt ?? 0);
         if (payment.reversed && age >= refundMs && age < hourMs)
           await this.#bookkeeper.refreshPayment(payment);
         else if (!isRefundGivenUp(payment)) await this.#refundRest(payment);
-        if (isRefundGivenUp(payment)) await this.#bookkeeper.reportUnrefunded(payment, this.#restOf(payment));
       }
+      if (payments.some(isRefundGivenUp)) await this.#reportUnrefunded(user);
     }
   }
 
-  /** How much of a payment its payer has left, as far as the provider can refund it. */
-  #restOf({ user, contract, state, mode, amount, reversed }: Payment): Money {
+  /** Shares a visitor's rest among the payments whose refund was given up, so that no part is refunded twice. */
+  async #reportUnrefunded(user: UserId): Promise<void> {
+    let reported = 0;
+    for (const payment of this.#parts.accounting.query({ name: "payments", user }).filter(isRefundGivenUp)) {
+      const rest = this.#restOf(payment, reported);
+      reported += rest;
+      await this.#bookkeeper.reportUnrefunded(payment, rest);
+    }
+  }
+
+  /** How much of a payment its payer has left to refund, if other payments return `elsewhere`. */
+  #restOf({ user, contract, state, mode, amount, reversed }: Payment, elsewhere = 0): Money {
     const { accounting, config } = this.#parts;
-    const provider = this.#providerOf(contract);
-    if (state !== "paid" || mode !== "live" || !provider?.refund) return money(0);
+    if (state !== "paid" || mode !== "live") return money(0);
     const own = accounting.query({ name: "user-credit", user })?.own ?? 0;
-    const most = Math.max(0, Math.min(own, amount - (reversed ?? 0)));
-    return money(most - (most % provider.step(config.currency, mode)));
+    const most = Math.max(0, Math.min(own - elsewhere, amount - (reversed ?? 0)));
+    const step = this.#providerOf(contract)?.step(config.currency, mode) ?? smallestCoin(config.currency);
+    return money(most - (most % step));
   }
 
   #providerOf(contract: ContractName): PaymentProvider | undefined {
@@ -326,7 +337,7 @@ export class OnlinePayments {
   async #refundRest(payment: Payment): Promise<void> {
     const { id, contract, reference } = payment;
     const amount = this.#restOf(payment);
-    if (amount === 0 || !reference) return;
+    if (amount === 0 || !reference || !this.refunds(contract)) return;
     const refusal = await this.#bookkeeper.refund(payment, amount, (total) =>
       this.#call(contract, async ({ provider, account }) => {
         await provider.refund?.(this.#tools, account, { id, reference }, total);

@@ -19,20 +19,24 @@ async function payAsVisitor(t: TestContext) {
   const visit = { login: "visit-1", displayName: "Guest", language: "en", index: "i", digits: 8 };
   world.must({ name: "begin-visit", by, user, ...visit, session: { hash: "h", address: "", agent: "" } });
   const page = { origin: "http://quoin.local", notified: "http://quoin.local", purpose: "Copies" };
-  const begun = await it.boxes[0].act("begin", {
-    user,
-    contract,
-    amount: money(7_500),
-    ...page,
-    language: "en",
-  });
-  assert.ok(!isRefusal(begun));
-  onlyPayment(stripe).end = "paid";
-  await it.boxes[0].act("ask", { payment: begun.payment, user });
+  const pay = async () => {
+    const begun = await it.boxes[0].act("begin", {
+      user,
+      contract,
+      amount: money(7_500),
+      ...page,
+      language: "en",
+    });
+    assert.ok(!isRefusal(begun));
+    for (const payment of stripe.payments) payment.end = "paid";
+    await it.boxes[0].act("ask", { payment: begun.payment, user });
+  };
+  await pay();
   world.must({ name: "adjust", by, id: "spent" as CommandId, user, amount: money(-5_950), reason: "Copies" });
   return {
     ...it,
     stripe,
+    pay,
     refunded: () => (onlyPayment(stripe).refunds ?? []).map(({ cents }) => cents),
     left: () => deps.accounting.query({ name: "user-credit", user })?.balance,
     end: () => world.must({ name: "close-user", by, user, jobs: [], reason: "account ended" }),
@@ -69,6 +73,33 @@ test("a refund that the provider refuses three times stays credit, and is a find
   await boxes[0].review();
   await boxes[0].refundRests();
   assert.deepEqual([findings(), left()], [[], 50]);
+});
+
+test("the findings of two payments ask for a rest once, and outlast their contract", async (t) => {
+  const { boxes, stripe, pay, left, end, box } = await payAsVisitor(t);
+  const listAmounts = () =>
+    box.deps.accounting
+      .query({ name: "payment-findings" })
+      .map(({ amount }) => amount)
+      .sort();
+  await pay();
+  stripe.forbidden.push("/v1/refunds");
+  end();
+  for (let sweeps = 0; sweeps < 5; sweeps++) await boxes[0].refundRests();
+  assert.deepEqual([left(), listAmounts()], [9_050, [1_500, 7_500]]);
+  box.world.must({ name: "remove-payment-contract", by, contract });
+  await boxes[0].refundRests();
+  assert.deepEqual(listAmounts(), [1_500, 7_500]);
+  box.world.must({
+    name: "adjust",
+    by,
+    id: "desk" as CommandId,
+    user,
+    amount: money(-9_000),
+    reason: "Desk",
+  });
+  await boxes[0].refundRests();
+  assert.deepEqual(listAmounts(), []);
 });
 
 for (const status of [409, 500])
