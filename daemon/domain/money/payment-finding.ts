@@ -13,7 +13,7 @@ import type { PaymentDoubt } from "./payment.ts";
  * query. `unreadable`: a signed notification cannot be parsed. `unverified`: a notification was acknowledged,
  * but the contract with the provider changed before the notification's signature was checked.
  * `unrefunded`: the box has given up refunding what a visitor left, which is the finding's amount.
- * `status`: the contract has not learnt the provider's status, which is in `detail`. The amount is the order's.
+ * `status`: the provider's status, in `detail`, is not learnt or contradicts a credit. The amount is the order's.
  */
 export const paymentFindingKinds = [
   "unknown",

@@ -275,7 +275,10 @@ export class Bookkeeper {
 
   async #apply(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
     const { config, clock } = this.#parts;
-    if (report.isUnknown) return this.#reportUnknownStatus(payment, report);
+    // A learnt status is no proof of a refund, so a person decides whether to take the credit back.
+    const contradictsCredit =
+      report.raw && report.state === "canceled" && payment.state === "paid" && !payment.reversed;
+    if (report.isUnknown || contradictsCredit) return this.#reportUnknownStatus(payment, report);
     const verdict = judgePayment(payment, report, config.currency);
     if (verdict.state === "paid" && payment.mode === "live") return this.#credit(payment, report, source);
     if (verdict.doubt)

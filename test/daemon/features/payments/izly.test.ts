@@ -245,6 +245,18 @@ test("a passing status ends its own finding, and a payment credited by hand is n
   assert.deepEqual([balance(), findings()], [110_000, []]);
 });
 
+test("a credited payment whose status turns to unpaid is a finding", async (t) => {
+  const { izly, prove, newest, balance, findings, workedOff } = await startShop(t);
+  await prove();
+  izly.set(newest(), { status: statuses.abandoned });
+  await izly.callback(newest());
+  await workedOff();
+  assert.deepEqual(
+    [balance(), findings().map(({ kind, detail }) => [kind, detail])],
+    [10_000, [["status", "3"]]],
+  );
+});
+
 test("the command line leads through the test, with the contract's own least amount", async (t) => {
   const { it, izly, newest, balance } = await startShop(t, { leastAmount: 250 });
   const quoin = async (line: string) => {
