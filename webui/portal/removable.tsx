@@ -7,7 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { undoWithinS } from "#shared/layout/toast.tsx";
 import { isolateName } from "#shared/names.ts";
-import { useDeclinedJobs } from "./jobs/unclaimed-jobs.tsx";
+import { useDeclinedJobs } from "./jobs/declined-jobs.ts";
 import { JobCard, type JobCardProps } from "./jobs/waiting-job-card.tsx";
 
 /** Returns a mutation that deletes the user's jobs one by one, each with time for an undo. */

@@ -15,10 +15,11 @@ import { payerLabel } from "#words/money/purses.ts";
 import { printingKeyOf } from "#words/printing/job-phase.ts";
 import { formatRecent } from "#words/recent.ts";
 import { describeWhatPays } from "../credit/what-pays.tsx";
+import { useDeclinedJobs } from "./declined-jobs.ts";
 import { jobsPerPage } from "./job-pages.tsx";
 import classes from "./small-window.module.css";
 import { canAnswer, JobQuestion } from "./small-window-question.tsx";
-import { UnclaimedJobs, useDeclinedJobs } from "./unclaimed-jobs.tsx";
+import { UnclaimedJobs } from "./unclaimed-jobs.tsx";
 
 interface Message {
   readonly id: string;

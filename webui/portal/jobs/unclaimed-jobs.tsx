@@ -1,6 +1,6 @@
 // Asks about jobs that came from this device without a name, and then proposes to add the printer in one's own name.
 import { Button, Card, Group, Stack, Text } from "@mantine/core";
-import { useInterval, useSessionStorage } from "@mantine/hooks";
+import { useInterval } from "@mantine/hooks";
 import { IconClock } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
@@ -9,20 +9,9 @@ import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { useSession } from "#shared/sign-in/session.tsx";
 import { formatRecent } from "#words/recent.ts";
 import { findObstacle } from "../devices/this-device.ts";
-
-/** Remembers in this tab the jobs about which the person wants no further question. */
-export function useDeclinedJobs(): readonly [readonly string[], (...ids: string[]) => void] {
-  const key = `quoin-declined ${useSession().login}`;
-  const [declined, save] = useSessionStorage<string[]>({
-    key,
-    defaultValue: [],
-    getInitialValueInEffect: false,
-  });
-  return [declined, (...ids) => save([...declined, ...ids])];
-}
+import { useDeclinedJobs } from "./declined-jobs.ts";
 
 export function UnclaimedJobs() {
   const { say, language } = useWords();

@@ -5,7 +5,6 @@ import { type ReactElement, useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
-import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
@@ -25,6 +24,9 @@ import {
 import { JobThumbnail } from "./thumbnail.tsx";
 import classes from "./waiting.module.css";
 
+const CheckboxField = lazyComponent(() =>
+  import("#shared/forms/choices.tsx").then((file) => file.CheckboxField),
+);
 /** Loaded lazily, because the option fields are as large a download as the rest of the page. */
 const JobOptions = lazySection(() => import("./job-options.tsx").then((file) => file.JobOptions), 61);
 

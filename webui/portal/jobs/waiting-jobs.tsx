@@ -4,7 +4,6 @@ import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
 import type { MeView } from "#features/people/routes/me.ts";
-import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
@@ -12,10 +11,8 @@ import { refreshMs, useApi } from "#shared/queries.ts";
 import { DeletableJob, useDeleteJobs } from "../removable.tsx";
 import { type FilePicker, UploadButton, useFilePicker } from "../upload/upload-button.tsx";
 import { queueUploads, useUploads } from "../upload/upload-queue.ts";
-import { BulkPrintBar } from "./bulk-print-bar.tsx";
 import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
-import { DeviceAdvice, UnclaimedJobs } from "./unclaimed-jobs.tsx";
 import classes from "./waiting.module.css";
 
 const UploadCards = lazySection(
@@ -35,6 +32,13 @@ const CloudFiles = lazySection(() => import("../upload/cloud-files.tsx").then((f
 
 const ApprovalsLink = lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsLink), 0);
 const JoblessOrders = lazySection(() => import("./jobless-orders.tsx").then((file) => file.JoblessOrders), 0);
+const UnclaimedJobs = lazySection(() => import("./unclaimed-jobs.tsx").then((file) => file.UnclaimedJobs), 0);
+const DeviceAdvice = lazySection(() => import("./unclaimed-jobs.tsx").then((file) => file.DeviceAdvice), 0);
+const CheckboxField = lazySection(
+  () => import("#shared/forms/choices.tsx").then((file) => file.CheckboxField),
+  44,
+);
+const BulkPrintBar = lazySection(() => import("./bulk-print-bar.tsx").then((file) => file.BulkPrintBar), 0);
 const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => file.SharedJobs), 0);
 
 /** A print's progress changes no record, so the box does not announce it. */
