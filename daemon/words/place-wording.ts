@@ -27,12 +27,13 @@ const americanStems: Readonly<Record<string, string>> = {
   unrecognis: "unrecogniz",
 };
 
-/** Placeholders and the options of commands keep their spelling. */
-const britishStem = new RegExp(`(?<![{\\w]|--)(?:${Object.keys(americanStems).join("|")})`, "gi");
+const britishStem = new RegExp(`(\\{|--)?\\b(?:${Object.keys(americanStems).join("|")})`, "gi");
 
 export function respell(english: string): string {
   if (!spellsAmerican(placeUsage().region)) return english;
-  return english.replace(britishStem, (stem) => {
+  return english.replace(britishStem, (stem, opening?: string) => {
+    // Placeholders and the options of commands keep their spelling.
+    if (opening) return stem;
     const american = americanStems[stem.toLowerCase()] ?? stem;
     return stem === stem.toUpperCase() ? american.toUpperCase() : stem.charAt(0) + american.slice(1);
   });

@@ -76,7 +76,7 @@ function quoteForShell(value: string, isInDoubleQuotes: boolean): string {
  * spaces for readability.
  */
 export const typeset = (language: Language, sentence: string): string =>
-  language === "fr" ? sentence.replace(/ (?=[:;!?»])|(?<=«) /g, "\u00a0") : sentence;
+  language === "fr" ? sentence.replace(/ (?=[:;!?»])|(«) /g, "$1\u00a0") : sentence;
 
 /** Says whether any loaded catalogue has this key. */
 export const isKey = (key: string): key is Key =>

@@ -9,7 +9,8 @@ export type TypedAmount =
   | { readonly amount: Money }
   | { readonly either: readonly [decimal: Money, thousands: Money] };
 
-const currencies: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
+/** A browser from before 2022 has no such list, and so takes only the symbols of currencies. */
+const currencies: ReadonlySet<string> = new Set(Intl.supportedValuesOf?.("currency"));
 
 /** Strips a currency symbol or code from either end, as in "€-5", "−5 €" and "EUR 5". */
 export function withoutCurrency(text: string): string {
@@ -22,7 +23,8 @@ export function withoutCurrency(text: string): string {
     .replace(/^(-?)(\p{Sc}|[A-Z]{3}(?= |\d|-))\s*/u, (whole, sign: string, mark: string) =>
       isCurrency(mark) ? sign : whole,
     )
-    .replace(/(?<!\s)\s*(\p{Sc}|[A-Z]{3})$/u, (whole, mark: string) => (isCurrency(mark) ? "" : whole));
+    .replace(/(\p{Sc}|[A-Z]{3})$/u, (mark) => (isCurrency(mark) ? "" : mark))
+    .trimEnd();
   return bare.replace(/^[\u2212\u2013]/, "-");
 }
 
