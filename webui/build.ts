@@ -1,5 +1,6 @@
 // Builds the web pages if their sources have changed, and prints nothing otherwise. `--quick` makes the same
-// pages with the lightest compression, because the strongest takes longer than all the rest.
+// pages with the lightest compression, because the strongest takes longer than all the rest. It also leaves the
+// check against the lowest browsers to `npm test`.
 import { createHash } from "node:crypto";
 import { glob, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -30,7 +31,7 @@ const wantedStamp = isQuick ? `${sourceHash} quick` : sourceHash;
 if (stamp !== wantedStamp && stamp !== sourceHash) {
   process.stderr.write("quoin: building the pages (only this once)\n");
   if (!stamp.startsWith(sourceHash)) await buildPages();
-  await compressAssets();
+  await Promise.all([compressAssets(), isQuick || checkBrowsers()]);
   await writeFile(stampFile, wantedStamp);
 }
 
@@ -42,6 +43,15 @@ async function buildPages(): Promise<void> {
   ]);
   for (const page of pages) await build(buildConfigOf(page));
   await buildHelp(join(import.meta.dirname, "dist"));
+}
+
+async function checkBrowsers(): Promise<void> {
+  const { checkPages } = await import("./browsers/check/check-pages.ts");
+  const missing = checkPages(join(import.meta.dirname, "dist"));
+  if (missing.length > 0)
+    throw new Error(
+      `The pages use what their lowest browsers lack. See docs/pages.md.\n${missing.join("\n")}`,
+    );
 }
 
 /**

@@ -2,6 +2,8 @@
 import { dirname, join } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { InlineConfig } from "vite";
+import { consoleVersions, lowestVersionsOf, toTargets } from "./browsers/lowest-versions.ts";
+import { olderBrowsersPlugin } from "./browsers/older-browsers.ts";
 import { bundledPackagesPlugin } from "./bundled-packages.ts";
 import { catalogueParts } from "./catalogue-parts.ts";
 import { loadHintsPlugin } from "./load-hints.ts";
@@ -56,11 +58,17 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
     routeFactsPlugin(dirname(page)),
     react(),
     loadHintsPlugin(base),
+    // The manual can be read without scripts.
+    page !== "help/shell.html" && olderBrowsersPlugin(dirname(page), base),
     weightsPlugin(),
     bundledPackagesPlugin(page),
   ],
   build: {
     outDir: join(webRoot, "dist"),
+    target: toTargets(lowestVersionsOf(dirname(page))),
+    // For an older Chrome, the minifier would rewrite selectors and change their specificity in every browser.
+    // That Chrome gets the plain style sheets instead.
+    cssTarget: toTargets({ ...lowestVersionsOf(dirname(page)), chrome: consoleVersions.chrome }),
     emptyOutDir: page === pages[0],
     // Turn off the module preload polyfill, because the Content Security Policy forbids inline scripts.
     modulePreload: { polyfill: false },

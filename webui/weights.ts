@@ -25,26 +25,32 @@ interface Chunk {
 export function weightsPlugin(): Plugin {
   return {
     name: "quoin-weights",
-    generateBundle(_options, bundle) {
-      const chunks = new Map(
-        Object.values(bundle).flatMap((file) =>
-          file.type === "chunk" ? [[file.fileName, file as Chunk]] : [],
-        ),
-      );
-      for (const chunk of chunks.values()) {
-        const face = /webui\/(\w+)\/index\.html$/.exec(chunk.facadeModuleId ?? "")?.[1];
-        if (face === undefined) continue;
-        this.emitFile({
-          type: "asset",
-          fileName: `.weight-${face}.json`,
-          source: JSON.stringify(measureWeight(face, chunk, chunks)),
-        });
-      }
+    generateBundle: {
+      order: "post",
+      handler(_options, bundle) {
+        // Every browser also loads the gate (`webui/browsers/notice.ts`).
+        const gate = Object.values(bundle).find(({ fileName }) => fileName.startsWith("assets/gate-"));
+        const chunks = new Map(
+          Object.values(bundle).flatMap((file) =>
+            file.type === "chunk" ? [[file.fileName, file as Chunk]] : [],
+          ),
+        );
+        for (const chunk of chunks.values()) {
+          const face = /webui\/(\w+)\/index\.html$/.exec(chunk.facadeModuleId ?? "")?.[1];
+          if (face === undefined) continue;
+          if (gate?.type !== "asset") throw new Error(`the gate of ${face} is not found among its scripts`);
+          this.emitFile({
+            type: "asset",
+            fileName: `.weight-${face}.json`,
+            source: JSON.stringify(measureWeight(face, chunk, chunks, String(gate.source))),
+          });
+        }
+      },
     },
   };
 }
 
-function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>): Weight {
+function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>, gate: string): Weight {
   const included = new Set<Chunk>();
   const include = (chunk: Chunk | undefined): void => {
     if (!chunk || included.has(chunk)) return;
@@ -64,7 +70,10 @@ function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, C
       parts.set(partNameOf(id), (parts.get(partNameOf(id)) ?? 0) + renderedLength);
   return {
     face,
-    bytes: [...included].reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0),
+    bytes: [...included, { code: gate }].reduce(
+      (sum, { code }) => sum + gzipSync(code, { level: 9 }).length,
+      0,
+    ),
     largest: [...parts].sort((a, b) => b[1] - a[1]).slice(0, maxListed),
   };
 }

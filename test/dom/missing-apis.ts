@@ -20,7 +20,7 @@ export function addMissingApis(window: DOMWindow, locale: string): void {
       readonly postMessage = doNothing;
       readonly close = doNothing;
     },
-    TextDecoderStream,
+    TextDecoder,
     structuredClone,
     isSecureContext: true,
     scrollTo: doNothing,

@@ -44,6 +44,8 @@ export function loadStyleSheet(path: string): void {
 
 /** Evaluates a media query for a light screen with reduced motion. */
 export function matchesMedia(query: string, size: Size): boolean {
+  const [, negated] = /^\s*not all and (.*)/.exec(query) ?? [];
+  if (negated !== undefined) return !matchesMedia(negated, size);
   const reduced = query.replaceAll(/\(([^()]*)\)/g, (_, inner: string) => ` ${matchesMedia(inner, size)} `);
   if (reduced !== query) return matchesMedia(reduced, size);
   return query

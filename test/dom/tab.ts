@@ -80,6 +80,8 @@ export class Tab extends EventEmitter {
     addMissingApis(window, this.#locale);
     this.#connect(window);
     for (const script of this.initScripts) window.eval(script);
+    // jsdom stands for today's browser, but would not pass the page's gate, which goes with this notice.
+    window.document.getElementById("old-browser")?.remove();
     for (const { src } of window.document.querySelectorAll<HTMLScriptElement>("script[src^='/pages/']"))
       await startApp(new URL(src).pathname, window, this.#createLocation(window));
     await this.settle();

@@ -61,7 +61,7 @@ function renderPage(shell: Shell, book: Manual, { title, body, here }: PageConte
 <search class="search" hidden data-words="/help/${language}/words.json"><input type="search" aria-label="${translate("help.search")}" placeholder="${translate("help.search")}" autocomplete="off" spellcheck="false"><ol class="found" hidden></ol><p class="none" role="status" hidden>${translate("help.search.none")}</p></search>
 ${here === undefined ? "" : `<a class="to-contents" href="#contents">${translate("help.contents")}</a>\n`}<nav class="languages" aria-label="${translate("page.language")}">${languages.map((each) => renderLanguageLink(each, language, here)).join("")}</nav>
 </header>
-<div class="frame">
+<div class="frame${here === undefined ? "" : " with-contents"}">
 <main id="content" tabindex="-1">
 ${body}
 <footer class="foot"><a href="/">${translate("help.to-portal")}</a><a href="/admin">${translate("help.to-console")}</a></footer>

@@ -86,15 +86,17 @@ async function followWithReconnect(signal: AbortSignal): Promise<void> {
 
 /** Reads one connection's stream. Returns or throws when the connection ends. */
 async function followOnce(unmountSignal: AbortSignal, onLine: (line: LiveData) => void): Promise<void> {
-  const timeoutController = new AbortController();
+  const connection = new AbortController();
+  const { signal } = connection;
+  const abort = (): void => connection.abort();
+  unmountSignal.addEventListener("abort", abort);
   const silence = { timer: 0 };
   const resetSilenceTimer = (): void => {
     window.clearTimeout(silence.timer);
-    silence.timer = window.setTimeout(() => timeoutController.abort(), silenceMs);
+    silence.timer = window.setTimeout(abort, silenceMs);
   };
   try {
     resetSilenceTimer();
-    const signal = AbortSignal.any([unmountSignal, timeoutController.signal]);
     // An update always breaks the connection.
     if (attempts++ > 0) await reloadIfOutdated(signal);
     const response = await fetch(apiUrl("GET /api/v1/kiosk/live"), {
@@ -104,16 +106,18 @@ async function followOnce(unmountSignal: AbortSignal, onLine: (line: LiveData) =
     });
     if (!response.ok || !response.body) return;
     let rest = "";
-    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+    const decoder = new TextDecoder();
+    const reader = response.body.getReader();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       resetSilenceTimer();
-      const lines = (rest + piece.value).split("\n");
+      const lines = (rest + decoder.decode(piece.value, { stream: true })).split("\n");
       rest = lines.pop() ?? "";
       // Each line is a complete screen, so only the newest is needed.
       const newest = lines.findLast((line) => line !== "");
       if (newest !== undefined) onLine(JSON.parse(newest) as LiveData);
     }
   } finally {
+    unmountSignal.removeEventListener("abort", abort);
     window.clearTimeout(silence.timer);
   }
 }

@@ -38,7 +38,7 @@ export function Messages({ all }: { readonly all: boolean }) {
             onClose={() => mutate(id)}
           >
             <Group justify="space-between">
-              <span style={{ overflowWrap: "anywhere", flex: "1 1 220px" }}>{sentence}</span>
+              <span style={{ wordBreak: "break-word", flex: "1 1 220px" }}>{sentence}</span>
               {event === "credit-low" && <AddCreditLink />}
               {notice === "confirm" && <Button onClick={() => mutate(id)}>{say("told.confirm")}</Button>}
             </Group>

@@ -8,6 +8,9 @@ export const lists = {
   "page.more-acts": "More actions",
   "page.crumbs": "You are here",
   "page.segments": "Views",
+  "old-browser.notice":
+    "This browser is too old for this page, or JavaScript is turned off. The page works from these versions on: {browsers}.",
+  "old-browser.panel": "Open the simple terminal",
   "page.close": "Close",
   "page.undo": "Undo",
   "page.amount.unclear": "“{typed}”: {one} or {other}?",

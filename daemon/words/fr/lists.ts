@@ -10,6 +10,9 @@ export const lists: Translation<typeof english> = {
   "page.more-acts": "Autres actions",
   "page.crumbs": "Vous êtes ici",
   "page.segments": "Vues",
+  "old-browser.notice":
+    "Ce navigateur est trop ancien pour cette page, ou JavaScript est désactivé. La page fonctionne à partir de ces versions : {browsers}.",
+  "old-browser.panel": "Ouvrir le terminal simplifié",
   "page.close": "Fermer",
   "page.undo": "Annuler",
   "page.amount.unclear": "« {typed} » : {one} ou {other} ?",

@@ -56,8 +56,8 @@ test("the box serves its web pages uncached, and their scripts compressed and ca
   }
   assert.equal(
     [...seen].filter((asset) => asset.endsWith(".js")).length,
-    4,
-    "one script for each face, and one for the manual",
+    7,
+    "a gate and a script for each face, and a script for the manual",
   );
   for (const asset of seen) assert.equal((await get(asset)).status, 200, asset);
   const script = [...seen].find((asset) => asset.endsWith(".js")) ?? "";

@@ -68,7 +68,7 @@ function useKnownUnits(kind: UnitKind, typed: string) {
 export function useUnitNames(kind: UnitKind, typed = "") {
   const { byName, find } = useKnownUnits(kind, typed);
   const titleCounts = new Map<string, number>();
-  for (const title of byName.values().map(unitLabel))
+  for (const title of [...byName.values()].map(unitLabel))
     titleCounts.set(title, (titleCounts.get(title) ?? 0) + 1);
   const titleOf = (name: string): string => unitLabel(find(name) ?? { name });
   /** Returns a unit's label: its title, or its unique name if another one has the same title. */

@@ -64,7 +64,8 @@ export function Keyboard({ type, few, isHalved }: KeyboardProps) {
     );
   };
   return (
-    <fieldset className={css.keyboard} aria-label={say("kiosk.login.keyboard")}>
+    // biome-ignore lint/a11y/useSemanticElements: older Chromium gives the rows of a fieldset a wrong height
+    <div role="group" className={css.keyboard} aria-label={say("kiosk.login.keyboard")}>
       {[...first].map(renderKey)}
       {hidden && (
         <TouchButton
@@ -92,7 +93,7 @@ export function Keyboard({ type, few, isHalved }: KeyboardProps) {
         {next === 0 ? "abc" : "#+="}
       </TouchButton>
       {!few && <BackspaceKey type={type} className={css.key} />}
-    </fieldset>
+    </div>
   );
 }
 

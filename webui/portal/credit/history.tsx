@@ -370,7 +370,7 @@ function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps)
             lineClamp={1}
             dir="auto"
             className={classes.begins}
-            style={{ overflowWrap: "anywhere" }}
+            style={{ wordBreak: "break-word" }}
           >
             {head}
           </Text>

@@ -37,21 +37,23 @@ export function PagePicker({ job, set }: { readonly job: MyJobView; readonly set
       {total <= maxTiles && (
         <fieldset className={classes.pages} data-pictures={job.pagePictures}>
           <legend>{say("portal.pages.tap")}</legend>
-          {Array.from({ length: total }, (_, i) => i + 1).map((page) => (
-            <UnstyledButton
-              key={page}
-              className={`${classes.leaf} figures`}
-              aria-label={say("portal.pages.one", { page })}
-              aria-pressed={selectedPages.has(page)}
-              onClick={() => togglePage(page)}
-            >
-              {job.pagePictures && <PagePicture job={job} page={page} />}
-              <span>
-                {selectedPages.has(page) && <IconCheck size={16} aria-hidden />}
-                {page}
-              </span>
-            </UnstyledButton>
-          ))}
+          <div>
+            {Array.from({ length: total }, (_, i) => i + 1).map((page) => (
+              <UnstyledButton
+                key={page}
+                className={`${classes.leaf} figures`}
+                aria-label={say("portal.pages.one", { page })}
+                aria-pressed={selectedPages.has(page)}
+                onClick={() => togglePage(page)}
+              >
+                {job.pagePictures && <PagePicture job={job} page={page} />}
+                <span>
+                  {selectedPages.has(page) && <IconCheck size={16} aria-hidden />}
+                  {page}
+                </span>
+              </UnstyledButton>
+            ))}
+          </div>
         </fieldset>
       )}
       <TextField

@@ -115,7 +115,7 @@ export const wrappingButtonProps = {
   mih: 50,
   px: "md",
   py: 8,
-  styles: { label: { whiteSpace: "normal", overflowWrap: "anywhere", lineHeight: 1.25 } },
+  styles: { label: { whiteSpace: "normal", wordBreak: "break-word", lineHeight: 1.25 } },
 } as const;
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;

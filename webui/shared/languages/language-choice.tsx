@@ -12,7 +12,7 @@ export function LanguageChoice({ chosen }: { readonly chosen?: (language: Langua
       component="select"
       aria-label={say("page.language")}
       leftSection={<IconWorld size={18} aria-hidden />}
-      w="fit-content"
+      className="fitted"
       flex="none"
       pointer
       value={language}

@@ -38,7 +38,7 @@ import type { Tone } from "./theme.ts";
 export function PageSpinner() {
   const { say } = useWords();
   return (
-    <Center mih="60dvh">
+    <Center mih="60vh">
       <Loader aria-label={say("page.loading")} />
     </Center>
   );
@@ -66,7 +66,7 @@ export function UnreachableNotice(props: { readonly again?: () => void }) {
     void client.refetchQueries({ type: "active", predicate: ({ state }) => state.error !== null });
   const { again = refetchFailed } = props;
   return (
-    <Center mih="60dvh" p="md">
+    <Center mih="60vh" p="md">
       <AutoRetry again={again} />
       <Alert color="violet" icon={<IconCloudOff aria-hidden />} title={say("page.lost")} maw={420}>
         <Stack align="flex-start">

@@ -40,7 +40,11 @@ export const theme = createTheme({
   cursorType: "pointer",
   focusRing: "auto",
   headings: { fontWeight: "650" },
-  components: { Card: { defaultProps: { bg: "var(--quoin-card)" } } },
+  components: {
+    Card: { defaultProps: { bg: "var(--quoin-card)" } },
+    // Older browsers lack the unit of Mantine's own offset.
+    ModalRoot: { defaultProps: { yOffset: "5vh" } },
+  },
   shadows: { xs: "none", sm: "0 1px 3px rgb(21 27 39 / 12%)", md: "0 1px 3px rgb(21 27 39 / 12%)" },
 });
 

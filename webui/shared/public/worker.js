@@ -31,7 +31,7 @@ self.addEventListener("fetch", (event) => {
   const { pathname, origin } = new URL(request.url);
   if (request.method !== "GET" || origin !== self.location.origin) return;
   if (pathname.startsWith("/pages/assets/")) event.respondWith(keptOrAsked(request));
-  else if (request.mode === "navigate" && !/^\/(help|sign-in)(\/|$)/.test(pathname))
+  else if (request.mode === "navigate" && !/^\/(help|panel|sign-in)(\/|$)/.test(pathname))
     event.respondWith(askedOrKept(request, faceOf(pathname)));
 });
 

@@ -6,7 +6,7 @@ import { EstablishmentMark } from "../layout/establishment-mark.tsx";
 
 export function EntryCard({ children }: { readonly children: ReactNode }) {
   return (
-    <Center mih="100dvh" p="md" component="main">
+    <Center mih="var(--quoin-screen-height)" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <EstablishmentMark size={56} isStacked as="h1" />
         <Card shadow="sm" p="lg">

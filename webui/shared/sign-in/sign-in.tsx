@@ -50,7 +50,7 @@ export function SignInPage({ entered, why, ended }: Props) {
     <SignInForm entered={entered} login={ended?.login ?? ""} />
   );
   return (
-    <Center mih="100dvh" p="md" component="main">
+    <Center mih="var(--quoin-screen-height)" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <EstablishmentMark size={56} isStacked as="h1" />
         {why !== undefined && !ended && <SuccessAlert>{why}</SuccessAlert>}
