@@ -50,9 +50,10 @@ export class ReportCheck implements Check {
   }
 
   #checkJobReport({ by, lines, total }: Reports["jobs"][number], rows: readonly MoneyRow[]): void {
-    // Reports name no guest.
+    const { guests, endings } = this.#records;
+    // Reports name no guest, but only a job's row says that its owner is one.
     const keyOf = (row: MoneyRow): string =>
-      by === "user" && this.#records.guests.has(row.user) ? "" : (row[by] ?? "");
+      by === "user" && guests.has(row.user) && endings.has(row.job ?? "") ? "" : (row[by] ?? "");
     this.#checkCosts(`the total by ${by}`, total, rows);
     for (const key of new Set([...lines.map((line) => line.key), ...rows.map(keyOf)]))
       this.#checkCosts(
