@@ -5,6 +5,7 @@ import type { JobRow } from "#domain/money/ledger.ts";
 import type { Command } from "#state/commands.ts";
 import {
   type Check,
+  type Choice,
   type CopiedSide,
   firstPartOf,
   type Observation,
@@ -36,6 +37,11 @@ export class CopyCheck implements Check {
   readonly #listed: { side: CopiedSide; readonly madeAt: number }[] = [];
   /** A box's first answer to the request to book each job. */
   readonly #answers = new Map<string, { readonly at: number; readonly isRefusal: boolean }>();
+  /** The payer of copies on each box's screen, and the one that it showed when its unanswered booking began. */
+  readonly #shown = new Map<string, Choice["purse"]>();
+  readonly #shownAtBooking = new Map<string, Choice["purse"]>();
+  /** The payer that still held for a side, by its box and time. */
+  readonly #formerPayers = new Map<string, Choice["purse"]>();
   readonly #records: Records;
   readonly #report: Report;
 
@@ -45,6 +51,7 @@ export class CopyCheck implements Check {
   }
 
   observe(observation: Observation): void {
+    this.#followPayer(observation);
     if (observation.kind === "copy") this.#unclaimed.push(observation);
     if (observation.kind === "copy" && observation.isInDoubt)
       this.#doubt(observation.box, observation.at - maxReadingMs);
@@ -68,6 +75,19 @@ export class CopyCheck implements Check {
   atRest(): void {
     for (const { box, user = "nobody" } of this.#unclaimed)
       this.#report("paper", `copies of ${user} at ${box} are not booked`);
+  }
+
+  /** A box reads no counters while it books, so a payer that is chosen meanwhile holds only from the answer on. */
+  #followPayer(observation: Observation): void {
+    if (!("box" in observation)) return;
+    const { box, kind } = observation;
+    const isBooking = "command" in observation && observation.command.name === "book-copies";
+    if (observation.kind === "screen" && observation.screen?.state === "list")
+      this.#shown.set(box, observation.screen.copier?.pays?.purse);
+    if (isBooking && kind === "request") this.#shownAtBooking.set(box, this.#shown.get(box));
+    else if (isBooking || kind === "crash") this.#shownAtBooking.delete(box);
+    if (kind === "copy")
+      this.#formerPayers.set(`${box} ${this.#records.now()}`, this.#shownAtBooking.get(box));
   }
 
   #doubt(box: string, since: number): void {
@@ -144,6 +164,9 @@ export class CopyCheck implements Check {
     output.set(job, made);
     paper.set(job, made);
     choices.set(job, first.choice ?? {});
+    const purse = this.#formerPayers.get(`${box} ${first.at}`);
+    if (purse && first.choice?.purse)
+      this.#records.possibleChoices.set(job, [first.choice, { ...first.choice, purse }]);
     windows.set(job, {
       start: Math.min(...claimed.map(({ knownAt }) => knownAt)),
       end: Math.max(...claimed.map(({ at, confirmedAt = at }) => confirmedAt)) + maxJudgingMs,

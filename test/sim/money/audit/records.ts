@@ -136,7 +136,7 @@ export class Records implements Check {
   readonly finishedByHand = new Set<string>();
   /** Time at which the latest job row was booked. */
   lastEndingAt = 0;
-  readonly #laterChoices = new Map<string, readonly Choice[]>();
+  readonly possibleChoices = new Map<string, readonly Choice[]>();
   readonly #restTimes: number[] = [];
   readonly now: () => number;
   readonly #parents = new Map<string, string | undefined>();
@@ -160,7 +160,7 @@ export class Records implements Check {
   /** Lists what may be a job's choice. A change at a terminal can be lost on its way, or arrive late. */
   listChoices(job: string): readonly Choice[] {
     const first = firstPartOf(job);
-    return this.#laterChoices.get(first) ?? [this.choices.get(first) ?? {}];
+    return this.possibleChoices.get(first) ?? [this.choices.get(first) ?? {}];
   }
 
   /** Finds the paper of a charge, whose id contains that of its job. */
@@ -249,7 +249,7 @@ export class Records implements Check {
       const earlier = this.listChoices(job);
       const { purse, activity } = command;
       const change = { ...(purse ? { purse } : {}), ...(activity ? { activity } : {}) };
-      this.#laterChoices.set(job, [...earlier, ...earlier.map((each) => ({ ...each, ...change }))]);
+      this.possibleChoices.set(job, [...earlier, ...earlier.map((each) => ({ ...each, ...change }))]);
     }
     if (command.name === "begin-visit") {
       this.logins.set(command.user, command.login);
