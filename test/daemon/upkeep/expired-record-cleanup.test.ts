@@ -345,8 +345,9 @@ test("cleanup keeps an old canceled order while a box that may have printed it i
   const listKept = async (areJournalsBooked: boolean): Promise<string[]> => {
     let states = ["canceled", "refused", "collected"];
     const accounting = partial<BoxAccounting>({
-      trim: async (prefix: string, isOver: (order: object) => boolean) => {
-        if (prefix === "/q/order/") states = states.filter((state) => !isOver({ state, changedAt: 0 }));
+      trim: async (prefix, isOver) => {
+        if (prefix === "/q/order/")
+          states = states.filter((state) => !isOver({ state, changedAt: 0 } as never, "", 0));
         return 0;
       },
       amend: async () => 0,
