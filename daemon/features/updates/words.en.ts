@@ -30,9 +30,9 @@ export const updates = {
   "disk.no-partition": "No partition found.",
   "disk.install": "Install on this disk",
   "disk.install.small": "Too small: the box needs {size}.",
-  "disk.install.erases": "Everything on {name} will be erased for good.",
+  "disk.install.erases": "Everything on {name} will be lost. This is not a secure erasure.",
   "disk.install.hint":
-    "Settings, data and the recovery key come along. Printing stops for a few minutes. The stick is then erased, and the box restarts.",
+    "Settings, data and the recovery key come along. Printing stops for a few minutes. The stick is erased before the disk has started once: make a backup first.",
   "disk.install.confirm": "Erase the disk and install",
   "disk.install.running": "Installing. Leave the stick in and the power on. The box will restart.",
   "disk.install.done": "The box now runs from its inner disk. You can remove the stick.",

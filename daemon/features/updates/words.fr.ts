@@ -37,9 +37,9 @@ export const updates: Translation<typeof english> = {
   "disk.no-partition": "Aucune partition trouvée.",
   "disk.install": "Installer sur ce disque",
   "disk.install.small": "Trop petit : il faut {size}.",
-  "disk.install.erases": "Tout le contenu de {name} sera définitivement effacé.",
+  "disk.install.erases": "Tout le contenu de {name} sera perdu. Ce n'est pas un effacement sécurisé.",
   "disk.install.hint":
-    "Réglages, données et clé de secours sont conservés. L'impression s'arrête quelques minutes. La clé USB est ensuite effacée, et le boîtier redémarre.",
+    "Réglages, données et clé de secours sont conservés. L'impression s'arrête quelques minutes. La clé USB est effacée avant le premier démarrage du disque : sauvegardez d'abord.",
   "disk.install.confirm": "Effacer le disque et installer",
   "disk.install.running":
     "Installation en cours. Ne débranchez ni la clé USB ni le courant. Le boîtier va redémarrer.",
