@@ -7,6 +7,7 @@ import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "./cheaper-printer-offers.ts";
 import { inspectTrialPage } from "./driver-trial.ts";
 import { buildLinuxCountingScript } from "./linux-script.ts";
+import { buildMacosCountingScript } from "./macos-script.ts";
 import { countLog } from "./print-log-import.ts";
 import { readPrintLog } from "./print-log-parser.ts";
 import type { routes } from "./routes.ts";
@@ -58,6 +59,7 @@ export const handlers: Handlers<typeof routes, PrintServersContext> = {
     return {
       windows: buildWindowsCountingScript(origin, authority?.der),
       linux: buildLinuxCountingScript(origin, authority?.pem),
+      macos: buildMacosCountingScript(origin, authority?.pem),
     };
   },
 

@@ -1,5 +1,6 @@
 // Builds the shell script that makes a Linux computer or CUPS server report its prints. It installs a wrapper
 // backend that tells the box what was printed and can offer long documents to a cheaper printer. Needs curl.
+import { boxFunctions, buildConnectionTest } from "./counting-shell.ts";
 import { colorOptions, duplexOptions, sidesValues } from "./cups-options.ts";
 
 /**
@@ -59,15 +60,7 @@ pages() {
   [ $count -eq 0 ] && count=$(($(pdfinfo "$original" 2>/dev/null | sed -n 's/^Pages: *//p' | grep . || echo 1) * copies))
   echo $count
 }
-encoded() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | tr ' ' %; }
-box() { # path, and what curl takes
-  path=$1; shift
-  [ ! -s "$settings/authority.pem" ] || set -- --cacert "$settings/authority.pem" "$@"
-  curl -sSf --max-time 30 -H @"$settings/key" "$@" "$box/api/v1/$path"
-}
-send() { # file path
-  box "$2" -H 'Content-Type: application/octet-stream' --data-binary @"$1"
-}
+${boxFunctions}
 field() { sed -n "s/.*\"$1\":\"\{0,1\}\([^,\"}]*\).*/\1/p"; }
 
 device=$(cat "$settings/devices/$PRINTER") || exit 4
@@ -106,7 +99,7 @@ if [ $code -eq 0 ]; then
   printf '%s %s %s [%s] total %s - %s %s - %s\n' "$PRINTER" "$user" "$job" "$(date '+%d/%b/%Y:%H:%M:%S %z')" "\${known:-$(pages)}" "$server" "$title" "$sides" >> "$settings/unsent"
   if mv "$settings/unsent" "$settings/sending.$$" 2> /dev/null; then
     if answer=$(send "$settings/sending.$$" "print-logs?server=$(encoded "$server")"); then
-      printf '%s\n' "$answer" | grep -oE '"(sentence|text)":"([^"\\]|\\.)*' | sed 's/^"[a-z]*":"/WARNING: Not counted: /' >&2
+      warn_of_skipped "$answer"
     else
       cat "$settings/sending.$$" >> "$settings/unsent"; echo "WARNING: Printed, but not counted yet: the box did not take the count." >&2
     fi
@@ -139,18 +132,7 @@ if [ "$key" = --undo ]; then
   for queue; do point "$queue" "$(cat "$settings/devices/$queue")"; rm "$settings/devices/$queue"; echo "$queue: as before"; done
   exit 0
 fi
-# An empty log tries the address, the certificate and the key.
-trial=$(mktemp -d); trap 'rm -rf "$trial"' EXIT
-printf %s '${authority}' > "$trial/authority.pem"
-printf 'Authorization: Bearer %s\\n' "$key" > "$trial/key"
-status=$(echo | curl -sS --max-time 30 ${authority === "" ? "" : '--cacert "$trial/authority.pem" '}-H @"$trial/key" -H 'Content-Type: application/octet-stream' \\
-  --data-binary @- -o /dev/null -w '%{http_code}' '${address}/api/v1/print-logs') || status=000
-case $status in
-  200) ;;
-  401 | 403) echo "The box refuses this key: it needs the scope counting. Nothing was changed." >&2; exit 1 ;;
-  000) echo 'No connection to ${address}, for the reason above. Nothing was changed.' >&2; exit 1 ;;
-  *) echo "The box answered with status $status. Nothing was changed." >&2; exit 1 ;;
-esac
+${buildConnectionTest(address, authority)}
 mkdir -p "$settings/devices"
 cp "$trial/key" "$trial/authority.pem" "$settings"
 printf "box='%s' server='%s' long=%d patience=%d\\n" '${address}' "$(uname -n)" "\${LONG:-0}" "\${PATIENCE:-60}" > "$settings/box"

@@ -1,4 +1,4 @@
-// Parses the print log of a server or computer: Windows event 307 as XML, or CUPS's page_log.
+// Parses the print log of a server or computer: Windows events as XML, or CUPS's page_log.
 import { isUtf8 } from "node:buffer";
 import { inTurns } from "#runtime/event-loop.ts";
 import { countLines, decodeText } from "#runtime/text.ts";

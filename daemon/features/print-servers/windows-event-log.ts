@@ -1,8 +1,9 @@
-// Parses Windows event 307 ("Document printed") from events saved as XML.
+// Parses Windows events 307 ("Document printed") and 805 ("Rendering job"), saved as XML.
 import { parseTimestamp } from "#runtime/clock.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { elementsNamed, readXml, type XmlElement } from "#runtime/formats/xml.ts";
 import { isPageCount, type LoggedPrint, type PrintLog, type SkippedLine } from "./logged-print.ts";
+import { applyCopies, type CopiesEvent } from "./windows-copies.ts";
 
 /** Matches the ports created by the redirect script. Jobs sent there are already counted by the box. */
 const quoinPortPattern = /^Quoin_/;
@@ -10,18 +11,20 @@ const quoinPortPattern = /^Quoin_/;
 const maxEventLength = 32 * 1024;
 
 /**
- * Parses a Windows event log. Returns one print for each event with id 307 (a document was printed) and skips
- * other events. Each event is parsed separately, so a damaged one does not affect the rest.
+ * Parses a Windows event log. Returns one print for each event with id 307 (a document was printed), with all
+ * its copies. Each event is parsed separately, so a damaged one does not affect the rest.
  */
 export async function readEventLog(text: string): Promise<PrintLog> {
   const prints: LoggedPrint[] = [];
   const skipped: SkippedLine[] = [];
+  const copies: CopiesEvent[] = [];
   for await (const part of inTurns(splitEvents(text), ({ length }) => length)) {
-    const event = readEvent(parseEventXml(part), prints.length + skipped.length + 1);
+    const event = readEvent(parseEventXml(part), prints.length + skipped.length + copies.length + 1);
     if ("reason" in event) skipped.push(event);
+    else if ("copies" in event) copies.push(event);
     else prints.push(event);
   }
-  return { prints, skipped };
+  return applyCopies({ prints, skipped }, copies);
 }
 
 /** Yields the text from the start of each event to the start of the next. */
@@ -42,7 +45,7 @@ function parseEventXml(part: string): XmlElement | undefined {
 }
 
 /** Reads an event's Param1 to Param8: job, title, user, computer, printer, port, bytes, pages. */
-function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | SkippedLine {
+function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | CopiesEvent | SkippedLine {
   const id = fieldOf(event, "EventID");
   const time = firstNamed(event, "TimeCreated")?.attributes["SystemTime"]?.slice(0, 40) ?? "";
   const [number, title = "", user = "", , printer = "", port = "", , pages = ""] = Array.from(
@@ -53,25 +56,33 @@ function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | S
     line,
     text: [`EventID ${id}`, time, printer, user].filter((part) => part !== "").join(" · "),
   };
-  if (id !== "307") return { ...source, reason: id === "" ? "not-understood" : "other-event" };
   const at = parseTimestamp(time);
+  const computer = fieldOf(event, "Computer");
+  const common = { ...(computer === "" ? {} : { computer }), at, source };
+  const copies = id === "805" && !Number.isNaN(at) ? readCopies(event) : undefined;
+  if (copies) return { ...common, ...copies };
+  if (id !== "307") return { ...source, reason: id === "" ? "not-understood" : "other-event" };
   const impressions = Number(pages);
   if (printer === "" || pages === "" || !isPageCount(impressions) || Number.isNaN(at))
     return { ...source, reason: "not-understood" };
   if (quoinPortPattern.test(port)) return { ...source, reason: "through-box" };
   if (impressions === 0) return { ...source, reason: "no-pages" };
-  const computer = fieldOf(event, "Computer");
   return {
-    ...(computer === "" ? {} : { computer }),
+    ...common,
     printer,
     // Strip the domain: DOMAIN\amelie becomes amelie.
     user: user.slice(user.lastIndexOf("\\") + 1),
     title,
-    at,
     number: Number(number) || 0,
     impressions,
-    source,
   };
+}
+
+function readCopies(event: XmlElement | undefined): Pick<CopiesEvent, "number" | "copies"> | undefined {
+  const fields = [fieldOf(event, "JobId"), fieldOf(event, "Copies")];
+  if (!fields.every((field) => /^\d{1,10}$/.test(field))) return undefined;
+  // Some drivers log 0 copies for every job.
+  return { number: Number(fields[0]), copies: Number(fields[1]) || 1 };
 }
 
 const firstNamed = (event: XmlElement | undefined, name: string): XmlElement | undefined =>

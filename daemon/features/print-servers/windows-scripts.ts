@@ -4,6 +4,7 @@
 import type { z } from "zod";
 import { buildTrustCommands, quotePowershell } from "#features/printers/index.ts";
 import type { printServerRoutes } from "./routes/print-servers.ts";
+import { maxPairGapMs } from "./windows-copies.ts";
 
 export type RedirectedPrinter = z.input<
   (typeof printServerRoutes)["POST /api/v1/print-servers/windows/scripts"]["body"]
@@ -91,10 +92,10 @@ try {
 /**
  * PowerShell code that sets `$prints` to the print events after the last one sent. That event is identified
  * by both record number and time, because numbers restart when the log is cleared. If it is no longer in the
- * log, all events are sent; the box ignores duplicates.
+ * log, all events are sent; the box ignores duplicates. `$copies` gets all events that tell a number of copies.
  */
-const findNewPrints = `function Get-Prints([hashtable]$filter) {
-  try { Get-WinEvent -FilterHashtable ($filter + @{ Id = 307 }) -Oldest }
+const findNewPrints = `function Get-Events([hashtable]$filter) {
+  try { Get-WinEvent -FilterHashtable $filter -Oldest }
   catch { if ($_.FullyQualifiedErrorId -notlike 'NoMatchingEventsFound*') { throw } }
 }
 function Get-Mark($print) { "$($print.RecordId) $($print.TimeCreated.ToUniversalTime().Ticks)" }
@@ -104,10 +105,12 @@ function Find-Mark($prints) {
 }
 $markFile = Join-Path (Join-Path $env:ProgramData 'Quoin') 'last-event.txt'
 $last = if (Test-Path $markFile) { "$(Get-Content $markFile)".Trim() } else { '' }
-$prints = @(Get-Prints @{ LogName = $log })
+$prints = @(Get-Events @{ LogName = $log; Id = 307 })
+$copies = @(Get-Events @{ LogName = $log; Id = 805 })
 $sent = Find-Mark $prints
 for ($i = $archives.Count - 1; $i -ge 0 -and $sent -lt 0; $i--) {
-  $prints = @(Get-Prints @{ Path = $archives[$i].FullName }) + $prints
+  $prints = @(Get-Events @{ Path = $archives[$i].FullName; Id = 307 }) + $prints
+  $copies += @(Get-Events @{ Path = $archives[$i].FullName; Id = 805 })
   $sent = Find-Mark $prints
 }
 if ($last -and $sent -lt 0) {
@@ -118,17 +121,25 @@ $prints = @($prints | Select-Object -Skip ($sent + 1))`;
 
 /**
  * The PowerShell code that sends the Windows print events to the box in batches, saving after each batch how
- * far it got. It always sends at least one request.
+ * far it got. It always sends at least one request. A print is counted once, so its copies must be in its batch.
  */
 const sendPrints = `$headers = @{ Authorization = "Bearer $Key" }
 $counted = 0
 $next = 0
 do {
   $part = @(if ($prints.Count -gt 0) { $prints[$next..([Math]::Min($next + 500, $prints.Count) - 1)] })
-  $body = [Text.Encoding]::UTF8.GetBytes((($part | ForEach-Object { $_.ToXml() }) -join "\`n") + "\`n")
+  $events = $part
+  if ($part.Count -gt 0) {
+    $times = @($part.TimeCreated | Sort-Object)
+    $from, $to = $times[0].AddMilliseconds(-${maxPairGapMs}), $times[-1].AddMilliseconds(${maxPairGapMs})
+    $events += @(foreach ($each in $copies) { if ($each.TimeCreated -ge $from -and $each.TimeCreated -le $to) { $each } })
+  }
+  $body = [Text.Encoding]::UTF8.GetBytes((($events | ForEach-Object { $_.ToXml() }) -join "\`n") + "\`n")
   $answer = Invoke-RestMethod -Method Post -Uri "$Box/api/v1/print-logs" -Headers $headers -ContentType 'application/octet-stream' -Body $body
   $counted += $answer.counted
   foreach ($skipped in $answer.skipped) {
+    # The copies of a job that was canceled, or is in another batch.
+    if ($skipped.reason -eq 'other-event') { Write-Verbose $skipped.sentence; continue }
     if ($skipped.reason -eq 'through-box') { Write-Output $skipped.sentence; continue }
     Write-Warning $skipped.sentence
     foreach ($line in $skipped.lines) { Write-Warning "  $($line.text)" }
@@ -148,7 +159,7 @@ Write-Output "OK  $counted documents counted"`;
  */
 export const buildWindowsCountingScript = (address: string, authority?: Buffer): string =>
   toScript([
-    "# Quoin: sends this computer's print log (event 307) to the box. Run it every hour as SYSTEM: quoin-count.ps1 -Key KEY",
+    "# Quoin: sends this computer's print log (events 307 and 805) to the box. Run it every hour as SYSTEM: quoin-count.ps1 -Key KEY",
     "# KEY is an API key with the scope counting. Run it once as administrator first: it says whether the box answers.",
     `param([Parameter(Mandatory = $true)][string]$Key, [string]$Box = ${quotePowershell(address)})`,
     "$ErrorActionPreference = 'Stop'",

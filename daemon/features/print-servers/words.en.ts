@@ -104,11 +104,12 @@ export const printServers = {
   "print-servers.script.undo": "Undoing script",
   "print-servers.script.count.windows": "Script for Windows",
   "print-servers.script.count.linux": "Script for Linux",
+  "print-servers.script.count.macos": "Script for macOS",
   "print-servers.script.count.hint":
     "These scripts send the counts automatically. Each begins with how to run it. They need an API key with the scope “{scope}”.",
   "print-servers.counted": "Printers that stay as they are",
   "print-servers.counted.hint":
-    "Their pages are counted from the print log (event 307 saved as XML, or page_log). Nobody is charged.",
+    "Their pages are counted from the print log (events 307 and 805 as XML, or page_log). Nobody is charged.",
   "print-servers.counted.drop": "Or drop it here: XML or page_log.",
   "print-servers.counted.none": "No print found in this log.",
   "print-servers.counted.done": "New documents: {n} of {found}. Pages counted: {pages}.",
@@ -133,8 +134,8 @@ export const printServers = {
     other: "{n} documents went to the box's queues, which count them.",
   },
   "print-log.skipped.other-event": {
-    one: "{n} event is not a print (307).",
-    other: "{n} events are not prints (307).",
+    one: "{n} event is neither a print (307) nor the copies of a counted one (805).",
+    other: "{n} events are neither prints (307) nor the copies of counted ones (805).",
   },
   "print-log.skipped": "Left out",
   "windows-server.why.cable": "Only counted: plugged into the server",

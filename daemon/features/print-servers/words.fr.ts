@@ -111,11 +111,12 @@ export const printServers: Translation<typeof english> = {
   "print-servers.script.undo": "Script d'annulation",
   "print-servers.script.count.windows": "Script pour Windows",
   "print-servers.script.count.linux": "Script pour Linux",
+  "print-servers.script.count.macos": "Script pour macOS",
   "print-servers.script.count.hint":
     "Ces scripts envoient les comptes automatiquement. Chacun commence par son mode d'emploi. Il leur faut une clé d'API avec le droit « {scope} ».",
   "print-servers.counted": "Imprimantes laissées comme elles sont",
   "print-servers.counted.hint":
-    "Leurs pages sont comptées d'après le journal d'impression (événement 307 en XML, ou page_log). Personne n'est débité.",
+    "Leurs pages sont comptées d'après le journal d'impression (événements 307 et 805 en XML, ou page_log). Personne n'est débité.",
   "print-servers.counted.drop": "Ou déposez-le ici : XML ou page_log.",
   "print-servers.counted.none": "Aucune impression dans ce journal.",
   "print-servers.counted.done": "Documents nouveaux : {n} sur {found}. Pages comptées : {pages}.",
@@ -140,8 +141,8 @@ export const printServers: Translation<typeof english> = {
     other: "{n} documents sont passés par les files du boîtier, qui les compte déjà.",
   },
   "print-log.skipped.other-event": {
-    one: "{n} événement n'est pas une impression (307).",
-    other: "{n} événements ne sont pas des impressions (307).",
+    one: "{n} événement n'est ni une impression (307) ni les exemplaires d'une impression comptée (805).",
+    other: "{n} événements ne sont ni des impressions (307) ni les exemplaires d'impressions comptées (805).",
   },
   "print-log.skipped": "Non compté",
   "windows-server.why.cable": "Comptée seulement : branchée au serveur",

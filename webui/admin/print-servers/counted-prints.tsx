@@ -14,6 +14,8 @@ import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 const pageLogFormat =
   "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
 
+const scriptFiles = { windows: "quoin-count.ps1", macos: "quoin-count-macos.sh", linux: "quoin-count.sh" };
+
 /**
  * Uploads a log of jobs that were printed without going through the box, so that they are counted. Also
  * offers scripts that send such logs automatically.
@@ -23,12 +25,9 @@ export function CountedPrints() {
   const { mutate, data, error } = useAction((log: Blob) => uploadList("POST /api/v1/print-logs", log));
   const script = useApiAction(
     "POST /api/v1/print-logs/script",
-    (_system: "windows" | "linux") => ({ body: { address: location.origin } }),
+    (_system: keyof typeof scriptFiles) => ({ body: { address: location.origin } }),
     (scripts, system) =>
-      downloadBlob(
-        system === "windows" ? "quoin-count.ps1" : "quoin-count.sh",
-        new Blob([scripts[system]], { type: "text/plain;charset=utf-8" }),
-      ),
+      downloadBlob(scriptFiles[system], new Blob([scripts[system]], { type: "text/plain;charset=utf-8" })),
   );
   return (
     <Stack>
@@ -50,7 +49,7 @@ export function CountedPrints() {
       <CopyField label={say("print-servers.counted.format")} value={pageLogFormat} />
       <Text>{say("print-servers.script.count.hint", { scope: say("key.scope.counting") })}</Text>
       <Group>
-        {(["windows", "linux"] as const).map((system) => (
+        {(["windows", "macos", "linux"] as const).map((system) => (
           <Button
             key={system}
             variant="default"

@@ -105,18 +105,18 @@ export const printServerRoutes = defineRoutes("queues", {
   },
   "POST /api/v1/print-logs/script": {
     summary: {
-      en: "Generate PowerShell and Linux shell scripts with which computers report their direct prints to this box",
-      fr: "Générer les scripts PowerShell et shell Linux par lesquels des ordinateurs déclarent leurs impressions directes à ce boîtier",
+      en: "Generate the scripts for Windows, Linux and macOS with which computers report their direct prints to this box",
+      fr: "Générer les scripts pour Windows, Linux et macOS par lesquels des ordinateurs déclarent leurs impressions directes à ce boîtier",
     },
     permission: "queues.change",
     ...usualSafeguards,
     body: z.strictObject({ address: z.url({ protocol: /^https?$/ }).max(300) }),
-    answer: z.object({ windows: z.string(), linux: z.string() }),
+    answer: z.object({ windows: z.string(), linux: z.string(), macos: z.string() }),
   },
   "POST /api/v1/print-logs": {
     summary: {
-      en: "Import a print log: Windows event 307 (XML) or the CUPS page_log. Each print is counted once and not charged",
-      fr: "Importer un journal d'impression : événement Windows 307 (XML) ou page_log de CUPS. Chaque impression est comptée une fois, sans débit",
+      en: "Import a print log: Windows events 307 and 805 (XML) or the CUPS page_log. Each print is counted once and not charged",
+      fr: "Importer un journal d'impression : événements Windows 307 et 805 (XML) ou page_log de CUPS. Chaque impression est comptée une fois, sans débit",
     },
     permission: "prints.count",
     ...usualSafeguards,

@@ -147,3 +147,33 @@ test("unterminated events in an imported print log are reported individually, an
   for (const entry of ["<Event>", "x\n"])
     assert.equal(await readPrintLog(Buffer.from(entry.repeat(200_001))), "too-large");
 });
+
+test("a Windows print gets the copies of the nearest event 805 of its job and computer", async () => {
+  const at = (second: number, xml: string): string =>
+    xml.replace(/2026-[^']+/, new Date(Date.UTC(2026, 11, 21, 8, 0, second)).toISOString());
+  const printed = (second: number, job = "7"): string =>
+    at(second, event(307, job, "Essai", "amelie", "PC", "Inkjet", "USB001", "100", "2"));
+  const rendered = (second: number, copies: number, job = "7"): string =>
+    at(second, event(805)).replace(
+      /<DocumentPrinted.*DocumentPrinted>/,
+      `<RenderJobDiag><JobId>${job}</JobId><Copies>${copies}</Copies></RenderJobDiag>`,
+    );
+  const cases: Record<string, [events: string[], pages: number[], skipped: number]> = {
+    "thirty copies": [[rendered(0, 30), printed(1)], [60], 0],
+    "newest first": [[printed(1), rendered(0, 30)], [60], 0],
+    "copies logged later": [[printed(0), rendered(1, 30)], [60], 0],
+    "two jobs at once": [[rendered(0, 3), rendered(0, 5, "8"), printed(1, "8"), printed(2)], [10, 6], 0],
+    "a number used again": [[rendered(0, 3), printed(1), printed(20)], [6, 2], 0],
+    "overlapping exports": [[rendered(0, 3), printed(1), rendered(0, 3), printed(1)], [6, 6], 0],
+    "a driver that logs 0": [[rendered(0, 0), printed(1)], [2], 0],
+    "an earlier, canceled job": [[rendered(0, 30), printed(61)], [2], 1],
+    "another computer": [[rendered(0, 30).replace("PC-12", "PC-13"), printed(1)], [2], 1],
+    "events that disagree": [[rendered(0, 3), rendered(1, 30), printed(2)], [6], 1],
+    "a negative number": [[rendered(0, -3), printed(1)], [2], 1],
+    "too many pages": [[rendered(0, 60_000), printed(1)], [], 1],
+  };
+  for (const [name, [events, ...expected]] of Object.entries(cases)) {
+    const { prints, skipped } = await read(Buffer.from(events.join("")));
+    assert.deepEqual([prints.map(({ impressions }) => impressions), skipped.length], expected, name);
+  }
+});

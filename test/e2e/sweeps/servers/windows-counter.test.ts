@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { startHall } from "#test/e2e/support/hall.ts";
+import { startHall, waitForEndedJobs } from "#test/e2e/support/hall.ts";
 import { toolPath } from "#test/setup/tools.ts";
 
 const skip =
@@ -30,6 +30,14 @@ const events = (first: number, count: number, second: number, pages = 2) =>
     };
   });
 
+/** Builds the event 805 that tells the copies of job 0. */
+function copiesEvent(record: number, second: number, copies: number) {
+  const time = new Date(began + second * 1000).toISOString();
+  const system = `<System><EventID>805</EventID><TimeCreated SystemTime='${time}'/><Computer>PC</Computer></System>`;
+  const data = `<UserData><RenderJobDiag><JobId>0</JobId><Copies>${copies}</Copies></RenderJobDiag></UserData>`;
+  return { Id: 805, RecordId: record, TimeCreated: time, Xml: `<Event>${system}${data}</Event>` };
+}
+
 test("the Windows script counts prints from long, cleared, overwritten and archived event logs", {
   skip,
 }, async (t) => {
@@ -45,6 +53,7 @@ test("the Windows script counts prints from long, cleared, overwritten and archi
   const key = String((await box.quoin("api-key", "add", "counting", "--scopes", "counting"))["token"]);
   const env = {
     PATH: process.env["PATH"],
+    DOTNET_ROOT: process.env["DOTNET_ROOT"],
     HOME: folder,
     NO_COLOR: "1",
     POWERSHELL_TELEMETRY_OPTOUT: "1",
@@ -67,6 +76,18 @@ test("the Windows script counts prints from long, cleared, overwritten and archi
     await readFile(join(folder, "wevtutil.txt"), "utf8"),
     /enabled:true.*maxsize:67108864.*autobackup:true/s,
   );
+
+  // A run falls between a job's two events. Then the whole log is sent again, with the copies of a counted print.
+  const underWay = [...events(2, 1, -900), copiesEvent(3, -601, 30)];
+  const ended = [...underWay, ...events(4, 1, -600)];
+  const forgetMark = () => rm(join(folder, "Quoin/last-event.txt"));
+  assert.equal(await count(underWay), "OK  1 documents counted");
+  assert.equal(await count(ended), "OK  1 documents counted");
+  await forgetMark();
+  assert.equal(await count([copiesEvent(1, -901, 5), ...ended]), "OK  0 documents counted");
+  assert.deepEqual((await waitForEndedJobs(box, 2)).map(({ impressions }) => impressions).sort(), [2, 60]);
+  await forgetMark();
+
   await assert.rejects(count(events(1, 1200, 0), "wrong"));
   assert.equal(await count(events(1, 1200, 0)), "OK  1200 documents counted");
   assert.equal(await count(events(1, 1201, 0)), "OK  1 documents counted");
