@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { FastifyInstance, FastifyReply } from "fastify";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Config } from "#config/index.ts";
 import { languageOf, languages } from "#words/index.ts";
 import { addBuiltFiles } from "./built-files.ts";
@@ -37,6 +37,7 @@ export const appByPath = {
 const fixedNameFiles = [
   { address: "/worker.js", name: "worker.js", type: "text/javascript; charset=utf-8" },
   { address: "/pages/manifest.webmanifest", name: "manifest.webmanifest", type: "application/manifest+json" },
+  { address: "/pages/window.webmanifest", name: "window.webmanifest", type: "application/manifest+json" },
   { address: "/pages/mark.svg", name: "mark.svg", type: "image/svg+xml" },
   ...["icon-192.png", "icon-512.png", "icon-maskable-512.png", "apple-touch-icon.png"].map((name) => ({
     address: `/pages/${name}`,
@@ -63,8 +64,16 @@ const policy = [
   "form-action 'none'",
 ].join("; ");
 
-const showPage = (reply: FastifyReply, page: Buffer): FastifyReply =>
+const showPage = (reply: FastifyReply, page: Buffer | string): FastifyReply =>
   reply.type("text/html; charset=utf-8").header("content-security-policy", policy).send(page);
+
+export const smallWindowPage = "/my/window";
+
+/** The small window is installed as an app of its own. With the portal's manifest, that app would open the portal. */
+async function readAppPage(webApp: string, url: string): Promise<string> {
+  const page = await readFile(join(distFolder, webApp, "index.html"), "utf8");
+  return url === smallWindowPage ? page.replace("/manifest.webmanifest", "/window.webmanifest") : page;
+}
 
 /** The page to which a box without an administrator redirects. */
 export const setupPath = "/admin";
@@ -81,10 +90,10 @@ const pathsBeforeSetup: ReadonlySet<string> = new Set([setupPath, "/trust"]);
 export function addPages(app: FastifyInstance, isNew: () => boolean, config: Pick<Config, "language">): void {
   addBuiltFiles(app, "/pages/assets/", join(distFolder, "assets"), { isKept: true });
   for (const [address, webApp] of Object.entries(appByPath)) {
-    const show = async (_request: unknown, reply: FastifyReply): Promise<FastifyReply> =>
+    const show = async ({ url }: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> =>
       isNew() && !pathsBeforeSetup.has(address)
         ? reply.redirect(setupPath)
-        : showPage(reply, await readFile(join(distFolder, webApp, "index.html")));
+        : showPage(reply, await readAppPage(webApp, url));
     app.get(address, show);
     // The paths below /add serve installer files (`daemon/features/printers/installers.ts`), not the portal.
     if (address !== "/" && address !== "/add") app.get(`${address}/*`, show);

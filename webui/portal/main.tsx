@@ -9,6 +9,7 @@ import { SignedIn } from "#shared/sign-in/session.tsx";
 import { findCopierTicket } from "./account/copier-ticket.ts";
 import "#shared/layout/thumbs.css";
 import { prefetchPortal } from "./first-answers.ts";
+import { InstalledWindowSize } from "./jobs/installed-window-size.ts";
 import { Portal } from "./portal.tsx";
 
 const VisitPage = lazySection(() => import("./visit/visit.tsx").then((file) => file.VisitPage), 640);
@@ -54,9 +55,12 @@ const pages = {
   welcome: <WelcomePage />,
   guest: <GuestPage />,
   my: (
-    <SignedIn>
-      <Portal />
-    </SignedIn>
+    <>
+      <InstalledWindowSize />
+      <SignedIn>
+        <Portal />
+      </SignedIn>
+    </>
   ),
 };
 

@@ -6,6 +6,7 @@ import { refetchRoute } from "./queries.ts";
 
 /** The portal's small window. The box learns from its socket that the user can answer at once. */
 export const smallWindowPath = "/my/window";
+export const smallWindowSize = { width: 380, height: 260 };
 
 /** Throttle for refetches, because a busy box changes ten times a second. */
 const throttleMs = 800;

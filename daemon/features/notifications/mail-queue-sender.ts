@@ -133,7 +133,7 @@ async function pushToBrowsers(
     title: subjectOf(language, message),
     text: formatMessage(context, language, message),
     page,
-    tag: message.job ?? message.id,
+    tag: message.id,
   };
   const by = { kind: "box", name: context.box } as const;
   for (const address of context.accounting.query({ name: "push-addresses", user: id }))

@@ -152,10 +152,10 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
 
   "GET /api/v1/queues/addresses": async (context) => ({ queues: await listQueueAddresses(context) }),
 
-  "GET /api/v1/queues/{queue}/windows-scripts": (context, { params, query, language }) => {
+  "GET /api/v1/queues/{queue}/windows-scripts": (context, { params, query, language, browser }) => {
     const queue = context.accounting.query({ name: "queue", queue: params.queue });
     return queue?.printers.length
-      ? buildDeploymentScripts(context, queue, language, query.host)
+      ? buildDeploymentScripts(context, queue, language, { host: query.host, asked: browser.origin })
       : notFound("queue", params.queue);
   },
 

@@ -9,12 +9,13 @@ import { defined } from "#domain/defined.ts";
 import type { QueueName } from "#domain/ids.ts";
 import { personalQueueName, type Queue } from "#domain/printers/printing.ts";
 import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
-import { type Authority, buildPrinterProfile } from "#features/network/index.ts";
+import { type Authority, boxOrigin, buildPrinterProfile } from "#features/network/index.ts";
 import { createBrowser } from "#http/cookies-and-csrf.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import { fill, type Language, say } from "#words/index.ts";
 import { toCupsName } from "#words/printing/cups-name.ts";
 import { buildPersonalUri, findPublicBase } from "./addresses.ts";
+import { buildSmallWindowFiles } from "./installers/browser-policies.ts";
 import { buildChromeosPolicy } from "./installers/chromeos-policy.ts";
 import {
   buildDetectionScript,
@@ -202,12 +203,15 @@ function describeSharedQueue(
   return { name, uri: printAddress(ipps ?? ipp, name), hex, defaults, authority: findOwnAuthority(context) };
 }
 
-/** Builds a queue's scripts for Intune and Group Policy. `host` is where the computers reach the box. */
+/**
+ * Builds a queue's scripts for Intune and Group Policy, and those of the small window. `host` is where the computers
+ * reach the box, and `asked` the origin of the request.
+ */
 export function buildDeploymentScripts(
   context: PrintersContext,
   queue: Queue,
   language: Language,
-  host = context.certificates.publicName,
+  { host = context.certificates.publicName, asked }: Record<"host" | "asked", string | undefined>,
 ) {
   const shared = describeSharedQueue(context, queue);
   const uri = host === undefined ? shared.uri : withReachableHost({ hostname: host }, shared.uri);
@@ -218,8 +222,21 @@ export function buildDeploymentScripts(
       file,
       text: of(installed, context),
     })),
-    ...defined({ lacks: findLackForReplacement(context, uri, host) }),
+    ...defined({
+      lacks: findLackForReplacement(context, uri, host),
+      smallWindow: describeSmallWindow(context, host ?? URL.parse(asked ?? "")?.hostname),
+    }),
   };
+}
+
+/** Returns undefined for a box without HTTPS, since browsers allow no notifications there. */
+function describeSmallWindow(context: PrintersContext, host: string | undefined) {
+  const direct = URL.parse(boxOrigin(context, "direct"));
+  if (direct && host) direct.hostname = host;
+  const origins = [boxOrigin(context, "site", direct?.origin), direct?.origin];
+  const origin = origins.find((each) => each?.startsWith("https:"));
+  if (origin === undefined) return undefined;
+  return { origin, files: buildSmallWindowFiles(origin, findAuthorityFor(context, origin)?.der) };
 }
 
 /**

@@ -167,6 +167,42 @@ test("the window shows the price of what CUPS prints, and asks for the cheaper p
   assert.doesNotMatch(await shows(/^5 pages$/, "free"), /€|crédit/);
 });
 
+/** Notifications for a window in the background. As in Firefox, only a click can ask for them. */
+const fakeNotifications = `document.hasFocus = () => false;
+window.shown = [];
+window.Notification = class {
+  static permission = "default";
+  static requestPermission(answered) {
+    if (window.event?.type === "click") this.permission = "granted";
+    answered();
+  }
+  constructor(title, options) { shown.push(Object.assign(this, options)); }
+};`;
+
+test("without a service worker each message of a job is a notification, and the window says when none can come", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const { box, printer } = await startHall(t);
+  await addDeskPrinter(t, box, printer.uri);
+  const { page } = await openPortalAsAmelie(t, box, { size: smallSize });
+  await page.addInitScript(fakeNotifications);
+  const connected = page.waitForEvent("websocket", (socket) => socket.url().endsWith("?window"));
+  await page.goto(new URL("/my/window", box.ready.http).href);
+  await (await connected).waitForEvent("framereceived");
+  await page.getByRole("button", { name: "Autoriser les notifications" }).click();
+  const countTags = () => page.evaluate("new Set(shown.map(({ tag }) => tag)).size");
+  await printJob(`${box.ready.ipp}/desk`, buildPdf(3), "amelie", "Cours");
+  await untilEqual("the question's notification", countTags, 1);
+  await page.getByRole("button", { name: /^Changer d'imprimante/ }).click();
+  await untilEqual("the price's notification", countTags, 2);
+
+  await page.evaluate("shown[1].onerror()");
+  await page.getByText("Ce navigateur n'affiche pas les notifications").waitFor();
+  await page.evaluate("Notification.permission = 'denied'; dispatchEvent(new Event('focus'))");
+  await page.getByText("Notifications bloquées").waitFor();
+});
+
 test("a job without a name is offered in the window, and is not given to its user", {
   skip: needs("chromium-headless-shell"),
   timeout,

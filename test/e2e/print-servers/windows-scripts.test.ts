@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
-import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { readDownloadText, sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
-import { startHall } from "../support/hall.ts";
+import { startHall, startHallInOwnProcess } from "../support/hall.ts";
 
 test("the console offers three scripts for Windows, and says that a box without a name needs one", {
   skip: needs("chromium-headless-shell"),
@@ -25,6 +25,7 @@ test("the console offers three scripts for Windows, and says that a box without 
     const script = await (await fetch(`${box.ready.http}${href}`)).text();
     assert.match(script.split("\n", 1).join(), heading);
   }
+  await page.getByText("Activez d'abord les pages chiffrées").waitFor();
   await picture("console-windows-scripts");
   await assertAccessible();
   await page.setViewportSize(sizes.phone);
@@ -42,4 +43,27 @@ test("the box answers the scripts' request with its make and the queue's title",
   const answer = await response.text();
   assert.ok(answer.includes("printer-info\x00\x0eSalle d’arts"), answer);
   assert.ok(answer.includes("printer-firmware-name\x00\x05Quoin"), answer);
+});
+
+test("the console's policies for browsers name the app that the small window's manifest declares", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  const { page, picture } = await openConsole(t, box, { size: "desk" }, "/admin/queues");
+  await page.getByRole("button", { name: "Postes Windows" }).click();
+  const button = page.getByRole("button", { name: "window.json" });
+  const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  const policies = JSON.parse(await readDownloadText(download));
+  const read = async (path: string) => (await fetch(new URL(path, box.ready.http))).text();
+  const [, link = ""] = /rel="manifest" href="(.+?)"/.exec(await read("/my/window")) ?? [];
+  const manifest = JSON.parse(await read(link));
+  const { origin } = new URL(box.ready.https ?? "");
+  assert.equal(policies.WebAppInstallForceList[0].url, origin + manifest.start_url);
+  assert.equal(policies.WebAppSettings[0].manifest_id, origin + manifest.id);
+  assert.deepEqual(policies.NotificationsAllowedForUrls, [origin]);
+  await picture("console-window-policies");
+  await page.setViewportSize(sizes.phone);
+  await button.scrollIntoViewIfNeeded();
+  await picture("console-window-policies-phone");
 });

@@ -15,6 +15,8 @@ interface WindowsState {
   roots: string[];
   /** The signed-in user's default printer, as the registry has it. */
   device: string;
+  /** The values of each registry key under `Policies`. */
+  policies: Record<string, Record<string, string>>;
   added: number;
   /** A pattern of the addresses at which `Add-Printer` fails. */
   failsAt?: string;
@@ -43,7 +45,15 @@ export async function createWindowsComputer(
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
   const stateFile = join(folder, "computer.json");
-  const state: WindowsState = { printers: [], ports: {}, roots: [], device: "", added: 0, ...initial };
+  const state: WindowsState = {
+    printers: [],
+    ports: {},
+    roots: [],
+    device: "",
+    policies: {},
+    added: 0,
+    ...initial,
+  };
   const environment = {
     PATH: process.env["PATH"],
     DOTNET_ROOT: process.env["DOTNET_ROOT"],

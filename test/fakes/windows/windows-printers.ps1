@@ -66,9 +66,20 @@ function Rename-Printer([Parameter(Mandatory)]$InputObject, [Parameter(Mandatory
   (Find-Printer $InputObject).Name = $NewName
 }
 
-# The default printer of the one signed-in user.
-function Get-ItemProperty { [pscustomobject]@{ PSPath = 'service' }; [pscustomobject]@{ PSPath = 'user'; Device = $computer.device } }
-function Set-ItemProperty([ValidateSet('user')]$LiteralPath, [ValidateSet('Device')]$Name, $Value) { $computer.device = $Value }
+# The registry has policies, and the default printer of the one signed-in user. New-Item -Force empties a key, as in Windows.
+function Find-Keys($path) { $computer.policies.Keys | Where-Object { $_ -like $path } }
+function Test-Path($Path) { [bool](Find-Keys $Path) -or [bool](Find-Keys "$Path\*") }
+function New-Item($Path, [switch]$Force) { $computer.policies[$Path] = @{} }
+function Get-Item($Path) { @{ ValueCount = $computer.policies[$Path].Count; SubKeyCount = @(Find-Keys "$Path\*").Count } }
+function Remove-Item($Path) { $computer.policies.Remove($Path) }
+function Remove-ItemProperty($LiteralPath, $Name) { $computer.policies[$LiteralPath].Remove($Name) }
+function Get-ItemProperty($Path) {
+  if ($Path -like '*\Policies\*') { return Find-Keys $Path | ForEach-Object { [pscustomobject]$computer.policies[$_] } }
+  [pscustomobject]@{ PSPath = 'service' }; [pscustomobject]@{ PSPath = 'user'; Device = $computer.device }
+}
+function Set-ItemProperty($LiteralPath, $Name, $Value) {
+  if ($LiteralPath -eq 'user' -and $Name -eq 'Device') { $computer.device = $Value } else { $computer.policies[$LiteralPath][$Name] = $Value }
+}
 
 # The root certificates are also written to the file from which .NET on Linux takes those that it trusts.
 function Save-Roots { Set-Content $env:SSL_CERT_FILE ($computer.roots -join "`n") }

@@ -10,7 +10,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
-import { smallWindowPath } from "#shared/live.ts";
+import { smallWindowPath, smallWindowSize } from "#shared/live.ts";
 import { useApi } from "#shared/queries.ts";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { UploadButton, useFilePicker } from "../upload/upload-button.tsx";
@@ -126,8 +126,8 @@ function SystemChoice({ choose }: { readonly choose: (system: DeviceSystem) => v
 }
 
 function openSmallWindow(): void {
-  window.open(smallWindowPath, "quoin-window", "popup,width=380,height=260");
-  void window.Notification?.requestPermission();
+  const { width, height } = smallWindowSize;
+  window.open(smallWindowPath, "quoin-window", `popup,width=${width},height=${height}`);
 }
 
 function SmallWindowOffer() {

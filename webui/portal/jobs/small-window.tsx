@@ -2,7 +2,7 @@
 // otherwise shows what became of the latest.
 import { Anchor, Text } from "@mantine/core";
 import { useDocumentTitle, useInterval } from "@mantine/hooks";
-import { useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import type { LastPrintView, MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import type { MeView } from "#features/people/routes/me.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -18,6 +18,7 @@ import { describeWhatPays } from "../credit/what-pays.tsx";
 import { useDeclinedJobs } from "./declined-jobs.ts";
 import { jobsPerPage } from "./job-pages.tsx";
 import classes from "./small-window.module.css";
+import { NotificationHint, useBrowserNotifications } from "./small-window-notifications.tsx";
 import { canAnswer, JobQuestion } from "./small-window-question.tsx";
 import { UnclaimedJobs } from "./unclaimed-jobs.tsx";
 
@@ -38,7 +39,7 @@ export function SmallWindow() {
   });
   const [postponed, postpone] = useDeclinedJobs();
   useDocumentTitle([say("window.title"), me?.name].filter(Boolean).join(" · "));
-  useBrowserNotifications(messages);
+  const notifications = useBrowserNotifications(messages);
   if (!data || !me) return error ? <UnreachableNotice /> : <PageSpinner />;
   const jobs = data.jobs.filter(({ deleting }) => !deleting);
   const open = jobs.filter((job) => canAnswer(job) && !postponed.includes(job.id)).toReversed();
@@ -50,26 +51,13 @@ export function SmallWindow() {
       {asked ? (
         <JobQuestion key={asked.id} job={asked} readAt={dataUpdatedAt} postpone={() => postpone(asked.id)} />
       ) : (
-        <LatestNews me={me} jobs={jobs} lastPrint={data.lastPrint} messages={messages ?? []} />
+        <>
+          <LatestNews me={me} jobs={jobs} lastPrint={data.lastPrint} messages={messages ?? []} />
+          <NotificationHint {...notifications} />
+        </>
       )}
     </main>
   );
-}
-
-/** A browser cannot keep the window in front, so each new message is also a notification. */
-function useBrowserNotifications(messages: readonly Message[] | undefined): void {
-  const title = useWords().say("window.title");
-  const known = useRef<ReadonlySet<string>>(undefined);
-  useEffect(() => {
-    if (!messages) return;
-    const news = messages.filter(({ id }) => known.current?.has(id) === false);
-    known.current = new Set(messages.map(({ id }) => id));
-    if (window.Notification?.permission !== "granted" || document.hasFocus()) return;
-    for (const { id, job, sentence } of news)
-      void navigator.serviceWorker?.ready.then((worker) =>
-        worker.showNotification(title, { body: sentence, icon: "/pages/icon-192.png", tag: job ?? id }),
-      );
-  }, [messages, title]);
 }
 
 interface NewsProps {

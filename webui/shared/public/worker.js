@@ -2,7 +2,7 @@
 const shelf = "quoin-pages";
 /** The pages in one language have some 130; those of older builds go first. */
 const maxKept = 160;
-const faces = ["/", "/admin", "/kiosk"];
+const faces = ["/", "/admin", "/kiosk", "/my/window"];
 
 self.addEventListener("install", () => self.skipWaiting());
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));

@@ -63,6 +63,11 @@ export const messages = {
   "end.next.retry": "It will be sent again automatically.",
   "end.next.again": "Print it again, or choose another printer.",
   "end.next.elsewhere": "Choose another printer, or ask at the front desk.",
+  "window.notifications.allow": "Allow notifications",
+  "window.notifications.denied":
+    "Notifications are blocked. Allow them in the browser's settings for this site.",
+  "window.notifications.insecure": "No notifications: this page is not encrypted.",
+  "window.notifications.unavailable": "This browser can't show notifications. Keep the window in view.",
   "window.offer": "The price of each print",
   "window.offer.what": "Keep a small window open. It shows the price and any question.",
   "window.offer.free": "Follow each print",

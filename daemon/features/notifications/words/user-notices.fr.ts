@@ -70,6 +70,12 @@ export const messages: Translation<typeof english> = {
   "end.next.retry": "Il sera renvoyé automatiquement.",
   "end.next.again": "Relancez-le, ou choisissez une autre imprimante.",
   "end.next.elsewhere": "Choisissez une autre imprimante, ou demandez à l'accueil.",
+  "window.notifications.allow": "Autoriser les notifications",
+  "window.notifications.denied":
+    "Notifications bloquées. Autorisez-les pour ce site dans les réglages du navigateur.",
+  "window.notifications.insecure": "Pas de notifications : cette page n'est pas chiffrée.",
+  "window.notifications.unavailable":
+    "Ce navigateur n'affiche pas les notifications. Gardez la fenêtre visible.",
   "window.offer": "Le prix à chaque impression",
   "window.offer.what": "Gardez une petite fenêtre ouverte. Elle affiche le prix et vous pose les questions.",
   "window.offer.free": "Suivre chaque impression",

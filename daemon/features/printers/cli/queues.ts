@@ -104,17 +104,21 @@ export const queueCommands = noun("queue", [
   command("scripts <name> <folder>", {
     options: { host: text("cli.option.scripts-host") },
     async run({ client, say }, { name, folder, host }) {
-      const { uri, scripts, lacks } = await client.call("GET /api/v1/queues/{queue}/windows-scripts", {
-        params: { queue: name },
-        query: defined({ host }),
-      });
+      const { uri, scripts, smallWindow, lacks } = await client.call(
+        "GET /api/v1/queues/{queue}/windows-scripts",
+        {
+          params: { queue: name },
+          query: defined({ host }),
+        },
+      );
+      const saved = [...scripts, ...(smallWindow?.files ?? [])];
       try {
         await mkdir(folder, { recursive: true });
-        for (const script of scripts) await writeFile(join(folder, script.file), script.text);
+        for (const script of saved) await writeFile(join(folder, script.file), script.text);
       } catch {
         throw usageError("cli.usage.scripts-folder", { folder });
       }
-      const files = scripts.map(({ file }) => join(folder, file));
+      const files = saved.map(({ file }) => join(folder, file));
       const warning = lacks ? [say(`deploy.lacks.${lacks}`)] : [];
       return { value: { uri, files }, lines: [say("cli.scripts-written", { uri }), files, ...warning] };
     },

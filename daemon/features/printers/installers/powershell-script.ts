@@ -63,8 +63,12 @@ foreach ($earlier in @($store.Certificates)) {
 $store.Close()
 `;
 
+/** Builds the script lines that throw unless the machine trusts a CA certificate (DER). */
+export const buildTrustCheck = (certificate: Buffer): string => `${buildStoreOpening(certificate, "ReadOnly")}
+if ($authority.Thumbprint -notin $store.Certificates.Thumbprint) { throw "To be trusted: $($authority.Subject)" }`;
+
 /** The authority goes with the last printer that a script has added. */
-const buildDistrustCommands = (
+export const buildDistrustCommands = (
   certificate: Buffer,
 ): string => `if (Get-Printer | Where-Object { $_.Comment -like 'Quoin http*' }) { exit 0 }
 ${buildStoreOpening(certificate)}
@@ -76,16 +80,20 @@ $store.Close()
 
 /**
  * Builds a script file. Without the byte-order mark, Windows PowerShell reads it in the legacy code page. Errors go
- * to standard output, where Intune shows them. `Get-Printer -Name` is avoided, since it reads a name as a pattern.
+ * to standard output, where Intune shows them.
  */
+export const toPowershellFile = (heading: string, body: string, isUnattended = true): string =>
+  `\uFEFF# ${heading}
+${isUnattended ? nativeHost : elevation}$ErrorActionPreference = 'Stop'
+$ProgressPreference = 'SilentlyContinue'
+trap { $_.Exception.Message; exit 1 }
+${body}`.replaceAll("\n", "\r\n");
+
+/** Builds a script about one printer. `Get-Printer -Name` is avoided, since it reads a name as a pattern. */
 function toFile(heading: string, script: WindowsScript, body: string): string {
   const address = script.uri.replace(/^ipp/, "http");
   const origin = [...address.split("/", 3), ...(script.addressId ? [script.addressId] : [])].join("/");
-  return `\uFEFF# ${heading}
-${script.isUnattended ? nativeHost : elevation}$ErrorActionPreference = 'Stop'
-$ProgressPreference = 'SilentlyContinue'
-trap { $_.Exception.Message; exit 1 }
-$queue = ${quotePowershell(script.name)}
+  const lookup = `$queue = ${quotePowershell(script.name)}
 $address = ${quotePowershell(address)}
 $origin = ${quotePowershell(`Quoin ${origin}`)}
 $comment = "$origin $queue"
@@ -98,7 +106,8 @@ function Invoke-WithRetries([scriptblock]$step) {
 $all = @(Invoke-WithRetries { Get-Printer })
 $own = @($all | Where-Object { $_.Comment -like 'Quoin http*' -and ($_.Comment.Split([char[]]' ', 3) + $_.Name)[2] -eq $queue })
 $current = $own | Where-Object { $_.Comment -in $comment, $origin } | Select-Object -First 1
-${body}`.replaceAll("\n", "\r\n");
+`;
+  return toPowershellFile(heading, lookup + body, script.isUnattended);
 }
 
 /** Builds the function that asks the box for the printer's name. It throws if no box answers with that queue. */
@@ -133,12 +142,7 @@ export const buildDetectionScript = (script: WindowsScript): string =>
     "Quoin: the detection script of an Intune remediation or Win32 app. It changes nothing.",
     script,
     `if (-not $current -or $own.Count -gt 1) { throw "To be installed: $comment" }
-${
-  script.certificate
-    ? `${buildStoreOpening(script.certificate, "ReadOnly")}
-if ($authority.Thumbprint -notin $store.Certificates.Thumbprint) { throw "To be trusted: $($authority.Subject)" }`
-    : ""
-}
+${script.certificate ? buildTrustCheck(script.certificate) : ""}
 ${buildNameQuery(script)}
 try { $name = Request-Name } catch { "Installed, but not reached: $($_.Exception.Message)"; exit 0 }
 if ($current.Name -cne $name) { throw "To be renamed: $name" }

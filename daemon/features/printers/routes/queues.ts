@@ -167,6 +167,12 @@ export const queueRoutes = defineRoutes("queues", {
     answer: z.object({
       uri: z.string(),
       scripts: z.array(z.object({ file: z.string(), text: z.string() })),
+      smallWindow: z
+        .object({ origin: z.string(), files: z.array(z.object({ file: z.string(), text: z.string() })) })
+        .exactOptional()
+        .describe(
+          "Policies with which Edge and Chrome open the small window at sign-in. Absent without HTTPS.",
+        ),
       lacks: z
         .enum(["name", "certificate"])
         .exactOptional()

@@ -96,6 +96,10 @@ export const adding = {
   "deploy.detect": "Detection script",
   "deploy.install": "Installation script",
   "deploy.remove": "Removal script",
+  "deploy.window": "Open the small window at sign-in",
+  "deploy.window.how":
+    "Hand out these scripts in the same way. Edge and Chrome then open the small window from {origin}, with its notifications.",
+  "deploy.window.plain": "Turn on the box's encrypted pages (https) first.",
   "deploy.untried": "Not yet tried on a real Windows computer. Begin with one.",
   "cli.help.queue.scripts": "Save the Windows scripts for Intune and Group Policy",
   "cli.option.scripts-host": "The name or address at which computers reach the box",

@@ -103,6 +103,10 @@ export const adding: Translation<typeof english> = {
   "deploy.detect": "Script de détection",
   "deploy.install": "Script d'installation",
   "deploy.remove": "Script de retrait",
+  "deploy.window": "Lancer la petite fenêtre avec la session",
+  "deploy.window.how":
+    "Distribuez ces scripts de la même façon. Edge et Chrome ouvrent alors la petite fenêtre de {origin}, avec ses notifications.",
+  "deploy.window.plain": "Activez d'abord les pages chiffrées (https) du boîtier.",
   "deploy.untried": "Pas encore essayé sur un vrai poste Windows. Commencez par un seul.",
   "cli.help.queue.scripts": "Enregistrer les scripts Windows pour Intune et la stratégie de groupe",
   "cli.option.scripts-host": "Le nom ou l'adresse où les postes joignent le boîtier",

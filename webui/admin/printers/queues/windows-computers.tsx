@@ -6,6 +6,7 @@ import { useState } from "react";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import { SettingLink } from "#admin/parts/settings/setting-link.tsx";
 import type { QueueView } from "#features/printers/routes/queues.ts";
+import { downloadBlob } from "#shared/download.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { HelpLink } from "#shared/help.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -55,6 +56,9 @@ export function WindowsComputers({ queues }: { readonly queues: readonly QueueVi
           <Text>{say(`deploy.${tool}.how`)}</Text>
         </Stack>
       ))}
+      <Allowed to="equipment.change">
+        <SmallWindowFiles queue={queue.name} />
+      </Allowed>
       <HelpLink place="queues#windows" />
       <Text c="dimmed">{say("deploy.untried")}</Text>
     </Stack>
@@ -70,5 +74,32 @@ function ReplacementWarning({ queue }: { readonly queue: string }) {
       {say(`deploy.lacks.${data.lacks}`)}
       <SettingLink after={`deploy.lacks.${data.lacks}`} />
     </Alert>
+  );
+}
+
+function SmallWindowFiles({ queue }: { readonly queue: string }) {
+  const { say } = useWords();
+  const { data } = useApi("GET /api/v1/queues/{queue}/windows-scripts", { params: { queue } });
+  if (!data) return null;
+  const { origin, files = [] } = data.smallWindow ?? {};
+  return (
+    <Stack gap="xs">
+      <Title order={3} size="h5">
+        {say("deploy.window")}
+      </Title>
+      <Text>{origin ? say("deploy.window.how", { origin }) : say("deploy.window.plain")}</Text>
+      <Group gap="sm">
+        {files.map(({ file, text }) => (
+          <Button
+            key={file}
+            variant="default"
+            leftSection={<IconDownload aria-hidden />}
+            onClick={() => downloadBlob(file, new Blob([text]))}
+          >
+            {file}
+          </Button>
+        ))}
+      </Group>
+    </Stack>
   );
 }
