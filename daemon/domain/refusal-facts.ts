@@ -329,6 +329,7 @@ export interface RefusalFacts extends ExtraFacts {
   "public-address-unreadable": None;
   "public-address-needed": None;
   "network-open-to-all": None;
+  "network-outside-printing": None;
   "logo-too-large": None;
   "logo-unreadable": None;
   // With `removed`, the thing is what uses it. `n` counts the documents that wait in a queue.

@@ -532,6 +532,7 @@ export const refusalRules = {
   "public-address-unreadable": badRequest,
   "public-address-needed": conflict,
   "network-open-to-all": conflict,
+  "network-outside-printing": conflict,
   "logo-too-large": unusable,
   "logo-unreadable": unusable,
   "still-in-use": {

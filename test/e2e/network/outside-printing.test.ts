@@ -240,6 +240,15 @@ test("the log has a mistyped address's sender, and no part of any address", asyn
   for (const path of [amelies, karims, direct]) assert.ok(!box.log().includes(tokenOf(path).slice(0, 12)));
 });
 
+test("while it is on, every other address cannot be allowed to print", async () => {
+  for (const access of ["print", "console"])
+    await assert.rejects(
+      box.quoin("network", "elsewhere", "--allows", access),
+      /close the printing port|network-outside-printing/,
+    );
+  assert.equal((await send(operations.validateJob, "/ipp/print/school")).http, 403);
+});
+
 test("once it is switched off, the address prints only on the site", async () => {
   await switchTo("0");
   assert.equal((await send(operations.validateJob)).http, 403);

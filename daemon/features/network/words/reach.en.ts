@@ -61,6 +61,8 @@ export const reach = {
   "refused.public-address-needed": "Printing from outside needs a public address.",
   "refused.network-open-to-all":
     "Anybody could print. First add your networks, and limit any other address to “Send and pay”.",
+  "refused.network-outside-printing":
+    "Anybody could print. First close the printing port to the internet, and switch off printing from outside.",
   "audit.field.publicAddress": "Public address",
   "audit.field.networks": "Networks",
   "cli.help.network": "The establishment's networks",

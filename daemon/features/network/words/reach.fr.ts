@@ -67,6 +67,8 @@ export const reach: Translation<typeof english> = {
   "refused.public-address-needed": "L'impression depuis l'extérieur demande une adresse publique.",
   "refused.network-open-to-all":
     "N'importe qui pourrait imprimer. Ajoutez vos réseaux, puis limitez toute autre adresse à « Envoyer et payer ».",
+  "refused.network-outside-printing":
+    "N'importe qui pourrait imprimer. Fermez d'abord le port d'impression à Internet, et désactivez l'impression depuis l'extérieur.",
   "audit.field.publicAddress": "Adresse publique",
   "audit.field.networks": "Réseaux",
   "cli.help.network": "Les réseaux de l'établissement",

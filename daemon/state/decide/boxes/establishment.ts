@@ -43,14 +43,15 @@ export const establishmentCommands: CommandTable<EstablishmentCommands> = {
 };
 
 /** While every address may print, a port that is opened to the internet would offer it all of IPP. */
-function checkOutsidePrinting({
-  publicAddress,
-  networks = openNetworks,
-}: PlaceDescription): Refusal | undefined {
-  if (!publicAddress) return refuse("public-address-needed");
-  return networkAllows({ allows: networks.elsewhere, shared: false }, "print")
-    ? refuse("network-open-to-all")
-    : undefined;
+function checkOutsidePrinting(
+  before: PlaceDescription | undefined,
+  change: PlaceDescription,
+): Refusal | undefined {
+  const { outsidePrintPort, publicAddress, networks = openNetworks } = { ...before, ...change };
+  if (change.outsidePrintPort && !publicAddress) return refuse("public-address-needed");
+  if (!outsidePrintPort || !networkAllows({ allows: networks.elsewhere, shared: false }, "print"))
+    return undefined;
+  return refuse(before?.outsidePrintPort ? "network-outside-printing" : "network-open-to-all");
 }
 
 function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View): Establishment | Refusal {
@@ -70,7 +71,7 @@ function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View)
   const networks = description.networks && keepLogins(before?.networks, description.networks);
   const badNetworks = networks && checkNetworks(networks);
   if (badNetworks) return badNetworks;
-  const unready = description.outsidePrintPort && checkOutsidePrinting({ ...before, ...description });
+  const unready = checkOutsidePrinting(before, description);
   if (unready) return unready;
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const invalid = command.calendar && saveCalendar(view, command.calendar);
