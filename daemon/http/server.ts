@@ -339,6 +339,15 @@ export function limitBodyTime({ clock }: Core, request: FastifyRequest): void {
   request.raw.once("close", stop).once("end", stop);
 }
 
+/** Lets the routes of a scope read an HTML form as an object of strings. */
+export function acceptForms(scope: FastifyInstance, maxBytes: number): void {
+  scope.addContentTypeParser(
+    "application/x-www-form-urlencoded",
+    { parseAs: "string", bodyLimit: maxBytes },
+    async (_request: unknown, body: string | Buffer) => Object.fromEntries(new URLSearchParams(String(body))),
+  );
+}
+
 /**
  * Returns the request body as a stream. A client that stalls is disconnected, which frees the spool
  * space taken by its unfinished upload.

@@ -6,7 +6,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { mayUseRoute } from "#http/caller-authentication.ts";
 import { type BrowserRequest, createBrowser, identifyByCookie } from "#http/cookies-and-csrf.ts";
-import { limitBodyTime } from "#http/server.ts";
+import { acceptForms, limitBodyTime } from "#http/server.ts";
 import { say } from "#words/index.ts";
 import { chooseRequestLanguage } from "#words/offered-languages.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
@@ -49,12 +49,7 @@ export function addSignInServices(app: FastifyInstance, context: SignInContext):
   app.register(async (scope) => {
     scope.addHook("onRequest", async (request) => limitBodyTime(context, request));
     scope.removeAllContentTypeParsers();
-    scope.addContentTypeParser(
-      "application/x-www-form-urlencoded",
-      { parseAs: "string", bodyLimit: maxResponseBytes },
-      async (_request: unknown, body: string | Buffer) =>
-        Object.fromEntries(new URLSearchParams(String(body))),
-    );
+    acceptForms(scope, maxResponseBytes);
     // SAML sends its server-to-server messages as XML or SOAP.
     scope.addContentTypeParser(
       ["text/xml", "application/soap+xml"],

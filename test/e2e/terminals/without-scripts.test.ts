@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { untilMatch } from "#test/runner/deadline.ts";
-import { addPerson, printJob } from "../support/box-process.ts";
+import { addPerson, printJob, type TestBox } from "../support/box-process.ts";
 import {
   addPanelTerminal,
   amelieCode,
@@ -20,6 +20,15 @@ async function startPanel(t: TestContext, titles: readonly string[]) {
   return { box, printer, start: await openFormPage(atBox(box, await addPanelTerminal(box))) };
 }
 
+/** Gives Karim a card, and links a screen to the terminal that has the reader. */
+async function openBesideReader(box: TestBox): Promise<FormPage> {
+  await addPerson(box, { login: "karim", name: "Karim", card: "BEEF01" });
+  const { panelAddress } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
+    params: { terminal: "hall" },
+  });
+  return openFormPage(atBox(box, panelAddress));
+}
+
 const waitForText = (page: FormPage, pattern: RegExp) =>
   untilMatch("the page", async () => (await page.reload()).text, pattern);
 
@@ -28,7 +37,7 @@ test("Amélie types her code, is shown a changed price, and prints once with a f
   assert.doesNotMatch(start.html, /refresh/);
   const wrong = await start.press("Valider", { typed: "11112222" });
   assert.match(wrong.text, /Non reconnu/);
-  assert.doesNotMatch(wrong.html, /refresh/);
+  assert.match(wrong.html, /"refresh" content="60;/);
   const list = await wrong.press("Valider", { typed: amelieCode });
   assert.match(list.text, /Amélie Crédit 5,00 €.*&lt;img src=.*\[Tout imprimer · 0,60 €\]/);
   assert.match(list.response.headers.get("cache-control") ?? "", /no-store/);
@@ -53,13 +62,9 @@ test("Amélie types her code, is shown a changed price, and prints once with a f
 
 test("a card opens the list by itself, and no earlier page shows or ends the next person's session", async (t) => {
   const { box } = await startPanel(t, ["Lettre"]);
-  await addPerson(box, { login: "karim", name: "Karim", card: "BEEF01" });
-  const { panelAddress } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
-    params: { terminal: "hall" },
-  });
-  const waiting = await openFormPage(atBox(box, panelAddress));
+  const waiting = await openBesideReader(box);
   const code = await waiting.press("Tapez votre code");
-  assert.doesNotMatch(code.html, /refresh/);
+  assert.equal((await code.refresh()).text, waiting.text);
   await tapCard(box, "C0FFEE");
   const [list, sameList] = [await waiting.refresh(), await waiting.refresh()];
   assert.match(list.text, /Amélie.*Lettre/);
@@ -71,7 +76,7 @@ test("a card opens the list by itself, and no earlier page shows or ends the nex
     await list.refresh(),
     await list.press("Quitter"),
     await sameList.press("Imprimer"),
-    await code.press("Valider", { typed: amelieCode }),
+    await code.press("Valider"),
   ];
   for (const { text } of stale) {
     assert.match(text, /Cette page a expiré/);
@@ -79,6 +84,18 @@ test("a card opens the list by itself, and no earlier page shows or ends the nex
   }
   assert.match((await (await list.reload()).press("Continuer")).text, /Karim/);
   assert.equal((await fetchHeldJobs(box)).length, 1);
+});
+
+test("a code opens its owner's list over a card's unseen session, and Leave works on a page that has printed", async (t) => {
+  const { box } = await startPanel(t, ["Lettre", "Affiche"]);
+  const code = await (await openBesideReader(box)).press("Tapez votre code");
+  await tapCard(box, "BEEF01");
+  const list = await code.press("Valider", { typed: amelieCode });
+  assert.match(list.text, /Amélie.*Lettre/);
+  const printing = await list.press("Imprimer");
+  assert.doesNotMatch((await list.press("Quitter")).text, /Amélie/);
+  await tapCard(box, "BEEF01");
+  assert.match((await printing.refresh()).text, /Karim/);
 });
 
 test("only a linked browser's own forms sign in, and the chosen language ends with the session", async (t) => {

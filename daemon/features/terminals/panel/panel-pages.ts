@@ -6,7 +6,7 @@ import { createBrowser, deriveCsrfToken, identifyScreen } from "#http/cookies-an
 import { accessProblem } from "#http/error-responses.ts";
 import { noteRequest } from "#http/refused-requests.ts";
 import { formPageHeaders } from "#http/response-headers.ts";
-import { limitBodyTime } from "#http/server.ts";
+import { acceptForms, limitBodyTime } from "#http/server.ts";
 import { isSameSecret } from "#runtime/crypto/same-secret.ts";
 import { maxTypedLength, type PageFrame, writePanelHtml } from "#terminals/panel/html.ts";
 import type { PanelPage, PanelViewer } from "#terminals/panel/page.ts";
@@ -39,12 +39,7 @@ export function addPanelPages(app: FastifyInstance, context: TerminalsContext): 
       limitBodyTime(context, request);
     });
     scope.removeAllContentTypeParsers();
-    scope.addContentTypeParser(
-      "application/x-www-form-urlencoded",
-      { parseAs: "string", bodyLimit: maxFormBytes },
-      async (_request: unknown, body: string | Buffer) =>
-        Object.fromEntries(new URLSearchParams(String(body))),
-    );
+    acceptForms(scope, maxFormBytes);
     scope.route({
       method: ["GET", "POST"],
       url: panelPath,

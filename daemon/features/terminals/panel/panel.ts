@@ -12,6 +12,7 @@ import {
 import { buildPanelPage, underCountdown } from "#terminals/panel/screen-page.ts";
 import { isStartScreen } from "#terminals/panel/sign-in-pages.ts";
 import type { Screen } from "#terminals/screen.ts";
+import { passwordEntryMs } from "#terminals/states-and-timeouts.ts";
 import type { TerminalHandle } from "#terminals/terminal.ts";
 import { type PanelQuery, panelAddress } from "./address.ts";
 
@@ -33,6 +34,20 @@ const reopenName = "reopen";
 
 const isVacant = (screen: Screen): boolean => isStartScreen(screen) || "signedOut" in screen;
 
+const digest = (value: unknown): string =>
+  createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+
+/** A key's name begins with its kind, which can still be read once the screen has lost the key. */
+type KeyKind = "print" | "sign-in" | "key";
+
+function kindOf(screen: Screen, { action, terms }: PanelKey): KeyKind {
+  if (terms !== undefined) return "print";
+  return isStartScreen(screen) && (action.on === "digits" || action.on === "login") ? "sign-in" : "key";
+}
+
+const wasPressed = ({ names }: SentForm, kind: KeyKind): boolean =>
+  names.some((name) => name.startsWith(`${kind}-`));
+
 /**
  * A key's name is a digest of all that it means, its price included. A form therefore acts only if the screen still
  * has that very key. What a keypad's key means depends on the screen.
@@ -41,14 +56,22 @@ function nameKey(screen: Screen, key: PanelKey): string {
   const shown = underCountdown(screen);
   const subject = [shown.state, "title" in shown && shown.title, "titles" in shown && shown.titles];
   const isByKeypad = key.action.on === "keys" || (key.action.on === "digits" && !isStartScreen(shown));
-  const meaning = JSON.stringify([key, isByKeypad && subject]);
-  return `${key.terms === undefined ? "key" : "print"}-${createHash("sha256").update(meaning).digest("hex").slice(0, 16)}`;
+  return `${kindOf(shown, key)}-${digest([key, isByKeypad && subject])}`;
+}
+
+/**
+ * The page for the code can be open at any moment, so a reload might wipe what somebody is typing. A page that one
+ * person has asked for, or that speaks of them, must not wait for the next person.
+ */
+function planSignInReload(screen: Screen, { view, language, notice }: PanelQuery): ShownPage["reload"] {
+  const isForAnybody = screen.state === "idle" && !screen.confirmsCopies && !(view || language || notice);
+  return isForAnybody ? undefined : { seconds: passwordEntryMs / 1000, address: panelAddress({}) };
 }
 
 export class Panel {
   readonly #terminal: TerminalHandle;
   readonly #id: string;
-  /** Where each of the latest forms led, by its token. */
+  /** Where each of the latest forms led, by its digest. */
   readonly #outcomes = new Map<string, Promise<PanelQuery>>();
   #lastForm: Promise<unknown> = Promise.resolve();
 
@@ -75,12 +98,15 @@ export class Panel {
       ...(query.notice === "changed" && { title: viewer.say("scriptless.changed") }),
       ...(query.notice === "not-digits" && { heading: viewer.say("screen.not-recognised") }),
     };
-    return { page, reload: this.#planReload(screen, page, query), nameOf: (key) => nameKey(screen, key) };
+    const reload =
+      page.entry && isStartScreen(screen)
+        ? planSignInReload(screen, query)
+        : this.#planReload(screen, page, query);
+    return { page, reload, nameOf: (key) => nameKey(screen, key) };
   }
 
   #planReload(screen: Screen, page: PanelPage, { notice: _, ...query }: PanelQuery): ShownPage["reload"] {
-    if (page.entry && isStartScreen(screen)) return undefined;
-    // Any other field is left alone for as long as the session would accept it.
+    // A field is left alone for as long as the session would accept it.
     if (page.entry)
       return { seconds: Math.ceil(this.#terminal.msUntilTimeout() / 1000) + 1, address: panelAddress(query) };
     const isChoosing = page.documents || page.choices?.length || "order" in screen;
@@ -88,32 +114,46 @@ export class Panel {
       query.view === "languages"
         ? reloadSeconds.languages
         : reloadSeconds[isChoosing ? "choosing" : "watching"];
-    const awaitsSignIn = isVacant(screen) || screen.state === "checking";
+    // The next in the queue shows their card while a print is still on the screen.
+    const isLeaving = ["releasing", "result"].includes(screen.state) && !query.language && !query.page;
+    const awaitsSignIn = isVacant(screen) || screen.state === "checking" || isLeaving;
     return { seconds, address: panelAddress(awaitsSignIn ? { language: query.language } : query) };
   }
 
   /** Carries out forms one at a time, and each only once. Returns where the browser goes next. */
   submit(query: PanelQuery, form: SentForm, viewer: PanelViewer): Promise<PanelQuery> {
-    const known = this.#outcomes.get(form.token);
+    // Another key or another code on the same page is not a repeat.
+    const id = digest(form);
+    const known = this.#outcomes.get(id);
     if (known) return known;
     const outcome = this.#lastForm.then(() => this.#act(query, form, viewer));
     this.#lastForm = Promise.allSettled([outcome]);
-    this.#outcomes.set(form.token, outcome);
+    this.#outcomes.set(id, outcome);
     const [oldest = ""] = this.#outcomes.keys();
     if (this.#outcomes.size > maxRememberedForms) this.#outcomes.delete(oldest);
     return outcome;
   }
 
+  /**
+   * A page with a field does not show a session that a card has opened since. Whoever signs in there ends that
+   * session, as another card would. A visitor stays, since they may have change to take.
+   */
+  async #endUnseenSession(): Promise<void> {
+    const shown = underCountdown(this.#terminal.screen());
+    if (shown.state === "pin" || ("person" in shown && !shown.visitor))
+      await this.#terminal.touch({ on: "leave" });
+  }
+
   async #act({ notice: _, ...query }: PanelQuery, form: SentForm, viewer: PanelViewer): Promise<PanelQuery> {
     if (form.names.includes(reopenName)) return { session: this.#session };
+    if (wasPressed(form, "sign-in") && form.typed !== "") await this.#endUnseenSession();
     const screen = this.#terminal.screen();
     // The page for the code never reloads, so it has to work however many sessions have come and gone.
     if (query.session !== this.#session && !isStartScreen(screen)) return query;
     const key = [screen, underCountdown(screen)]
       .flatMap((each) => listKeys(buildPanelPage(each, viewer)))
       .find((each) => form.names.includes(nameKey(screen, each)));
-    if (!key)
-      return form.names.some((name) => name.startsWith("print-")) ? { ...query, notice: "changed" } : query;
+    if (!key) return wasPressed(form, "print") ? { ...query, notice: "changed" } : query;
     const { action } = key;
     const here = { session: this.#session, language: query.language };
     if (action.on === "digits" && !fitsKeypad(form.typed)) return { ...query, ...here, notice: "not-digits" };

@@ -122,7 +122,7 @@ export const kiosk = {
   "scriptless.print-all": "Print all",
   "scriptless.changed": "Not printed: the list[[ or a price]] has changed.",
   "scriptless.expired": "This page has expired",
-  "scriptless.expired.hint": "Continue if you have just signed in.",
+  "scriptless.expired.hint": "Continue only if you have just shown your card.",
   "scriptless.unlinked":
     "In the console, link a screen to this terminal. Open the address for copiers and old tablets here. Cookies must be allowed.",
 

@@ -125,7 +125,7 @@ export const kiosk: Translation<typeof english> = {
   "scriptless.print-all": "Tout imprimer",
   "scriptless.changed": "Rien n'est imprimé : la liste[[ ou un prix]] a changé.",
   "scriptless.expired": "Cette page a expiré",
-  "scriptless.expired.hint": "Continuez si vous venez de vous identifier.",
+  "scriptless.expired.hint": "Continuez seulement si vous venez de présenter votre carte.",
   "scriptless.unlinked":
     "Dans la console, liez un écran à ce terminal. Ouvrez ici l'adresse pour copieur ou vieille tablette. Les cookies doivent être permis.",
 
