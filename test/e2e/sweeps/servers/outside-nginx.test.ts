@@ -15,6 +15,7 @@ import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
 import { openPolicy, retryUntilSuccess, startCupsServer } from "#test/fakes/printers/cups-server.ts";
 import { namespaceLinks } from "#test/rig/namespaces.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { needsPackages } from "#test/setup/debian.ts";
 import { needsOwnNetwork } from "#test/setup/own-network.ts";
@@ -139,7 +140,7 @@ test("one printer on a laptop prints from home and on the site, whichever box an
   const send = async (title: string): Promise<void> => {
     await writeFile(join(folder, "essay.pdf"), buildCalibrationPdf(title));
     await run("lp", "-d", printer, "-t", title, "essay.pdf");
-    await until(async () => (await run("lpstat", "-o")) === "", `CUPS has sent ${title}`);
+    await untilEqualInCluster(`the queue of CUPS after ${title}`, () => run("lpstat", "-o"), "");
   };
   const assertWaits = async (title: string, address: string): Promise<void> => {
     const job = await until(
