@@ -1,6 +1,6 @@
 // The shell code that the counting scripts for Linux and macOS share. Needs curl.
 
-/** Shell functions that call the box at `$box`, with the key and the CA certificate in the folder `$settings`. */
+/** Shell functions that call the box at `$box` as `$server`, with the key and CA certificate in the folder `$settings`. */
 export const boxFunctions = String.raw`encoded() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | tr ' ' %; }
 box() { # path, and what curl takes
   path=$1; shift
@@ -10,8 +10,11 @@ box() { # path, and what curl takes
 send() { # file path
   box "$2" -H 'Content-Type: application/octet-stream' --data-binary @"$1"
 }
-warn_of_skipped() { # answer
-  printf '%s\n' "$1" | grep -oE '"(sentence|text)":"([^"\\]|\\.)*' | sed 's/^"[a-z]*":"/WARNING: Not counted: /' >&2
+send_log() { # file
+  answer=$(send "$1" "print-logs?server=$(encoded "$server")") || return 1
+  # For curl, a redirect or a Wi-Fi's sign-in page is a success.
+  case $answer in *'"counted":'*) ;; *) echo "WARNING: Something other than the box answered at $box." >&2; return 1 ;; esac
+  printf '%s\n' "$answer" | grep -oE '"(sentence|text)":"([^"\\]|\\.)*' | sed 's/^"[a-z]*":"/WARNING: Not counted: /' >&2
 }`;
 
 /** Builds the lines that exit unless the box accepts `$key`. They leave the key and `authority` in the folder `$trial`. */

@@ -98,9 +98,7 @@ if [ $code -eq 0 ]; then
   # What the box did not take is sent with the next document.
   printf '%s %s %s [%s] total %s - %s %s - %s\n' "$PRINTER" "$user" "$job" "$(date '+%d/%b/%Y:%H:%M:%S %z')" "\${known:-$(pages)}" "$server" "$title" "$sides" >> "$settings/unsent"
   if mv "$settings/unsent" "$settings/sending.$$" 2> /dev/null; then
-    if answer=$(send "$settings/sending.$$" "print-logs?server=$(encoded "$server")"); then
-      warn_of_skipped "$answer"
-    else
+    if ! send_log "$settings/sending.$$"; then
       cat "$settings/sending.$$" >> "$settings/unsent"; echo "WARNING: Printed, but not counted yet: the box did not take the count." >&2
     fi
     rm -f "$settings/sending.$$"

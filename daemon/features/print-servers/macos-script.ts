@@ -4,8 +4,12 @@ import { boxFunctions, buildConnectionTest } from "./counting-shell.ts";
 
 const launchdLabel = "quoin.count";
 
-/** macOS comes with an empty `PageLogFormat`, which turns the log off. Without that line, CUPS uses this format. */
-const enablePageLog = `format='%p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}'
+/** What CUPS uses without a `PageLogFormat`. */
+const defaultFormat =
+  "%p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
+
+/** macOS comes with an empty `PageLogFormat`, which turns the log off. */
+const enablePageLog = `format='${defaultFormat}'
 case $(grep -i '^ *PageLogFormat' "$cups/cupsd.conf" | tail -n 1 | tr -d '"') in
   '' | *" $format") ;;
   *%*) echo "$cups/cupsd.conf has a PageLogFormat of its own, so nothing is counted. Remove that line." >&2; exit 1 ;;
@@ -38,8 +42,7 @@ awk 'FILENAME == "queues" { counted[$0] = 1; next }
   queue in counted { lines[++n] = $0; jobs[n] = job; if (!($0 in sent)) changed[job] = 1 }
   END { for (i = 1; i <= n; i++) if (jobs[i] in changed) print lines[i] }' queues sent log > new
 [ -s new ] || exit 0
-answer=$(send new "print-logs?server=$(encoded "$server")") || { echo "$(date): not counted yet. The next run tries again." >&2; exit 1; }
-warn_of_skipped "$answer"
+send_log new || { echo "$(date): not counted yet." >&2; exit 1; }
 mv log "$settings/sent"`;
 
 /** `authority` is the box's CA certificate in PEM, if the box uses its own CA. */
@@ -58,7 +61,11 @@ stop() { ! launchctl print system/${launchdLabel} > /dev/null 2>&1 || launchctl 
 key=$1; shift
 if [ "$key" = --undo ]; then
   stop
-  [ ! -f "$settings/log-was-off" ] || CUPS_SERVERROOT=$cups cupsctl -h "$socket" PageLogFormat=
+  [ ! -f "$settings/quoin-count" ] || "$settings/quoin-count" || echo "The last prints were not counted. They are in $log." >&2
+  # A format that the site has set since then stays.
+  if [ -f "$settings/log-was-off" ] && grep -qxF 'PageLogFormat ${defaultFormat}' "$cups/cupsd.conf"; then
+    CUPS_SERVERROOT=$cups cupsctl -h "$socket" PageLogFormat=
+  fi
   rm -rf "$settings" "$task"
   echo 'Nothing is counted any more.'
   exit 0

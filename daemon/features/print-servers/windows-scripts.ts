@@ -136,6 +136,7 @@ do {
   }
   $body = [Text.Encoding]::UTF8.GetBytes((($events | ForEach-Object { $_.ToXml() }) -join "\`n") + "\`n")
   $answer = Invoke-RestMethod -Method Post -Uri "$Box/api/v1/print-logs" -Headers $headers -ContentType 'application/octet-stream' -Body $body
+  if ($null -eq $answer.counted) { throw "Something other than the box answered at $Box. The next run tries again." }
   $counted += $answer.counted
   foreach ($skipped in $answer.skipped) {
     # The copies of a job that was canceled, or is in another batch.

@@ -68,8 +68,8 @@ test("a Mac's script turns the page log on, and has each page of its USB printer
   assert.match(await install(key), /is now on.*USB printers/s);
   const task = await run("python3", "-c", readTask, at("Library/LaunchDaemons/quoin.count.plist"));
   assert.equal(await run(task), "");
-  const count = async (jobs: number) => {
-    await run(task);
+  const count = async (jobs: number, send = () => run(task)) => {
+    await send();
     return (await waitForEndedJobs(box, jobs))
       .map((job) => [job.title, job.login, job.impressions, job.charged].join())
       .sort();
@@ -78,19 +78,25 @@ test("a Mac's script turns the page log on, and has each page of its USB printer
   await print("Inkjet", "Cours n° 1", "3");
   assert.deepEqual(await count(1), ["Cours n° 1,amelie,6,0"]);
 
-  // One run fails, and CUPS rotates its log before the next.
+  // The box is away, then a Wi-Fi's sign-in page answers, and CUPS rotates its log before the next run.
   await print("Inkjet", "Lettre");
-  await writeFile(at("bin/curl"), "#!/bin/sh\nexit 7\n", { mode: 0o700 });
-  await assert.rejects(run(task), /not counted yet/);
+  for (const curl of ["exit 7", "echo '<h1>Sign in</h1>'"]) {
+    await writeFile(at("bin/curl"), `#!/bin/sh\n${curl}\n`, { mode: 0o700 });
+    await assert.rejects(run(task), /not counted yet/);
+  }
   await rm(at("bin/curl"));
   await rename(at("page"), at("page.O"));
   const atTheDesk = ["Cours n° 1,amelie,6,0", "Lettre,amelie,2,0"];
-  assert.deepEqual(await count(2), atTheDesk);
-
-  await install("--undo");
+  assert.deepEqual(await count(2, () => install("--undo")), atTheDesk);
   assert.match(await readFile(at("etc/cupsd.conf"), "utf8"), /^PageLogFormat *$/m);
   assert.deepEqual(await readdir(at("Library/LaunchDaemons")), []);
   await waitUntilIdle();
   await install(key, "Inkjet", "Copier");
   assert.deepEqual(await count(3), [...atTheDesk, "Plan,amelie,2,0"]);
+
+  await waitUntilIdle();
+  const ownFormat = (await readFile(at("etc/cupsd.conf"), "utf8")).replace("%{sides}", "%{sides} %{copies}");
+  await writeFile(at("etc/cupsd.conf"), ownFormat);
+  await install("--undo");
+  assert.equal(await readFile(at("etc/cupsd.conf"), "utf8"), ownFormat);
 });

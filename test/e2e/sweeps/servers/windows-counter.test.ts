@@ -89,6 +89,10 @@ test("the Windows script counts prints from long, cleared, overwritten and archi
   await forgetMark();
 
   await assert.rejects(count(events(1, 1200, 0), "wrong"));
+  // A Wi-Fi's sign-in page answers in the place of the box.
+  await writeFile(script, windows.replace(/Invoke-RestMethod .*/, "'<h1>Sign in</h1>'"));
+  await assert.rejects(count(events(1, 1, 0)), /Something other/);
+  await writeFile(script, windows);
   assert.equal(await count(events(1, 1200, 0)), "OK  1200 documents counted");
   assert.equal(await count(events(1, 1201, 0)), "OK  1 documents counted");
 
