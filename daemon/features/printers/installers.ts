@@ -11,7 +11,7 @@ import { personalQueueName, type Queue } from "#domain/printers/printing.ts";
 import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
 import { type Authority, boxOrigin, buildPrinterProfile } from "#features/network/index.ts";
 import { createBrowser } from "#http/cookies-and-csrf.ts";
-import { printAddress } from "#runtime/network/addresses.ts";
+import { isExternalHost, printAddress } from "#runtime/network/addresses.ts";
 import { fill, type Language, say } from "#words/index.ts";
 import { toCupsName } from "#words/printing/cups-name.ts";
 import { buildPersonalUri, findPublicBase } from "./addresses.ts";
@@ -224,9 +224,15 @@ export function buildDeploymentScripts(
     })),
     ...defined({
       lacks: findLackForReplacement(context, uri, host),
-      smallWindow: describeSmallWindow(context, host ?? URL.parse(asked ?? "")?.hostname),
+      smallWindow: describeSmallWindow(context, host ?? findExternalHost(asked)),
     }),
   };
+}
+
+/** An administrator's `localhost` leads no other computer to the box. */
+function findExternalHost(origin = ""): string | undefined {
+  const host = URL.parse(origin)?.hostname;
+  return host && isExternalHost(host) ? host : undefined;
 }
 
 /** Returns undefined for a box without HTTPS, since browsers allow no notifications there. */

@@ -67,3 +67,12 @@ test("the console's policies for browsers name the app that the small window's m
   await button.scrollIntoViewIfNeeded();
   await picture("console-window-policies-phone");
 });
+
+test("the policies for browsers name the box, and not the administrator's localhost", async (t) => {
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  const { token } = await box.quoin("api-key", "add", "scripts", "--scopes", "technician");
+  const address = new URL("/api/v1/queues/school/windows-scripts", box.ready.http);
+  address.hostname = "localhost";
+  const answer = await fetch(address, { headers: { authorization: `Bearer ${token}` } });
+  assert.equal(JSON.parse(await answer.text()).smallWindow.origin, new URL(box.ready.https ?? "").origin);
+});
