@@ -18,6 +18,11 @@ const allowed: readonly (readonly [names: RegExp, reason: string, only?: string]
   [/^devices\.simulated$/, "no card reader is plugged in"],
   [/^cluster\.waitSeconds$/, "a busy machine is no outage", "test/e2e/support/box-pair.ts"],
   [
+    /^visits\.open$/,
+    "the visitors' pages are among those tried",
+    "test/e2e/support/browser/older/print-everywhere.ts",
+  ],
+  [
     /^(mail\.anomalies|receipts\.issuer|network\.securityContact)$/,
     "a name is left there, to be erased",
     "test/e2e/support/erasure-traces.ts",
