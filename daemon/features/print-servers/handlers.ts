@@ -54,8 +54,10 @@ export const handlers: Handlers<typeof routes, PrintServersContext> = {
   }),
 
   "POST /api/v1/print-logs/script": (context, { body: { address } }) => {
-    const { origin, protocol } = new URL(address);
-    const authority = protocol === "https:" ? findOwnAuthority(context) : undefined;
+    const url = new URL(address);
+    // A URL's host may have an apostrophe, which would end the scripts' quotes.
+    const origin = url.origin.replaceAll("'", "%27");
+    const authority = url.protocol === "https:" ? findOwnAuthority(context) : undefined;
     return {
       windows: buildWindowsCountingScript(origin, authority?.der),
       linux: buildLinuxCountingScript(origin, authority?.pem),
