@@ -108,7 +108,8 @@ export function offerRest(
   const rest = settled.rest ? restIdOf(order.job) : order.job;
   if (!rowOf(visit, rest)) return undefined;
   const left = new Set([rest, ...ended.flatMap((each) => ("kept" in each ? each.order.job : []))]);
-  const { impressions, charged } = settled;
+  const { impressions } = settled;
+  const charged = settled.price ?? settled.charged;
   return {
     name: "basket",
     visit: atPrinter(

@@ -132,6 +132,7 @@ export interface EndedView {
   readonly printer: PrinterName;
   readonly expected: number;
   readonly impressions?: number;
+  /** What its pages cost their payer, who may be a budget or the establishment. */
   readonly charged?: Money;
   readonly refunded?: Money;
   /** The job is still held, because nothing was printed or it was not tried. */

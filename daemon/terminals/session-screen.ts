@@ -447,7 +447,8 @@ function endedView(person: Person, ended: RunJobOutcome): EndedView {
   const title = titleFor(person, ended.order.title);
   if ("kept" in ended) return { title, printer, expected, waits: true };
   if ("problem" in ended) return { title, printer, expected, waits: true, problem: ended.problem };
-  const { impressions, charged, refunded, heldAgain, review, reasons, rest } = ended.settled;
+  const { impressions, refunded, heldAgain, review, reasons, rest } = ended.settled;
+  const charged = ended.settled.price ?? ended.settled.charged;
   const details = defined({ review, reasons, rest });
   return { title, printer, expected, impressions, charged, refunded, waits: heldAgain, ...details };
 }

@@ -45,7 +45,7 @@ import { prepareOwnRest, prepareRest } from "./job-rests.ts";
 import { deleteSoon, keepJob, stopJob } from "./job-stop.ts";
 import { buildEndedJobView, buildJobView, toJobFieldView } from "./job-view.ts";
 import { listJobWays } from "./job-ways.ts";
-import { chargeOf, findLastPrint, summarizeUse } from "./my-history.ts";
+import { chargeOf, findLastPrint, labelActivityOf, summarizeUse } from "./my-history.ts";
 import { buildMyJobView } from "./my-job-view.ts";
 import { listOwnJobs, pageOwnJobs } from "./own-jobs.ts";
 import { buildPlainPrintingView } from "./plain-printing-view.ts";
@@ -310,7 +310,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
         ...buildEndedJobView(core, job, language),
         ...(kept.has(job.job) ? { kept: true as const } : {}),
         ...chargeOf(core, job),
-        ...defined({ refunded: job.refunded }),
+        ...defined({ refunded: job.refunded, activityLabel: labelActivityOf(core, job) }),
       })),
       total,
     };

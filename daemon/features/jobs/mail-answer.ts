@@ -6,6 +6,7 @@ import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { type JobPhase, phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { finishAtOnce } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { hourMs } from "#domain/time-units.ts";
@@ -17,7 +18,7 @@ import type { EndedJob } from "#state/release/job-index.ts";
 import { formatPrice, formatWhen } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { type OfferedJob, offerSentences } from "#words/money/offered-pages.ts";
-import { purseLabel } from "#words/money/purses.ts";
+import { costToPayer, purseLabel } from "#words/money/purses.ts";
 import { chooseLanguage } from "#words/offered-languages.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
@@ -254,7 +255,7 @@ function describeJob(writer: Writer, title: string, id: JobId): string {
 
 function describeEndedJob(writer: Writer, title: string, ended: EndedJob): string {
   const { context, language } = writer;
-  const { job, state, impressions: n, charged, purse, offered } = ended;
+  const { job, state, impressions: n, purse, offered } = ended;
   if (n === 0 && ended.review) return say(language, "message.unconfirmed", { title });
   if (state !== "completed" && n === 0) return say(language, "mail.print.not-printed", { title });
   const printer = job.printer === undefined ? job.queue : printerDisplayName(context, job.printer);
@@ -263,7 +264,7 @@ function describeEndedJob(writer: Writer, title: string, ended: EndedJob): strin
       title,
       printer,
       n,
-      amount: formatPrice(language, charged, context.currency),
+      amount: formatPrice(language, money(costToPayer(ended)), context.currency),
     }),
     offered && offered.pages > 0 && say(language, "message.offered", { n: offered.pages }),
     ...describePayer(writer, {}, purse),

@@ -5,6 +5,7 @@ import { addDays, dateAt, firstDayOfSpan } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { JobRow, Service } from "#domain/money/ledger.ts";
+import { labelActivity } from "#domain/people/activity.ts";
 import type { User } from "#domain/people/user.ts";
 import { toPercentages } from "#domain/reports/percentages.ts";
 import { chargesOfJob, listPriceLines } from "#features/credit/index.ts";
@@ -31,6 +32,9 @@ export function chargeOf(
     ...defined({ refundablePages: whole?.pages || undefined, givenBack: refund?.legs[0]?.amount }),
   };
 }
+
+export const labelActivityOf = ({ accounting }: Core, { activity: name }: JobRow): string | undefined =>
+  name && labelActivity(accounting.query({ name: "unit", kind: "activity", unit: name })?.unit ?? { name });
 
 /** Returns a user's latest print. What a cut-off box has printed is not in the ledger yet, but in its memory. */
 export async function findLastPrint(

@@ -60,6 +60,7 @@ export const portal = {
   "portal.history.otherwise": "Printer: {reasons}.",
   "portal.history.too-late": "expired",
   "portal.history.balance": "credit {amount}",
+  "portal.history.activity": "Activity: {activity}",
   "portal.history.file": "my-account",
   "portal.history.file.jobs": "my-prints",
   "portal.history.loaded": { one: "{n} line read…", other: "{n} lines read…" },

@@ -63,6 +63,7 @@ export const portal: Translation<typeof english> = {
   "portal.history.otherwise": "Imprimante : {reasons}.",
   "portal.history.too-late": "expiré",
   "portal.history.balance": "crédit {amount}",
+  "portal.history.activity": "Activité : {activity}",
   "portal.history.file": "mon-compte",
   "portal.history.file.jobs": "mes-impressions",
   "portal.history.loaded": { one: "{n} ligne lue…", other: "{n} lignes lues…" },

@@ -15,6 +15,16 @@ export function purseLabel(language: Language, purse: Purse | "department", titl
 export const paidBySentence = (language: Language, purse: Purse, title?: string): string =>
   fill(language, "purse.paid-by", { payer: purseLabel(language, purse, title) });
 
+interface JobAmounts {
+  readonly charged?: number;
+  readonly price?: number;
+  readonly purse?: string;
+}
+
+/** What an ended job cost its payer. The establishment has no account to charge, so its jobs only have a price. */
+export const costToPayer = ({ charged = 0, price = charged, purse }: JobAmounts): number =>
+  purse === "establishment" ? price : charged;
+
 type FormatMoney = (amount: number) => string;
 
 interface Usable extends Pick<UsableAmount, "reason"> {

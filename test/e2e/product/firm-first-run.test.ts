@@ -96,6 +96,13 @@ async function printOnProject({ page }: Window): Promise<void> {
   await page.getByRole("article").getByRole("combobox").fill("2421");
   await page.getByRole("option", { name: /^2421/ }).click();
   await press(page, /^Imprimer \d+ pages?/);
+  assert.doesNotMatch(
+    await page
+      .getByText(/pages en cours d.impression à .* · /)
+      .first()
+      .innerText(),
+    /0,00/,
+  );
 }
 
 async function bringNextList(window: Window): Promise<void> {
@@ -149,6 +156,11 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   t.diagnostic(`${acts} acts`);
   assert.ok(acts <= maxActs, `${acts} acts`);
 
+  await camille.page.goto(`${box.ready.http}/my/history`);
+  await camille.page.getByText(/^Activité\s: 2421 · Chantier 21/).waitFor();
+  assert.doesNotMatch(await camille.page.getByRole("main").innerText(), /0,00/);
+  await show(camille, "history");
+
   const { page } = admin;
   await show(admin, "ready");
   await press(page, "Imprimer depuis le portail");
@@ -165,6 +177,9 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   await page.getByText(/^Aucune TVA/).waitFor();
   assert.equal(await page.getByRole("link", { name: "Mon portail" }).getAttribute("href"), "/");
   await show(admin, "statement");
+  await page.goto(`${box.ready.http}/admin/jobs/ended`);
+  assert.doesNotMatch(await page.getByRole("row", { name: /Camille/ }).innerText(), /0,00/);
+  await show(admin, "jobs");
   await page.goto(`${box.ready.http}/admin/activities`);
   await bringNextList(admin);
   await press(page, "tout le personnel");

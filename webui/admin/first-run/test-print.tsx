@@ -7,6 +7,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { costToPayer } from "#words/money/purses.ts";
 import { useIsElsewhere } from "../parts/main-box.tsx";
 
 const pollMs = 500;
@@ -71,7 +72,7 @@ export function TestPrint({
             )
           }
         >
-          {currentJob.sentence ?? say("first-run.test.printed", { amount: money(currentJob.charged ?? 0) })}
+          {currentJob.sentence ?? say("first-run.test.printed", { amount: money(costToPayer(currentJob)) })}
           {currentJob.givenBack !== undefined && ` ${say("first-run.test.refunded")}`}
         </Alert>
       )}

@@ -42,7 +42,7 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
   const { data, error } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
   // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
   // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
-  // without charging for them.
+  // without charging for them, and for those that the establishment pays.
   const isColumnShown = (key: JobColumn): boolean =>
     (key !== "activity" && key !== "price") ||
     (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);

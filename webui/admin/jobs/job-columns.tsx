@@ -132,12 +132,11 @@ function buildAmountColumns({ say, money, language }: Words) {
   const amountColumn = (key: "price" | "charged", head: string): Column<JobView> => ({
     key,
     head,
-    text: ({ [key]: value, colorEstimated }) =>
-      value === undefined
-        ? ""
-        : colorEstimated
-          ? `${money(value)} (${say("job.color-estimated.short")})`
-          : money(value),
+    text: ({ [key]: value, colorEstimated, purse, price }) => {
+      if (value === undefined) return "";
+      if (key === "charged" && purse === "establishment" && price) return say("payer.establishment");
+      return colorEstimated ? `${money(value)} (${say("job.color-estimated.short")})` : money(value);
+    },
     sort: ({ [key]: value = -1 }) => value,
     amount: (job) => job[key],
     ifCharging: true,

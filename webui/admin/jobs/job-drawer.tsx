@@ -126,7 +126,8 @@ function JobFacts({ job }: { readonly job: JobDetailsView }) {
         [say("offer.column"), describeOffer(words, job)],
         [
           say("admin.job.charged"),
-          charged === undefined || (charged === 0 && !words.charges) ? undefined : (
+          charged === undefined ||
+          (charged === 0 && (!words.charges || job.purse === "establishment")) ? undefined : (
             <ChargeBreakdown key="charged" amount={charged} job={job} />
           ),
         ],

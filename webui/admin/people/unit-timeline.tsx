@@ -6,6 +6,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
+import { costToPayer } from "#words/money/purses.ts";
 import { formatJobTitle } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { maxEvents, RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
@@ -37,7 +38,7 @@ export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView
     ]
       .filter(Boolean)
       .join(" · "),
-    end: priceText(job.charged ?? 0),
+    end: priceText(costToPayer(job)),
   }));
   if (isLoading) return <Skeleton h={160} />;
   return (

@@ -21,7 +21,7 @@ import { PriceLines } from "#shared/money/price-lines.tsx";
 import { derivedKey, useApi } from "#shared/queries.ts";
 import { firstPartOf } from "#words/index.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
-import { purseLabel } from "#words/money/purses.ts";
+import { costToPayer, purseLabel } from "#words/money/purses.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
@@ -178,8 +178,8 @@ function DocumentCard({ parts }: { readonly parts: Parts }) {
 }
 
 function formatCharge({ say, money, charges }: Words, parts: Parts): string {
-  const total = parts.reduce((sum, { charged = 0 }) => sum + charged, 0);
-  if (total === 0 && !charges) return "";
+  const total = parts.reduce((sum, part) => sum + costToPayer(part), 0);
+  if (!charges && !parts.some(({ charged }) => charged)) return "";
   return total === 0 && parts.some(({ offered }) => offered) ? say("offer.price") : money(total);
 }
 
@@ -219,6 +219,9 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
       )}
       {showsMoney && <PriceLines lines={job.lines} refunded={job.refunded} />}
       {job.part && <Text size="sm">{say(job.part === "late" ? "rest.late" : restText)}</Text>}
+      {job.activityLabel && impressions > 0 && (
+        <Text size="sm">{say("portal.history.activity", { activity: job.activityLabel })}</Text>
+      )}
       {charges && purse && impressions > 0 && (
         <Text size="sm">{say("payer.note", { payer: purseLabel(language, purse) })}</Text>
       )}

@@ -310,12 +310,12 @@ function useRelease(job: MyJobView, place: PrinterPlace | undefined) {
       body: { ...request, ...scannedCodeOf(request.printer) },
     }),
     {
-      toast: ({ impressions, reserved }, { printer }) => ({
+      toast: ({ impressions }, { printer, shown }) => ({
         subject: job.id,
         sentence: say("portal.printing", {
           n: impressions,
           printer: printerName(printer),
-          price: priceOrOfferedText(words, { price: reserved, offer: place?.offer }),
+          price: priceOrOfferedText(words, { price: shown, offer: place?.offer }),
         }),
       }),
       refetch: "awaited",

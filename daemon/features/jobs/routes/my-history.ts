@@ -10,6 +10,10 @@ import { jobView } from "./jobs.ts";
 const myEndedJob = jobView
   .extend({
     ...priceBreakdownFields,
+    activityLabel: z
+      .string()
+      .exactOptional()
+      .describe("The code and name of the activity that it counts for."),
     receipt: z.string().exactOptional(),
     refundablePages: z.int().exactOptional(),
     kept: optionalFlag.describe(

@@ -57,6 +57,8 @@ export interface SettlementCommands {
 
 export interface SettlementAnswer {
   readonly charged: Money;
+  /** What the pages cost, if the establishment pays for them. */
+  readonly price?: Money;
   readonly refunded: Money;
   readonly impressions: number;
   /** Set if a quota offered some of the printed sides. */
@@ -218,6 +220,7 @@ function bookPrint(
     impressions,
     verified,
     heldAgain: none,
+    ...(attribution?.purse === "establishment" && paid.price ? { price: paid.price } : {}),
     ...(settlement.offered ? { offered: true } : {}),
     ...toReasonsField(none ? reasons : causes),
     ...defined({ review, rest: rest && toRestView(rest) }),

@@ -8,6 +8,7 @@ import type { ReportView } from "#features/reports/routes/reports.ts";
 import { dayAt } from "#runtime/days.ts";
 import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, type Caller, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { costToPayer } from "#words/money/purses.ts";
 
 /** Prints two black pages of A4, and returns the job's id. */
 async function printPages(it: ServedBox, login: string, title: string, activity?: string): Promise<string> {
@@ -223,4 +224,15 @@ test("the amounts to invoice are what credit did not cover, less refunds, with a
   });
   await printPages(it, "ann", "Details");
   assert.deepEqual(await readOwed(), [["ann", 259_100, 40_900, 300_000]]);
+});
+
+test("a person's history names the activity that a job counts for now", async () => {
+  await using it = await startFirm();
+  const dora = await signInBrowser(it, "dora", ["director"]);
+  await must(it.socket, "PATCH /users/dora", { activities: ["gym"] });
+  await must(it.socket, "PUT /payers/user/dora", { pays: "establishment" });
+  const job = await printPages(it, "dora", "Plans");
+  await must(it.socket, `PUT /jobs/${job}/payer`, { activity: "mill" });
+  const [ended] = (await must(dora, "GET /me/history")).jobs;
+  assert.deepEqual([ended.activityLabel, costToPayer(ended)], ["2417 · Mill Lane", 1_000]);
 });
