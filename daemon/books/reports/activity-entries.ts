@@ -7,6 +7,7 @@ import {
   type ActivityEntriesQuery,
   type ActivityEntry,
   itemizeJob,
+  withOwnMoney,
 } from "#domain/reports/activity-statement.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { findActionRows, listJobCharges } from "../queries.ts";
@@ -18,15 +19,15 @@ import { buildFactsSql, buildFilter, readLastSeq, toRowRange } from "./report-qu
  */
 const buildEntriesSql = (facts: string, where: string): string => `
   SELECT activity, kind = 'refund' AND json ->> 'movedTo' IS NULL AS isRefund,
-    min(own.at), min(seq), max(user), sum(pages), sum(amount)
+    min(own.at), min(seq), max(user), sum(pages), sum(amount), sum(ownMoney)
   FROM (SELECT seq, activity, min(at) AS at, max(user) AS user, sum(mono + color) AS pages,
-      sum(charged + unpaid + establishment) AS amount
+      sum(charged + unpaid + establishment) AS amount, sum(charged - budgets) AS ownMoney
     FROM ${facts} ${where} GROUP BY seq, activity HAVING activity IS NOT NULL) AS own CROSS JOIN row USING (seq)
   GROUP BY activity, coalesce(json ->> 'job', seq), isRefund, iif(kind = 'charge' AND own.pages <> 0, seq, 0)
   HAVING sum(pages) <> 0 OR sum(amount) <> 0
   ORDER BY activity, min(own.at), min(seq)`;
 
-const emptyEntriesSql = `CREATE TEMP TABLE IF NOT EXISTS activity_entry (activity, isRefund, at, seq, user, pages, amount);
+const emptyEntriesSql = `CREATE TEMP TABLE IF NOT EXISTS activity_entry (activity, isRefund, at, seq, user, pages, amount, ownMoney);
   DELETE FROM activity_entry`;
 
 /** For each connection, the query whose results are cached in the table `activity_entry`. Later pages reuse them. */
@@ -84,7 +85,7 @@ function toEntry(books: BooksFile, sums: Record<string, unknown>): ActivityEntry
       user: (sums["user"] ?? undefined) as UserId | undefined,
       movedFrom: written === activity ? undefined : written,
     }),
-    items: items.map((item) => ({ ...item, ...vat })),
+    items: withOwnMoney(items, Number(sums["ownMoney"])).map((item) => ({ ...item, ...vat })),
   };
 }
 

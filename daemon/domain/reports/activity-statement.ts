@@ -19,6 +19,8 @@ export interface StatementItem {
   /** The price of one page. Absent if the job has several papers and only their total is known. */
   readonly price?: number;
   readonly amount: number;
+  /** The part of `amount` that people paid from their own credit. */
+  readonly ownMoney?: number;
   /** The VAT in the prices when the job ended, in permille. Absent if the ledger does not say. */
   readonly vatRate?: number;
 }
@@ -48,6 +50,17 @@ export const sumItems = (items: readonly StatementItem[]): Pick<StatementItem, "
   pages: sumBy(items, ({ pages }) => pages),
   amount: totalAmount(items),
 });
+
+export const sumOwnMoney = (items: readonly StatementItem[]): number =>
+  sumBy(items, ({ ownMoney = 0 }) => ownMoney);
+
+/** Divides what a job's owner paid among its items, in proportion to their amounts and without a remainder. */
+export function withOwnMoney(items: readonly StatementItem[], paid: number): readonly StatementItem[] {
+  const total = totalAmount(items);
+  if (paid === 0 || total === 0) return items;
+  const shareOfFirst = (n: number): number => Math.round((paid / total) * totalAmount(items.slice(0, n)));
+  return items.map((item, i) => ({ ...item, ownMoney: shareOfFirst(i + 1) - shareOfFirst(i) }));
+}
 
 const toPaperItem = ({ pages, ...paper }: PrintedPaper, amount?: number): StatementItem => ({
   kind: "paper",

@@ -1,5 +1,5 @@
 // An activity's month: its jobs, and beside them its statement by paper and colour. Both have the same total.
-import { Button, Popover, Table } from "@mantine/core";
+import { Button, Popover, Table, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import type { ReactNode } from "react";
 import type {
@@ -96,11 +96,12 @@ interface EntryProps {
 }
 
 function JobRow({ name, entry }: EntryProps) {
-  const { job, at, document, person, movedFrom, items } = entry;
+  const { job, at, document, person, movedFrom, items, ownMoney = 0 } = entry;
   const { say, count, money, language } = useWords();
   const { addressOf } = useAside();
   const day = dateFormat(language, { day: "numeric", month: "short" }, useZone()).format(at);
   const origin = movedFrom && say("billing.entry.moved-from", { code: movedFrom });
+  const paid = ownMoney > 0 && say("billing.entry.own-money", { amount: money(ownMoney) });
   const renderItems = (show: (item: (typeof items)[number]) => ReactNode) =>
     items.map((item) => <div key={`${item.label} ${item.price}`}>{show(item)}</div>);
   return (
@@ -110,7 +111,7 @@ function JobRow({ name, entry }: EntryProps) {
         <div className={classes.document}>
           <div dir="auto">
             {job === undefined ? document : <RowLink to={addressOf(job)}>{document}</RowLink>}
-            <Hint>{[person, origin].filter(Boolean).join(" · ")}</Hint>
+            <Hint>{[person, paid, origin].filter(Boolean).join(" · ")}</Hint>
           </div>
           <Allowed to="money.refund">
             <MoveButton name={name} entry={entry} />
@@ -149,7 +150,7 @@ function MoveButton({ name, entry: { job: id, isRefund, document, items } }: Ent
 const hasAmount = ({ price, amount }: ActivityStatementView["lines"][number]): boolean =>
   price !== undefined || amount !== 0;
 
-function StatementCard({ name, statement: { month, lines, total, jobs, vatNotes } }: Props) {
+function StatementCard({ name, statement: { month, lines, total, ownMoney = 0, jobs, vatNotes } }: Props) {
   const { say, count, money, language } = useWords();
   const { linkTo, error, pendingUrl } = useFileLinks();
   const title = say("billing.statement.of", { month: formatMonth(language, month) });
@@ -188,6 +189,11 @@ function StatementCard({ name, statement: { month, lines, total, jobs, vatNotes 
           </tr>
         </tfoot>
       </Table>
+      {ownMoney > 0 && (
+        <Text size="sm" fw={600}>
+          {say("report.note.own-money", { amount: money(ownMoney) })}
+        </Text>
+      )}
       {vatNotes.map((note) => (
         <Hint key={note}>{note}</Hint>
       ))}

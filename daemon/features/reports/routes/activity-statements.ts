@@ -12,6 +12,7 @@ const month = z
   .exactOptional()
   .describe("Such as `2026-11`. By default this month.");
 const sums = { pages: z.int(), amount: moneyOut };
+const ownMoney = moneyOut.exactOptional().describe("The part that people paid from their own credit.");
 const item = z
   .object({ label: z.string(), ...sums, price: moneyOut.exactOptional() })
   .meta({ id: "StatementItem" });
@@ -28,6 +29,7 @@ const entry = z.object({
     .exactOptional()
     .describe("The code of the activity under which the job ended. Files omit it."),
   items: z.array(item),
+  ownMoney,
 });
 export type ActivityEntryView = z.output<typeof entry>;
 
@@ -38,6 +40,7 @@ const statementView = z
       .array(item)
       .describe("One for each paper, colour and price. Empty if the activity was not used."),
     total: z.object(sums).describe("What the report of costs shows for the activity."),
+    ownMoney,
     jobs: z.int(),
     entries: z.array(entry).describe("The latest jobs and refunds, newest first."),
     earlier: z

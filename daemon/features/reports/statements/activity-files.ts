@@ -4,7 +4,7 @@ import type { Core } from "#core.ts";
 import { lastDayOfMonth } from "#domain/money/closed-month.ts";
 import type { ActivityDescription } from "#domain/people/activity.ts";
 import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
-import { type StatementItem, sumItems } from "#domain/reports/activity-statement.ts";
+import { type StatementItem, sumItems, sumOwnMoney } from "#domain/reports/activity-statement.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { FileAnswer } from "#http/handler.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
@@ -25,6 +25,7 @@ import {
   describeEntry,
   explainEntries,
   explainMissingJobs,
+  explainOwnMoney,
   explainVat,
   findActivity,
   labelItem,
@@ -47,6 +48,7 @@ const columns = {
   price: { head: "billing.column.price", kind: "money", isExact: true, width: 10 },
   amount: { head: "report.column.amount", kind: "money", isExact: true, width: 12 },
   vat: { head: "billing.column.vat", kind: "text", width: 14 },
+  ownMoney: { head: "report.column.paid-by-people", kind: "money", isExact: true, width: 16 },
 } as const satisfies Record<string, ReportTableColumn & { head: Key }>;
 
 const listColumns = (language: Language, ...names: readonly (keyof typeof columns)[]): ReportTableColumn[] =>
@@ -86,6 +88,7 @@ export async function exportActivityStatements(
       "price",
       "amount",
       "vat",
+      "ownMoney",
     ),
     notes: [...notes, ...(hasJobRows ? explainDeletedTitles(context, language, reading.from) : [])],
   };
@@ -111,6 +114,7 @@ const toSheetRow = (
     item.paper ? say(language, item.paper.color ? "report.short.color" : "report.short.mono") : "",
     ...listFigures(item),
     item.vatRate === undefined ? "" : `${formatPercent(language, item.vatRate)}%`,
+    item.ownMoney || null,
   ],
 });
 
@@ -178,11 +182,22 @@ function layOutStatement(
     columns: listColumns(language, "paper", "pages", "price", "amount"),
     rows: lines.map((line) => ({ name: labelItem(language, line), values: listFigures(line) })),
     total: { name, values: [pages, null, amount] },
-    notes: [...explainVat(core, language, lines), ...notes],
+    notes: [...explainOwnMoney(core, language, lines), ...explainVat(core, language, lines), ...notes],
   };
+  const ofPeople = entries.some(({ items }) => sumOwnMoney(items) !== 0) ? (["ownMoney"] as const) : [];
   const list = () => ({
     heading: say(language, "billing.jobs", { n: jobs }),
-    columns: listColumns(language, "document", "date", "person", "paper", "pages", "price", "amount"),
+    columns: listColumns(
+      language,
+      "document",
+      "date",
+      "person",
+      "paper",
+      "pages",
+      "price",
+      "amount",
+      ...ofPeople,
+    ),
     rows: entries.flatMap((entry) => {
       const { person = "", document } = describeEntry(core, reading, entry);
       return entry.items.map((item, i) => ({
@@ -191,10 +206,11 @@ function layOutStatement(
           ...(i === 0 ? [toDay(core, entry.at), person] : [null, ""]),
           labelItem(language, item),
           ...listFigures(item),
+          ...ofPeople.map(() => item.ownMoney || null),
         ],
       }));
     }),
-    total: { name, values: [null, "", "", pages, null, amount] },
+    total: { name, values: [null, "", "", pages, null, amount, ...ofPeople.map(() => sumOwnMoney(lines))] },
     notes: explainEntries(core, language, entries),
   });
   return {

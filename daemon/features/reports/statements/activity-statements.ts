@@ -11,6 +11,7 @@ import {
   compareItems,
   type StatementItem,
   sumItems,
+  sumOwnMoney,
 } from "#domain/reports/activity-statement.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { toTimeRange } from "#http/report-period.ts";
@@ -113,7 +114,10 @@ export async function sumStatements(
     for (const item of entry.items) {
       const key = `${labelItem(reading.language, item)} ${item.price} ${item.vatRate}`;
       const before = lines.get(key);
-      lines.set(key, before ? { ...item, ...sumItems([before, item]) } : item);
+      lines.set(
+        key,
+        before ? { ...item, ...sumItems([before, item]), ownMoney: sumOwnMoney([before, item]) } : item,
+      );
     }
     if (latest.push(entry) > maxEntries) latest.shift();
   }
@@ -179,6 +183,18 @@ export function explainVat(
   });
 }
 
+/** Says what people have already paid of these lines, so that nobody bills it again unknowingly. */
+export function explainOwnMoney(
+  { currency }: Core,
+  language: Language,
+  lines: readonly StatementItem[],
+): string[] {
+  const paid = money(sumOwnMoney(lines));
+  return paid > 0
+    ? [say(language, "report.note.own-money", { amount: formatMoney(language, paid, currency) })]
+    : [];
+}
+
 /** Says why titles are gone among these entries. */
 export const explainEntries = (
   core: Core,
@@ -217,6 +233,7 @@ export async function showActivityStatement(
     month: reading.month,
     lines: lines.map(toItemView),
     total,
+    ...defined({ ownMoney: sumOwnMoney(lines) || undefined }),
     jobs,
     entries: entries.toReversed().map((entry) => ({
       isRefund: entry.isRefund,
@@ -224,6 +241,7 @@ export async function showActivityStatement(
       ...describeEntry(context, reading, entry),
       ...defined({
         job: entry.job,
+        ownMoney: sumOwnMoney(entry.items) || undefined,
         movedFrom: entry.movedFrom && findActivity(context, entry.movedFrom).code,
       }),
       items: entry.items.map(toItemView),

@@ -82,6 +82,7 @@ export const statements = {
   "billing.statement.download": "Download the statement",
   "billing.statement.pdf": { one: "A PDF, with its job.", other: "A PDF, with its {n} jobs." },
   "billing.statement.none": "No jobs in {month}.",
+  "billing.entry.own-money": "paid {amount} from their own credit",
   "billing.entry.moved-from": "moved from {code}",
   "billing.entry.earlier": { one: "{n} earlier line", other: "{n} earlier lines" },
   "billing.export.statements": "All statements",

@@ -87,6 +87,7 @@ export const statements = {
     other: "En PDF, avec les {n} impressions.",
   },
   "billing.statement.none": "Aucune impression en {month}.",
+  "billing.entry.own-money": "a payé {amount} avec son propre crédit",
   "billing.entry.moved-from": "déplacée depuis {code}",
   "billing.entry.earlier": { one: "{n} ligne plus ancienne", other: "{n} lignes plus anciennes" },
   "billing.export.statements": "Tous les relevés",

@@ -53,14 +53,14 @@ test("two prices make two lines of a statement and refunds one, and its files na
     { document: "Sections", person: "Ann Martin", movedFrom: "gym" },
   ]);
   assert.deepEqual(await readCsv(it.socket, "of=statements"), [
-    "2417,Mill Lane,'=Habitat,A4,Black,4,0.05,0.20,0%",
-    "2417,Mill Lane,'=Habitat,A4,Black,2,0.07,0.14,0%",
-    "2417,Mill Lane,'=Habitat,Refunds,,,,-0.02,0%",
+    "2417,Mill Lane,'=Habitat,A4,Black,4,0.05,0.20,0%,0.20",
+    "2417,Mill Lane,'=Habitat,A4,Black,2,0.07,0.14,0%,0.14",
+    "2417,Mill Lane,'=Habitat,Refunds,,,,-0.02,0%,-0.02",
   ]);
   const rows = await readCsv(it.socket, "of=jobs&activity=mill");
   assert.match(
     rows[0] ?? "",
-    /^2417,Mill Lane,'=Habitat,[\d-]{10},Ann Martin,Plans,A4,Black,2,0.05,0.10,0%$/,
+    /^2417,Mill Lane,'=Habitat,[\d-]{10},Ann Martin,Plans,A4,Black,2,0.05,0.10,0%,0.10$/,
   );
   assert.deepEqual([rows.length, rows.filter((row) => row.includes("gym"))], [5, []]);
   assert.match((await ask(it.socket, "GET /activity-statements/file?as=pdf")).text, /^%PDF/);
@@ -88,7 +88,7 @@ test("a statement gives the VAT that the prices had at each job, also where the 
   ]);
   const rows = await readCsv(it.socket, "of=statements");
   assert.deepEqual(
-    rows.map((row) => row.split(",").at(-1)),
+    rows.map((row) => row.split(",").at(-2)),
     ["0%", "20%"],
   );
 });
@@ -142,6 +142,7 @@ test("a move says that its payer stays, or repays a person for whom the establis
     pages: 2,
     amount: 1_000,
   });
+  assert.equal((await must(it.socket, "GET /activities/mill/statement")).ownMoney, undefined);
   assert.deepEqual((await must(it.socket, "GET /activities/gym/statement")).total, { pages: 0, amount: 0 });
 });
 
@@ -235,4 +236,21 @@ test("a person's history names the activity that a job counts for now", async ()
   await must(it.socket, `PUT /jobs/${job}/payer`, { activity: "mill" });
   const [ended] = (await must(dora, "GET /me/history")).jobs;
   assert.deepEqual([ended.activityLabel, costToPayer(ended)], ["2417 · Mill Lane", 1_000]);
+});
+
+test("a statement and its files mark what people paid from their own credit", async () => {
+  await using it = await startFirm();
+  await printPages(it, "ann", "Private", "mill");
+  await must(it.socket, "PUT /payers/user/ann", { pays: "establishment" });
+  await printPages(it, "ann", "Plans", "mill");
+  const { total, ownMoney, entries }: ActivityStatementView = await must(
+    it.socket,
+    "GET /activities/mill/statement",
+  );
+  assert.deepEqual([total.amount, ownMoney], [2_000, 1_000]);
+  assert.deepEqual(
+    entries.map((entry) => entry.ownMoney),
+    [undefined, 1_000],
+  );
+  assert.match((await readCsv(it.socket, "of=statements")).join(), /,4,0.05,0.20,0%,0.10$/);
 });
