@@ -90,8 +90,8 @@ export const consequences = {
   },
   "change-line.activity.title": { one: "{n} activity changes name", other: "{n} activities change name" },
   "change-line.activity.client": {
-    one: "{n} activity changes client",
-    other: "{n} activities change client",
+    one: "{n} activity changes client, on its earlier statements too",
+    other: "{n} activities change client, on their earlier statements too",
   },
   "change-line.activity.closed": { one: "{n} activity closes", other: "{n} activities close" },
   "change-line.activity.reopened": { one: "{n} activity reopens", other: "{n} activities reopen" },

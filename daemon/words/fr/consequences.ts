@@ -98,8 +98,8 @@ export const consequences: Translation<typeof english> = {
   },
   "change-line.activity.title": { one: "{n} activité change de nom", other: "{n} activités changent de nom" },
   "change-line.activity.client": {
-    one: "{n} activité change de client",
-    other: "{n} activités changent de client",
+    one: "{n} activité change de client, y compris sur ses relevés passés",
+    other: "{n} activités changent de client, y compris sur leurs relevés passés",
   },
   "change-line.activity.closed": { one: "{n} activité se ferme", other: "{n} activités se ferment" },
   "change-line.activity.reopened": { one: "{n} activité rouvre", other: "{n} activités rouvrent" },

@@ -129,6 +129,7 @@ function ActivityFacts({ unit }: Props) {
       {(bound) => (
         <TextField
           aria-label={say(`activity.${field}`)}
+          description={say(`activity.${field}.hint`)}
           {...bound}
           maxLength={maxLengthOf("PUT /api/v1/activities/{name}", field)}
         />

@@ -173,7 +173,8 @@ export const imports = {
   "import.why.unclear-column": "The column “{what}” isn't understood. Say what it holds, or ignore it.",
   "import.why.two-values": "Two columns disagree ({what}). Ignore one of them.",
   "import.why.total": "This row is a total.",
-  "import.why.bad-status": "{what}: unknown status. Write Active, Open or Closed.",
+  "import.why.bad-status":
+    "{what}: unknown status. Add or change it by hand, or write Active, Open or Closed.",
   "import.why.bad-answer": "“{what}” is neither yes nor no.",
   "import.ignored": "Columns ignored: {columns}.",
   "import.unused.rows": { one: "{n} row not used: row {rows}.", other: "{n} rows not used: {rows}." },

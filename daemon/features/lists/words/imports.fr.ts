@@ -178,7 +178,8 @@ export const imports: Translation<typeof english> = {
     "La colonne « {what} » n'est pas comprise. Dites ce qu'elle contient, ou ignorez-la.",
   "import.why.two-values": "Deux colonnes se contredisent ({what}). Ignorez l'une des deux.",
   "import.why.total": "Cette ligne est un total.",
-  "import.why.bad-status": "{what} : statut inconnu. Écrivez Actif, Ouvert ou Fermé.",
+  "import.why.bad-status":
+    "{what} : statut inconnu. Faites le changement à la main, ou écrivez Actif, Ouvert ou Fermé.",
   "import.why.bad-answer": "« {what} » n'est ni oui ni non.",
   "import.ignored": "Colonnes ignorées : {columns}.",
   "import.unused.rows": {

@@ -45,6 +45,7 @@ export const units = {
   "activities.amount": "Amount",
   "activities.share": "Share",
   "activities.total": "Total",
+  "activity.client.hint": "Earlier prints go to the new client too. To keep them apart, add an activity.",
   "activity.code.hint": "People type it in a print dialog. Lists follow it.",
   "cli.option.activity.code": "The code that people type",
   "cli.option.activity.client": "To whom its prints are billed",

@@ -159,7 +159,10 @@ test("a list's preview adds a closed project once, and names the project whose s
   assert.equal(preview.consequences.lines.length, 1);
   assert.partialDeepStrictEqual(preview.consequences.lines, [{ way: "added", count: 3 }]);
   assert.deepEqual(preview.refused, [
-    { row: 4, why: "2403 (On hold): unknown status. Write Active, Open or Closed." },
+    {
+      row: 4,
+      why: "2403 (On hold): unknown status. Add or change it by hand, or write Active, Open or Closed.",
+    },
   ]);
 });
 
@@ -253,4 +256,11 @@ test("a statement and its files mark what people paid from their own credit", as
     [undefined, 1_000],
   );
   assert.match((await readCsv(it.socket, "of=statements")).join(), /,4,0.05,0.20,0%,0.10$/);
+});
+
+test("a list's preview says that a new client also gets the earlier statements", async () => {
+  await using it = await startFirm();
+  const list = "Code,Name,Client\n2417,Mill Lane,Port";
+  const { consequences } = await must(it.socket, "POST /imports/accounts/preview?kind=activity", list);
+  assert.equal(consequences.lines[0].sentence, "1 activity changes client, on its earlier statements too");
 });
