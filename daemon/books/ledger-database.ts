@@ -5,7 +5,7 @@ import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "#domain/bug.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "#domain/money/ledger.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
 import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import { Fault } from "#runtime/faults.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
@@ -146,10 +146,10 @@ export class BooksFile {
    */
   #hasWords(words: string, text: string, sealed: unknown): boolean {
     const searchedText = foldForSearch(text);
-    const missingWords = words.split(" ").filter((word) => !searchedText.includes(word));
+    const missingWords = words.split(" ").filter((word) => !containsText(searchedText, word));
     if (missingWords.length === 0 || typeof sealed !== "string") return missingWords.length === 0;
     const title = foldForSearch(decryptRowTitle(sealed, this.#titles));
-    return missingWords.every((word) => title.includes(word));
+    return containsAllWords(title, missingWords);
   }
 
   /** Number of rows, which is also the last row's `seq`. */

@@ -31,5 +31,16 @@ export const splitSearchWords = (search: string): readonly string[] =>
     .split(/\s+/)
     .filter((word) => word !== "");
 
+const apostrophe = /['‘’]/;
+
+/** Not part of `foldForSearch`, whose results are also stored as keys. */
+export const straightenApostrophes = (text: string): string => text.replaceAll(/[‘’]/g, "'");
+
+/** Whether a normalised text contains a normalised word or phrase. Curly and straight apostrophes match. */
+export const containsText = (text: string, wanted: string): boolean =>
+  apostrophe.test(wanted)
+    ? straightenApostrophes(text).includes(straightenApostrophes(wanted))
+    : text.includes(wanted);
+
 export const containsAllWords = (text: string, words: readonly string[]): boolean =>
-  words.every((word) => text.includes(word));
+  words.every((word) => containsText(text, word));

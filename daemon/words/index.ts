@@ -4,7 +4,7 @@ export { firstPartOf } from "#domain/jobs/job-parts.ts";
 export { watermarkNumberPattern } from "#domain/jobs/watermark.ts";
 export { includesGroup } from "#domain/people/group-nesting.ts";
 export type { AnyFacts } from "#domain/refusal.ts";
-export { foldForSearch } from "#domain/search-text.ts";
+export { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
 export { suggestUnusedName } from "#domain/unused-name.ts";
 export type { Key } from "./en.ts";
 export {

@@ -12,7 +12,7 @@ import {
   listConcerned,
   thingOf,
 } from "#domain/reports/audit-entry.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { mayBeChangeSql } from "../schema.ts";
 
@@ -80,7 +80,7 @@ export function createChangeFilter(query: ChangesQuery): (row: Row) => row is Ch
     (thing === undefined || thingOf(row) === thing) &&
     isAbout(row) &&
     (query.unit === undefined || isAboutUnit(row, query.unit)) &&
-    words.every((word) => searchTextOf(row).includes(word)) &&
+    containsAllWords(searchTextOf(row), words) &&
     isInScope(row);
 }
 

@@ -5,6 +5,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
+import { containsText } from "#domain/search-text.ts";
 import type { Call } from "#http/handler.ts";
 import { userIdOf, userNameOf } from "#http/person-names.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -60,7 +61,8 @@ export async function searchEntries(
       if (moved < least || moved > most) continue;
       const owner = userNameOf(core, entry.row);
       const names = namesInRow(core, entry.row);
-      if (!searchableTextOf(entry.row, Object.values({ ...owner, ...names })).includes(searchText)) continue;
+      if (!containsText(searchableTextOf(entry.row, Object.values({ ...owner, ...names })), searchText))
+        continue;
       if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
       const by = actorName(core, entry.row.by.name);
       found.push({ ...toEntryView(language, entry), ...owner, ...userIdOf(core, entry.row), ...names, by });

@@ -1,6 +1,6 @@
 // Searches the log files.
 import type { z } from "zod";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
 import type { LogLine, LogView, logRoutes } from "./routes/log.ts";
@@ -32,7 +32,7 @@ export async function* findLogLines(
     )
       continue;
     const searchText = foldForSearch(raw);
-    if (words.every((word) => searchText.includes(word))) yield line;
+    if (containsAllWords(searchText, words)) yield line;
   }
 }
 

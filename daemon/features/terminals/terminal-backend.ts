@@ -13,7 +13,7 @@ import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts"
 import { displayName, type Terminal } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isMessageCurrent, type Message } from "#domain/reports/user-notification.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { containsText, foldForSearch } from "#domain/search-text.ts";
 import type { CardBinding, CardReading, TypedProof } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
@@ -293,7 +293,7 @@ function searchFieldChoices(
   const field = accounting.query({ name: "job-fields" }).find((each) => each.name === name);
   if (!field?.choices) return { activities: search === "" ? [] : [{ name: search }], total: 1 };
   const found = field.choices
-    .filter((choice) => foldForSearch(choice).includes(foldForSearch(search)))
+    .filter((choice) => containsText(foldForSearch(choice), foldForSearch(search)))
     .map((choice) => ({ name: choice }));
   return { activities: found.slice(from, from + choicesOnPage), total: found.length };
 }

@@ -20,7 +20,7 @@ import { normalizeLogin } from "#domain/people/login.ts";
 import { everyActivity, type UnitKind } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { describeBudgets } from "#http/budget-standings.ts";
 import { noSuchUser } from "#http/find-user.ts";
 import { findReach } from "#http/operator-scope.ts";
@@ -113,7 +113,7 @@ function listMembers(
           ? person
           : { ...person, name: person.login },
       )
-      .filter(({ login, name }) => words.every((word) => foldForSearch(`${name} ${login}`).includes(word)))
+      .filter(({ login, name }) => containsAllWords(foldForSearch(`${name} ${login}`), words))
       .map(({ id, login, name }) => ({ login, name, ...defined({ share: shareOf(id) }) }))
       .toSorted((a, b) => a.name.localeCompare(b.name)),
     hasMoreMembers: pages.some(({ total }) => total > maxListed),

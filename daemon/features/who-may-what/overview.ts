@@ -6,7 +6,7 @@ import type { PrinterFunction } from "#domain/limits/access-right.ts";
 import { createToldBelowTest, type GroupCard } from "#domain/limits/group-overview.ts";
 import { countPeople, countPeopleBy, type Members, tallyDetails } from "#domain/limits/group-tally.ts";
 import { budgetOwnerOf, toBudgetName } from "#domain/limits/purse.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { containsText, foldForSearch } from "#domain/search-text.ts";
 import { describeBudgets } from "#http/budget-standings.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
@@ -58,7 +58,7 @@ function selectCards(
   const groups = all.slice(0, -1);
   const warned = groups.filter(hasWarning);
   const matching = (query.warned ? warned : groups).filter(({ name, title }) =>
-    foldForSearch(`${title} ${name}`).includes(wanted),
+    containsText(foldForSearch(`${title} ${name}`), wanted),
   );
   const found = query.plain === false ? foldPlainCards(matching, included) : matching;
   const kept = new Set([...found.slice(0, query.limit), all.at(-1)]);

@@ -1,6 +1,6 @@
 // Word search over many short texts. Several hundred texts are joined into one string, so that `indexOf`
 // scans them quickly.
-import { containsAllWords } from "#domain/search-text.ts";
+import { containsAllWords, straightenApostrophes } from "#domain/search-text.ts";
 
 /** About 15 KB a block. After a text changes, the next search rebuilds its block's string. */
 const textsPerBlock = 256;
@@ -40,7 +40,8 @@ export class SearchTexts<Owner extends object> {
   }
 
   /** Lists the owners whose text contains all the words. */
-  search([first = "", ...others]: readonly string[]): Owner[] {
+  search(words: readonly string[]): Owner[] {
+    const [first = "", ...others] = words.map(straightenApostrophes);
     const found: Owner[] = [];
     for (const block of this.#blocks) {
       const text = this.#readText(block);
@@ -62,7 +63,9 @@ export class SearchTexts<Owner extends object> {
   }
 
   #readText(block: Block<Owner>): string {
-    block.text ??= block.owners.map((owner) => `${this.#textOf(owner).replaceAll("\n", " ")}\n`).join("");
+    block.text ??= straightenApostrophes(
+      block.owners.map((owner) => `${this.#textOf(owner).replaceAll("\n", " ")}\n`).join(""),
+    );
     return block.text;
   }
 }

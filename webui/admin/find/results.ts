@@ -6,7 +6,7 @@ import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "#help/fi
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
-import { foldForSearch, watermarkNumberPattern } from "#words/index.ts";
+import { containsText, foldForSearch, watermarkNumberPattern } from "#words/index.ts";
 import { listNamedPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
@@ -171,7 +171,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const activities = useActivityResults(text === "" ? "" : search);
   const { users, printers, queues, terminals, settings, headings } = useLists(search);
   const matchesText = (...texts: (string | undefined)[]): boolean =>
-    texts.some((item) => foldForSearch(item ?? "").includes(foldForSearch(text)));
+    texts.some((item) => containsText(foldForSearch(item ?? ""), foldForSearch(text)));
   const filterMatches = <T>(items: readonly T[], textsOf: (item: T) => (string | undefined)[]): T[] =>
     text === "" ? [] : items.filter((item) => matchesText(...textsOf(item))).slice(0, maxResults);
   const searchWords = text.length < minSearchLength ? [] : toSearchWords(text).split(" ").filter(Boolean);

@@ -6,7 +6,7 @@ import { Problem } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
-import { foldForSearch } from "#words/index.ts";
+import { containsText, foldForSearch } from "#words/index.ts";
 import { formatJobNumber, jobStateLabelOf } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
@@ -144,7 +144,7 @@ function matchReleaseCommands(
   if (login === undefined) return refuse(say("admin.find.unclaimed", { number }));
   if (!job.places) return refuse(job.sentence ?? say("admin.find.checking", { number }));
   const matchingPlaces = job.places.filter((place) =>
-    foldForSearch(`${place.printer} ${printerName(place.printer)}`).includes(foldForSearch(printer)),
+    containsText(foldForSearch(`${place.printer} ${printerName(place.printer)}`), foldForSearch(printer)),
   );
   if (matchingPlaces.length === 0)
     return refuse(say(printer === "" ? "admin.find.nowhere" : "admin.find.nowhere.of", { number, printer }));

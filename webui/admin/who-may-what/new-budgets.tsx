@@ -8,7 +8,7 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxItemsOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { defined } from "#words/defined.ts";
-import { foldForSearch } from "#words/index.ts";
+import { containsText, foldForSearch } from "#words/index.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { everybody } from "./cards/overview.ts";
@@ -117,7 +117,7 @@ export function NewBudgetsTable({ budgets, title, beside }: TableProps) {
   const { say, money } = useWords();
   const { rows, ticked, rate, edit, fill } = budgets;
   const [search, setSearch] = useState("");
-  const found = rows.filter((row) => foldForSearch(row.title).includes(foldForSearch(search)));
+  const found = rows.filter((row) => containsText(foldForSearch(row.title), foldForSearch(search)));
   const rateWord = (
     <WordFields label={say("budget.new.rate", { amount: money(rate) })} title={title}>
       <MoneyInput label={say("budget.new.rate.label")} first={rate} onAmount={fill} />

@@ -10,7 +10,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { printerFunctions } from "#words/choices.ts";
-import { foldForSearch } from "#words/index.ts";
+import { containsText, foldForSearch } from "#words/index.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -97,7 +97,7 @@ export function RightsTable(scope: PrinterSelection) {
   const { act, change, pressed } = useTicks(scope);
   if (!data) return <PendingPage error={error} height={240} />;
   const rows = buildRows(data.rights, groups?.units ?? []);
-  const found = rows.filter(({ title }) => foldForSearch(title ?? "").includes(foldForSearch(filter)));
+  const found = rows.filter(({ title }) => containsText(foldForSearch(title ?? ""), foldForSearch(filter)));
   const groupsOfPrinter = printers.find(({ name }) => name === scope.printer)?.groups ?? [];
   const ownTickOf = (row: Row, name: PrinterFunction): Tick | undefined => {
     const pending = pressed(row.group, name);

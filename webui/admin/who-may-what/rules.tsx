@@ -13,7 +13,7 @@ import { Hint, LoadError, ProblemNotice, StatusBadge } from "#shared/layout/stat
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
-import { foldForSearch } from "#words/index.ts";
+import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -45,7 +45,7 @@ export function RulesPage() {
   const wanted = foldForSearch(filter).split(" ");
   const found = rules.filter((rule) => {
     const text = `${rule.title ?? ""} ${describeRule(words, rule)}`;
-    return wanted.every((word) => foldForSearch(text).includes(word));
+    return containsAllWords(foldForSearch(text), wanted);
   });
   // In a filtered list, a rule would change places with one that the reader cannot see.
   const canReorder = found.length === rules.length;

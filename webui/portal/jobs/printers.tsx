@@ -6,7 +6,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, StatusBadge, toneOfPrinter, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { foldForSearch } from "#words/index.ts";
+import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { reasonSentence } from "#words/reasons.ts";
 import { DeviceOffer } from "../devices/device-offer.tsx";
 import { toKnownPrinterState } from "./printer-choice.tsx";
@@ -21,7 +21,7 @@ export function MyPrintersPage() {
   if (error && !data) return <UnreachableNotice />;
   const words = foldForSearch(search).split(" ");
   const found = (data?.printers ?? []).filter(({ name, title = "", makeModel = "" }) =>
-    words.every((word) => foldForSearch(`${name} ${title} ${makeModel}`).includes(word)),
+    containsAllWords(foldForSearch(`${name} ${title} ${makeModel}`), words),
   );
   return (
     <Stack component="section" gap="sm">

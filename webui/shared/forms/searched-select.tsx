@@ -1,6 +1,6 @@
 // A drop-down that shows the first choices which match what is typed.
 import type { ComboboxItem } from "@mantine/core";
-import { foldForSearch } from "#words/index.ts";
+import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { useWords } from "../languages/words.tsx";
 import { SelectField } from "./select-field.tsx";
 
@@ -38,7 +38,7 @@ export function SearchedSelect({ value, change, data, search, isOptional, ...pro
       filter={({ options, search: typed }) => {
         const words = foldForSearch(typed).split(" ");
         const isFound = ({ label, value: name }: ComboboxItem): boolean =>
-          words.every((word) => foldForSearch(`${label} ${name}`).includes(word));
+          containsAllWords(foldForSearch(`${label} ${name}`), words);
         return (options as ComboboxItem[]).filter(isFound).slice(0, maxShown);
       }}
       // If the list were in a React portal, a click on a choice would close the popover around this field.

@@ -18,7 +18,7 @@ import { useMediaQuery } from "@mantine/hooks";
 import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
 import { type ReactNode, use, useMemo, useState } from "react";
 import { Link } from "wouter";
-import { foldForSearch } from "#words/index.ts";
+import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { downloadCsv } from "../download.ts";
 import { SearchField } from "../forms/form.tsx";
 import { type HintedKey, useWords, type Words } from "../languages/words.tsx";
@@ -232,7 +232,7 @@ function filterAndSort<Row>(
   const matching = rows?.filter((row) => {
     if (words.length === 0) return true;
     const line = foldForSearch(columns.map(({ text }) => text(row)).join(" "));
-    return words.every((word) => line.includes(word));
+    return containsAllWords(line, words);
   });
   const sortColumn = columns.find(({ key }) => key === sort?.key);
   if (!sortColumn || !sort || !matching) return matching;

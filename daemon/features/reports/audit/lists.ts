@@ -3,7 +3,7 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { hadLogin, hasActed, noSpanEnd, type SoughtPerson } from "#domain/people/login-spans.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { beginningOf, endOfDay } from "#runtime/days.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { type LogFileLine, parseLogLine } from "#runtime/logs/log-line.ts";
@@ -109,7 +109,7 @@ export async function* readSignIns(
     if (by && !isInEvent(by, line)) continue;
     if (outcome !== undefined && (line.level === "info") !== (outcome === "succeeded")) continue;
     const text = words.length === 0 ? "" : foldForSearch(Object.values(line.facts).join(" "));
-    if (words.every((word) => text.includes(word)) && isInScope(line))
+    if (containsAllWords(text, words) && isInScope(line))
       yield { id: `${line.at}.${sameTime.lines}`, ...describeSecurityEvent(context, line, language) };
   }
 }

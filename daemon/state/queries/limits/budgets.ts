@@ -26,7 +26,7 @@ import { labelActivity } from "#domain/people/activity.ts";
 import { hasActivityChoice } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
 import { describeShare, listShareAccounts, shareLimitOf } from "#state/limits/remaining-quota.ts";
 import { listAccountsLabeled } from "#state/money/account-labels.ts";
@@ -276,7 +276,7 @@ function listActivityBudgets(
 ): Purse[] {
   const words = splitSearchWords(search);
   const isFound = ({ owner }: Budget): boolean =>
-    words.every((word) => foldForSearch(`${owner.name} ${titleOfBudget(state, owner)}`).includes(word));
+    containsAllWords(foldForSearch(`${owner.name} ${titleOfBudget(state, owner)}`), words);
   const list = (budgets: readonly Budget[]): Purse[] =>
     budgets
       .values()

@@ -11,7 +11,7 @@ import { mailboxOf } from "#domain/people/mailbox.ts";
 import type { ActivityChoice, Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isUserActive, type LoginSpan, type User } from "#domain/people/user.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { listChoices, type SearchableChoice } from "#state/money/activities.ts";
 import { measureNestingGifts, type NestingGifts } from "#state/money/nesting-gifts.ts";
 import { findPurseOutsideActivities } from "#state/money/purse-choice.ts";
@@ -296,7 +296,7 @@ function searchUserActivities(
     return searchText !== "" && text.startsWith(searchText) ? 2 : 3;
   };
   const found = (user ? listChoices(state, user) : [])
-    .filter(({ text }) => words.every((word) => text.includes(word)))
+    .filter(({ text }) => containsAllWords(text, words))
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map(({ choice }) => choice);
   if (user && ["", noActivity].includes(search) && findPurseOutsideActivities(state, user))

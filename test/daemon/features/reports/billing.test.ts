@@ -264,3 +264,21 @@ test("a list's preview says that a new client also gets the earlier statements",
   const { consequences } = await must(it.socket, "POST /imports/accounts/preview?kind=activity", list);
   assert.equal(consequences.lines[0].sentence, "1 activity changes client, on its earlier statements too");
 });
+
+test("a search finds a name with either apostrophe, whichever is typed", async () => {
+  await using it = await startFirm();
+  const dora = await signInBrowser(it, "dora", ["director"]);
+  await printPages(it, "ann", "Plans", "mill");
+  for (const [name, typed] of [
+    ["St Mary’s", "mary's"],
+    ["St Mary's", "mary’s"],
+  ] as const) {
+    await must(it.socket, "PUT /activities/mill", { title: name });
+    await must(it.socket, "PATCH /users/dora", { name, activities: ["mill", "gym"] });
+    const query = `search=${encodeURIComponent(typed)}`;
+    assert.equal((await must(dora, `GET /me/activities?${query}`)).activities.length, 1);
+    for (const list of ["activities", "users"])
+      assert.match((await ask(it.socket, `GET /${list}?${query}`)).text, /St Mary/, list);
+    assert.equal((await readCsv(it.socket, query)).length, 1);
+  }
+});

@@ -3,6 +3,7 @@
 import type { RouteName } from "#contract.ts";
 import type { ApiDocument, Method, Operation, Schema } from "#http/openapi-document.ts";
 import type { Subject } from "#http/schemas/subjects.ts";
+import { containsAllWords } from "#words/index.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 
 export interface Call extends Operation {
@@ -41,7 +42,7 @@ export function findCallsBySubject(
   const words = foldForSearch(search).split(" ");
   const found = listCalls(document).filter((call) => {
     const searchable = foldForSearch(`${call.name} ${text(call)}`);
-    return words.every((word) => searchable.includes(word));
+    return containsAllWords(searchable, words);
   });
   return document.tags
     .map(({ name: subject }) => ({ subject, calls: found.filter(({ tags }) => tags[0] === subject) }))
