@@ -1,5 +1,6 @@
 // Tests an activity's page on a real box whose establishment pays: its jobs by paper, a move, and its statement.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { pdfBytes } from "#test/fixtures/pdf-bytes.ts";
@@ -22,7 +23,7 @@ function buildPlans(...pages: readonly (keyof typeof sheets)[]): Buffer {
 }
 
 test("an activity without a budget has a statement by paper, which follows a move", {
-  skip: needs("window"),
+  skip: needs("window", "pdftotext"),
   timeout,
 }, async (t) => {
   const media = ["iso_a4_210x297mm", "iso_a3_297x420mm", "iso_a1_594x841mm"] as const;
@@ -84,4 +85,18 @@ test("an activity without a budget has a statement by paper, which follows a mov
   await picture("activity-export");
   const csv = await readDownloadText(await download("Toutes les impressions (CSV)", "menuitem"));
   assert.match(csv, /2688;Gymnase des Tilleuls;;[\d-]+;.*;Coupes du gymnase;A1;Noir;2;2,00;4,00/);
+
+  await call("PUT payers/user/amelie", { pays: "credit" });
+  await printJob(box.ready.ipp, buildPlans("a4"), "amelie", "Lettre");
+  const [{ id = "" } = {}] = await waitForPricedJobs(box, 1);
+  await box.quoin("job", "release", id, "--printer", "hall");
+  await waitForEndedJobs(box, 3);
+  await page.getByRole("button", { name: "Exporter", exact: true }).click();
+  const all = await download("Tous les relevés (PDF)", "menuitem");
+  const firstPage = execFileSync("pdftotext", ["-layout", "-l", "1", await all.path(), "-"]).toString();
+  assert.match(firstPage, /Moulin.*2,30.*Tilleuls.*4,00.*Total\s+8\s+6,30.*ont payé 0,05/s);
+  await page.goto(new URL("/admin/activities/mill", box.ready.http).href);
+  await page.getByText(/ont payé 0,05/).waitFor();
+  assert.equal(await page.getByRole("row", { name: /a payé 0,05/ }).count(), 1);
+  await picture("activity-own-money");
 });

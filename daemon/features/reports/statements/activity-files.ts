@@ -2,7 +2,7 @@
 // activity's part of one names no other activity.
 import type { Core } from "#core.ts";
 import { lastDayOfMonth } from "#domain/money/closed-month.ts";
-import type { ActivityDescription } from "#domain/people/activity.ts";
+import { type ActivityDescription, labelActivity } from "#domain/people/activity.ts";
 import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { type StatementItem, sumItems, sumOwnMoney } from "#domain/reports/activity-statement.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -157,15 +157,49 @@ async function exportPdf(
     ...(hasJobs ? [] : [say(language, "billing.note.too-many-jobs")]),
   ];
   const body = await streamReportFile({
-    statements: statements.map((each) =>
-      layOutStatement(context, reading, each, { hasJobs, notes: allNotes }),
-    ),
+    statements: [
+      ...(statements.length > 1 ? [layOutTotals(context, reading, statements, allNotes)] : []),
+      ...statements.map((each) => layOutStatement(context, reading, each, { hasJobs, notes: allNotes })),
+    ],
     title: name,
     language,
     site: await getReportSiteName(context),
     letterhead: context.accounting.query({ name: "letterhead" }),
   });
   return { name: `${name}.pdf`, type: reportMediaTypes.pdf, body };
+}
+
+/** The first page of several statements. It names each client, because a search may find more than one. */
+function layOutTotals(
+  core: Core,
+  { language, month, search }: StatementReading,
+  statements: readonly ActivityStatement[],
+  notes: readonly string[],
+): PrintedStatement {
+  const listSums = (lines: readonly StatementItem[]): number[] => {
+    const { pages, amount } = sumItems(lines);
+    return [pages, amount];
+  };
+  const all = statements.flatMap(({ lines }) => lines);
+  const totals = {
+    heading: search
+      ? say(language, "billing.export.found.statements", { search })
+      : say(language, "billing.export.statements"),
+    columns: listColumns(language, "activity", "client", "pages", "amount"),
+    rows: statements.map(({ activity, lines }) => ({
+      name: labelActivity(activity),
+      values: [activity.client ?? "", ...listSums(lines)],
+    })),
+    total: { name: say(language, "report.total"), values: ["", ...listSums(all)] },
+    notes: [...explainOwnMoney(core, language, all), ...explainVat(core, language, all), ...notes],
+  };
+  return {
+    title: say(language, "billing.file.all"),
+    from: `${month}-01`,
+    to: lastDayOfMonth(month),
+    currency: core.currency,
+    sections: [totals],
+  };
 }
 
 function layOutStatement(
