@@ -50,6 +50,7 @@ export async function describeReadiness(
         .slice(0, obstacle ? maxActTargets : 0)
         .map((id) => ({ id, login: findUser(id)?.login ?? "" })),
     })),
+    canCallerPrint: all.some(({ people, obstacle }) => !obstacle && people.some((id) => id === caller)),
     withoutPassword: shutOut.flatMap(({ login, takesSlip }) => (takesSlip ? login : [])),
     withoutSignIn: shutOut.filter(({ takesSlip }) => !takesSlip).length,
   };

@@ -164,6 +164,10 @@ export const firstRun = {
     "It gets the test, and then the faults. Requests for refunds will wait on the home page.",
   "first-run.ready": "Print a test",
   "first-run.ready.able": { one: "{n} person can print", other: "{n} people can print" },
+  "first-run.ready.you-too": {
+    one: "{n} person can print, and so can you",
+    other: "{n} people can print, and so can you",
+  },
   "first-run.can": "Right now",
   "first-run.can.free": "[[For free.|Their pages are counted.]]",
   "first-run.can.offered": "On their free pages.",

@@ -169,6 +169,10 @@ export const firstRun: Translation<typeof english> = {
     "Elle recevra l'essai, puis les pannes. Les demandes de remboursement vous attendront sur l'accueil.",
   "first-run.ready": "Imprimez un essai",
   "first-run.ready.able": { one: "{n} personne peut imprimer", other: "{n} personnes peuvent imprimer" },
+  "first-run.ready.you-too": {
+    one: "{n} personne peut imprimer, et vous aussi",
+    other: "{n} personnes peuvent imprimer, et vous aussi",
+  },
   "first-run.can": "Dès maintenant",
   "first-run.can.free": "[[Gratuitement.|Leurs pages sont comptées.]]",
   "first-run.can.offered": "Sur leurs pages offertes.",

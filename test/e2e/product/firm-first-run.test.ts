@@ -76,7 +76,7 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   await press(page, "Continuer");
   await see(page, /mail|courri|messagerie/i);
   await press(page, "Passer cette étape");
-  await see(page, /peuvent imprimer/);
+  await see(page, "2 personnes peuvent imprimer, et vous aussi");
 }
 
 async function signInCamille({ page }: Window, box: BoxProcess): Promise<void> {

@@ -51,12 +51,13 @@ export function ReadyStep({ run, next, back }: StepProps) {
   const readiness = counted?.readiness;
   if (!status || !queues || !printers || !school || !readiness) return <Pending error={error} height={320} />;
   const able = countPeople(readiness.lines.filter(({ obstacle }) => !obstacle));
+  const ableKey = readiness.canCallerPrint ? "first-run.ready.you-too" : "first-run.ready.able";
   const queue = queues.find((each) => each.default);
   const printer = printers.find(({ name }) => name === queue?.printers[0]);
   const waiting = steps.filter(({ step, state }) => step !== "ready" && state === "waiting");
   return (
     <WizardStep
-      title={able > 0 ? say("first-run.ready.able", { n: able }) : say("first-run.ready")}
+      title={able > 0 ? say(ableKey, { n: able }) : say("first-run.ready")}
       back={back}
       note={waiting.length > 0 && say("first-run.ready.waiting.hint")}
       actions={

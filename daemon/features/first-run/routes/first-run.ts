@@ -64,6 +64,7 @@ const readiness = z.object({
     .describe(
       "The people other than the caller, grouped by whether they can print a black page and who pays for it. Empty while there is no printer.",
     ),
+  canCallerPrint: z.boolean(),
   withoutPassword: z
     .array(z.string())
     .describe(
