@@ -280,6 +280,18 @@ test("jobs released together print one at a time, oldest first, each with its ow
   assert.equal(life.released, 2);
 });
 
+test("the result gives the price of a job that the establishment pays", () => {
+  const life = startSessionWithCard("card-amelie");
+  press(life, "0", "enter", "enter");
+  const printed = { charged: money(0), refunded: money(0), impressions: 1, verified: true, heldAgain: false };
+  for (const paid of [{ price: money(300) }, { charged: money(60) }]) {
+    const asked = life.asked.at(-1);
+    assert.ok(asked?.name === "release");
+    life.receive({ name: "ended", id: asked.id, settled: { ...printed, ...paid } });
+  }
+  assert.partialDeepStrictEqual(buildScreen(life.session, life.now), { state: "result", charged: 360 });
+});
+
 test("a terminal ignores job prices that arrive late for the previous sign-in, and waits for those of the current one", () => {
   const life = new TerminalSimulation();
   const open = (number: string): number => {

@@ -93,7 +93,9 @@ test("an activity without a budget has a statement by paper, which follows a mov
   await waitForEndedJobs(box, 3);
   await page.getByRole("button", { name: "Exporter", exact: true }).click();
   const all = await download("Tous les relevés (PDF)", "menuitem");
-  const firstPage = execFileSync("pdftotext", ["-layout", "-l", "1", await all.path(), "-"]).toString();
+  const file = `${box.data}/statements.pdf`;
+  await all.saveAs(file);
+  const firstPage = execFileSync("pdftotext", ["-layout", "-l", "1", file, "-"]).toString();
   assert.match(firstPage, /Moulin.*2,30.*Tilleuls.*4,00.*Total\s+8\s+6,30.*ont payé 0,05/s);
   await page.goto(new URL("/admin/activities/mill", box.ready.http).href);
   await page.getByText(/ont payé 0,05/).waitFor();

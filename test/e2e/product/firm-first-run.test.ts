@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { needs } from "#test/setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
@@ -35,6 +35,12 @@ async function show({ page, picture, assertAccessible }: Window, name: string): 
   await page.setViewportSize(sizes.phone);
   await picture(`firm-${name}-phone`, true);
   await page.setViewportSize(sizes.desk);
+}
+
+async function assertPriced(part: Locator): Promise<void> {
+  const text = (await part.textContent()) ?? "";
+  assert.match(text, /€/);
+  assert.doesNotMatch(text, /0,00/);
 }
 
 async function bringFile(page: Page, name: string, rows: readonly string[]): Promise<void> {
@@ -96,13 +102,7 @@ async function printOnProject({ page }: Window): Promise<void> {
   await page.getByRole("article").getByRole("combobox").fill("2421");
   await page.getByRole("option", { name: /^2421/ }).click();
   await press(page, /^Imprimer \d+ pages?/);
-  assert.doesNotMatch(
-    await page
-      .getByText(/pages en cours d.impression à .* · /)
-      .first()
-      .innerText(),
-    /0,00/,
-  );
+  await assertPriced(page.getByText(/pages en cours d.impression à .* · /).first());
 }
 
 async function bringNextList(window: Window): Promise<void> {
@@ -158,7 +158,7 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
 
   await camille.page.goto(`${box.ready.http}/my/history`);
   await camille.page.getByText(/^Activité\s: 2421 · Chantier 21/).waitFor();
-  assert.doesNotMatch(await camille.page.getByRole("main").innerText(), /0,00/);
+  await assertPriced(camille.page.getByRole("main"));
   await show(camille, "history");
 
   const { page } = admin;
@@ -178,10 +178,14 @@ test("a firm prints its first page on one of 300 projects within 35 acts, and fo
   assert.equal(await page.getByRole("link", { name: "Mon portail" }).getAttribute("href"), "/");
   await show(admin, "statement");
   await page.goto(`${box.ready.http}/admin/jobs/ended`);
-  assert.doesNotMatch(await page.getByRole("row", { name: /Camille/ }).innerText(), /0,00/);
+  await assertPriced(page.getByRole("row", { name: /Camille/ }));
   await show(admin, "jobs");
   await page.goto(`${box.ready.http}/admin/activities`);
   await bringNextList(admin);
+  const job = (await waitForEndedJobs(box, 2)).find(({ login }) => login === "camille")?.job ?? "";
+  await box.client.call("PUT /api/v1/jobs/{job}/payer", { params: { job }, body: { activity: "2702" } });
+  await camille.page.reload();
+  await camille.page.getByText(/^Activité\s: 2702 · Crèche/).waitFor();
   await press(page, "tout le personnel");
   await page.getByRole("radio", { name: "leurs seuls membres" }).click();
   await admin.picture("firm-offer");

@@ -230,13 +230,12 @@ test("the amounts to invoice are what credit did not cover, less refunds, with a
   assert.deepEqual(await readOwed(), [["ann", 259_100, 40_900, 300_000]]);
 });
 
-test("a person's history names the activity that a job counts for now", async () => {
+test("a person's history names the activity of a job, and the price that the establishment paid", async () => {
   await using it = await startFirm();
   const dora = await signInBrowser(it, "dora", ["director"]);
-  await must(it.socket, "PATCH /users/dora", { activities: ["gym"] });
+  await must(it.socket, "PATCH /users/dora", { activities: ["mill"] });
   await must(it.socket, "PUT /payers/user/dora", { pays: "establishment" });
-  const job = await printPages(it, "dora", "Plans");
-  await must(it.socket, `PUT /jobs/${job}/payer`, { activity: "mill" });
+  await printPages(it, "dora", "Plans");
   const [ended] = (await must(dora, "GET /me/history")).jobs;
   assert.deepEqual([ended.activityLabel, costToPayer(ended)], ["2417 · Mill Lane", 1_000]);
 });
