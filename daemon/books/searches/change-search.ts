@@ -80,7 +80,7 @@ export function createChangeFilter(query: ChangesQuery): (row: Row) => row is Ch
     (thing === undefined || thingOf(row) === thing) &&
     isAbout(row) &&
     (query.unit === undefined || isAboutUnit(row, query.unit)) &&
-    containsAllWords(searchTextOf(row), words) &&
+    (words.length === 0 || containsAllWords(searchTextOf(row), words)) &&
     isInScope(row);
 }
 

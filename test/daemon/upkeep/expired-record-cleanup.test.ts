@@ -347,7 +347,9 @@ test("cleanup keeps an old canceled order while a box that may have printed it i
     const accounting = partial<BoxAccounting>({
       trim: async (prefix, isOver) => {
         if (prefix === "/q/order/")
-          states = states.filter((state) => !isOver({ state, changedAt: 0 } as never, "", 0));
+          states = states.filter(
+            (state) => !isOver({ state, changedAt: 0 } as Parameters<typeof isOver>[0], "", 0),
+          );
         return 0;
       },
       amend: async () => 0,

@@ -6,6 +6,7 @@ import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { pdfBytes } from "#test/fixtures/pdf-bytes.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { readDownloadText, sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -98,7 +99,7 @@ test("an activity without a budget has a statement by paper, which follows a mov
   const firstPage = execFileSync("pdftotext", ["-layout", "-l", "1", file, "-"]).toString();
   assert.match(firstPage, /Moulin.*2,30.*Tilleuls.*4,00.*Total\s+8\s+6,30.*ont payé 0,05/s);
   await page.goto(new URL("/admin/activities/mill", box.ready.http).href);
-  await page.getByText(/ont payé 0,05/).waitFor();
+  await waitForAmount(page.getByText(/ont payé 0,05/));
   assert.equal(await page.getByRole("row", { name: /a payé 0,05/ }).count(), 1);
   await picture("activity-own-money");
 });
