@@ -141,7 +141,6 @@ export const portal = {
   "portal.card.stop": "Cancel",
 
   "portal.messages": "Messages",
-  "portal.messages.more": { one: "Show {n} earlier message", other: "Show {n} earlier messages" },
   "portal.notices": "Notifications",
   "portal.notices.hint": "A message to confirm stays until you have read it.",
   "portal.notice.printed": "Document printed",

@@ -145,10 +145,6 @@ export const portal: Translation<typeof english> = {
   "portal.card.stop": "Annuler",
 
   "portal.messages": "Messages",
-  "portal.messages.more": {
-    one: "Afficher {n} message précédent",
-    other: "Afficher {n} messages précédents",
-  },
   "portal.notices": "Notifications",
   "portal.notices.hint": "Un message à confirmer reste affiché jusqu'à ce que vous l'ayez lu.",
   "portal.notice.printed": "Document imprimé",

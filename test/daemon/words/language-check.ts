@@ -10,7 +10,7 @@ const listForms = (text: Text): string[] => (typeof text === "string" ? [text] :
 export const namePlaceholders = (text: Text): string =>
   [...new Set(listForms(text).flatMap((form) => form.match(/\{\w+\}|[{}]/g) ?? []))].sort().join(" ");
 
-/** Lists what is wrong in a language's file, one line for each key. A key that it lacks is no mistake. */
+/** Lists what is wrong in the texts that a language's file has, one line for each key. */
 export const listMistakes = (tag: string, catalogue: Catalogue): string[] =>
   Object.entries(catalogue).flatMap(([key, text]) => {
     const mistake = findMistake(tag, text, catalogueOf("en")[key]);

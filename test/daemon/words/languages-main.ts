@@ -18,5 +18,5 @@ for (const wanted of named.length > 0 ? named : languageFileTags) {
     ...mistakes.map((mistake) => `  ! ${mistake}`),
   ];
   process.stdout.write(`${lines.join("\n")}\n`);
-  if (mistakes.length > 0) process.exitCode = 1;
+  if (missing.length + mistakes.length > 0) process.exitCode = 1;
 }

@@ -8,6 +8,7 @@ import { allLanguages, languages, say, sayAt } from "#words/index.ts";
 import { languageFileTags, readLanguageFile } from "#words/language-files.ts";
 import { chooseLanguage, chooseRequestLanguage, type Place } from "#words/offered-languages.ts";
 import { listMistakes } from "./language-check.ts";
+import { listPublicKeys } from "./public-keys.ts";
 
 const placeWith = (language: string, offered?: readonly string[]): Place => ({
   config: { language },
@@ -20,6 +21,38 @@ test("each language has one file, with keys and placeholders of the English cata
     assert.deepEqual(Intl.PluralRules.supportedLocalesOf(tag), [tag]);
     assert.deepEqual({ [tag]: listMistakes(tag, readLanguageFile(tag)) }, { [tag]: [] });
   }
+});
+
+test("every text that the public reads exists in every language", () => {
+  const publicKeys = listPublicKeys();
+  const missing = languageFileTags.flatMap((tag) => {
+    const catalogue = readLanguageFile(tag);
+    return publicKeys.filter((key) => !(key in catalogue)).map((key) => `${tag}: ${key}`);
+  });
+  assert.deepEqual(
+    missing,
+    [],
+    `Translate these in daemon/words/languages/. If only operators read one, say so in public-keys.ts:\n${missing.join("\n")}`,
+  );
+});
+
+test("the public texts are found on every page, display, paper and mail of the public, and not in the console", () => {
+  const publicKeys = listPublicKeys();
+  const samples = {
+    portal: "portal.history",
+    "small window": "window.confirm",
+    "print room's order": "order.binding.none",
+    "terminal with keys": "keys.list",
+    "terminal without scripts": "scriptless.card",
+    "notice for old browsers": "old-browser.notice",
+    "mail to a visitor": "mail.visit.code",
+    "file of personal data": "privacy.file.profile",
+  };
+  assert.deepEqual(
+    Object.entries(samples).filter(([, key]) => !publicKeys.includes(key)),
+    [],
+  );
+  assert.ok(!publicKeys.includes("first-run.locale"));
 });
 
 test("an unknown key, a wrong placeholder and a plural form that the language lacks are named", () => {

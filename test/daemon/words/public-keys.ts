@@ -6,19 +6,25 @@ import { en } from "#words/en.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
-/** The files of the daemon that write to the public. */
+/** The files of the daemon that write to the public. What the portal and the kiosk import is found by itself. */
 const daemonSources = [
-  "daemon/terminals/*.ts",
-  "daemon/{,features/}terminals/panel/*.ts",
-  "daemon/terminals/text/text-screen.ts",
+  "daemon/terminals/**/*.ts",
+  "daemon/features/terminals/panel/*.ts",
   "daemon/ipp/server/**/*.ts",
   "daemon/http/error-responses.ts",
-  "daemon/features/credit/credit-breakdown-view.ts",
-  "daemon/features/jobs/{color-elsewhere,mail-answer}.ts",
+  "daemon/features/credit/{credit-breakdown-view,statement-view}.ts",
+  "daemon/features/jobs/{color-elsewhere,job-printers,mail-answer,mail-print}.ts",
+  "daemon/features/notifications/{mail-queue-sender,user-messages}.ts",
+  "daemon/features/payments/checkout.ts",
   "daemon/features/people/{registration,visits,slips/slips-pdf,slips/namesakes}.ts",
-  "daemon/features/scans/destinations/scan-deliveries.ts",
+  "daemon/features/print-room/views.ts",
+  "daemon/features/privacy/personal-data-export.ts",
+  "daemon/features/scans/{incomplete-scans,destinations/scan-deliveries}.ts",
+  "daemon/features/sign-in/sign-in-service-pages.ts",
   "daemon/features/tills/*receipt*.ts",
   "daemon/features/vouchers/vouchers-pdf.ts",
+  "daemon/words/{messages,stored-reason}.ts",
+  "daemon/words/printing/{option-labels,order-ticket,papers,photocopy-sentences}.ts",
 ];
 
 /** Public texts whose keys those files do not spell out: those of a two-line display, and some of mails. */
@@ -35,12 +41,16 @@ const forOperators = [
   /^right\.(?!(print|print-color|copy|copy-color|scan-\w+|i?fax)$)/,
   /^thing\.(?!(activity|visit|account|card|code|document|job|printer|budget|queue|receipt|user|payment|order|scan)$)/,
   /^field\.(?!(resume-\w+|options|paperType|until|to|purse|address|amount|card|code|file|job|login|name|number|pages|password|pin|printer|reason|size|recipients|value)$)/,
-  /^(audit|import)\.field\./,
+  /^audit\.(field|label)\./,
+  /^import\.field\.(?!(name|login|email|department|groups|activities|site|comment)$)/,
+  /^(recovery\.mail|mail\.incident|orders\.lost)\./,
+  /^timeline\.state\.all$/,
   /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
   /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
   /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
   /^refused\.(coin-line-|coin-trial-|coins-not-ready|device-kind-|port-|terminal-elsewhere)/,
   /^refused\.(currency-fixed|voucher-owed|budget-in-use|charge-not-movable|accounts-not-set|not-a-fec|not-in-suspense|payment-(not-held|findings|test)|jobs-wait-here|shuts-you-out|still-in-use|too-large-to-store|right-is-never|already-claimed|slip-needs-mail|printer-not-calibrated|upgrade-under-way\.full)/,
+  /^refused\.(cannot-join|disk-not-offered|not-an-appliance|source-unread|takeover-)/,
 ];
 
 export function listPublicKeys(): string[] {
