@@ -20,7 +20,7 @@ export class CommitBatches {
   /** Number of jobs accepted since the box started. */
   #acceptedCount = 0;
   /** That number when the current batch last looked for a burst. */
-  #countAtLastLook = 0;
+  #countAtLastCheck = 0;
   #wasBurst = false;
 
   constructor(clock: Clock) {
@@ -45,16 +45,16 @@ export class CommitBatches {
    * slows down while clients wait for their answers, but never stops.
    */
   async yieldToBurst(): Promise<void> {
-    if (this.#wasBurst || this.#acceptedCount - this.#countAtLastLook > burstThreshold) await this.#batch;
+    if (this.#wasBurst || this.#acceptedCount - this.#countAtLastCheck > burstThreshold) await this.#batch;
   }
 
   async #collectBatch(): Promise<void> {
     const clock = this.#clock;
     const deadline = clock.monotonic() + maxBatchDelayMs;
     do {
-      this.#countAtLastLook = this.#acceptedCount;
+      this.#countAtLastCheck = this.#acceptedCount;
       await clock.sleep(batchWindowMs);
-      this.#wasBurst = this.#acceptedCount - this.#countAtLastLook > burstThreshold;
+      this.#wasBurst = this.#acceptedCount - this.#countAtLastCheck > burstThreshold;
     } while (this.#wasBurst && clock.monotonic() < deadline);
   }
 }

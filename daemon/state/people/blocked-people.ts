@@ -31,8 +31,8 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
   if (!site.hasPrinters) return [];
   const prepays = createPrepayTest(site.state);
   const kinds = new PersonKinds(site, (samples) => {
-    const hindrance = samples.findHindrance();
-    return { hindrance: hindrance?.obstacle === "credit" && prepays(samples.choice) ? undefined : hindrance };
+    const blocker = samples.findBlocker();
+    return { blocker: blocker?.obstacle === "credit" && prepays(samples.choice) ? undefined : blocker };
   });
   const blocked: { obstacle: Obstacle; unit: string; people: number }[] = [];
   const findCaveats = createCaveatFinder(state);
@@ -40,11 +40,11 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
   const printingUnits = new Set<string>();
   for (const { kind, members, department, groups } of yield* kinds.listCohorts(within)) {
     yield;
-    const { hindrance } = kind;
+    const { blocker } = kind;
     const unit = findUnitTitle(state, department, groups[0]);
-    const people = hindrance ? members.filter(({ funds }) => funds < hindrance.missing).length : 0;
-    if (hindrance && people > 0) {
-      const { obstacle } = hindrance;
+    const people = blocker ? members.filter(({ funds }) => funds < blocker.missing).length : 0;
+    if (blocker && people > 0) {
+      const { obstacle } = blocker;
       blocked.push({ obstacle, unit, people });
       const isAboutPaying = obstacle !== "right" && obstacle !== "rule";
       if (isAboutPaying && findCaveats({ groups, department, members }).includes("price"))

@@ -18,7 +18,7 @@ import type { Replacement } from "../money/alike-activities.ts";
 import { titleOfBudget } from "../money/budgets.ts";
 import { listOverrulings } from "../overruled-settings.ts";
 import { createCaveatFinder } from "../release/print-caveats.ts";
-import type { Hindrance, SamplePrints } from "../release/sample-prints.ts";
+import type { Blocker, SamplePrints } from "../release/sample-prints.ts";
 import { anyDepartment, SampleSite } from "../release/sample-site.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -28,7 +28,7 @@ import { type Cohort, createPrepayTest, PersonKinds } from "./person-kinds.ts";
 import { listStoredUnits } from "./units.ts";
 
 interface Kind extends Outcome {
-  readonly hindrance: Hindrance | undefined;
+  readonly blocker: Blocker | undefined;
   readonly prepays: boolean;
   /** The limits whose last change may wait for the next period. */
   readonly changed: readonly (CountedLimit & ReturnType<typeof spanAt>)[];
@@ -92,7 +92,7 @@ function createSummarizer(site: SampleSite): (samples: SamplePrints) => Kind {
   return (samples) => ({
     ...readOutcome(site, samples),
     // A site that has no printer yet needs no warning on every card.
-    hindrance: site.hasPrinters ? samples.findHindrance() : undefined,
+    blocker: site.hasPrinters ? samples.findBlocker() : undefined,
     prepays: prepays(samples.choice),
     changed: samples
       .listLimits()
@@ -129,10 +129,9 @@ function* toMembers(
   state: StateReader,
   { kind, groups, department, members }: Cohort<Kind>,
 ): LongWork<Members[]> {
-  const { hindrance, prepays, changed } = kind;
-  const isStuck =
-    hindrance && !hindrance.awaitsRefill && members.every(({ funds }) => funds < hindrance.missing);
-  const cause = isStuck ? hindrance.obstacle : undefined;
+  const { blocker, prepays, changed } = kind;
+  const isStuck = blocker && !blocker.awaitsRefill && members.every(({ funds }) => funds < blocker.missing);
+  const cause = isStuck ? blocker.obstacle : undefined;
   const obstacle = cause === "credit" && prepays ? ("unpaid" as const) : cause;
   const days = yield* mapInSteps(members, ({ id }) => findLaterStart(state, changed, id));
   return Array.from(

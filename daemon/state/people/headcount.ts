@@ -46,18 +46,18 @@ export function* listReadiness(state: StateReader, of: AudienceGroups, within: R
   const site = new SampleSite(state);
   if (!site.hasPrinters) return [];
   const kinds = new PersonKinds(site, (samples) => ({
-    hindrance: samples.findHindrance(),
+    blocker: samples.findBlocker(),
     pays: samples.describeNextPage("black")?.pays ?? "credit",
   }));
   const lines = new Map<string, Readiness>();
   for (const { kind, groups, department, members } of yield* kinds.listCohorts(within)) {
     yield;
-    const { hindrance, pays } = kind;
+    const { blocker, pays } = kind;
     const audience =
       (["staff", "pupils"] as const).find((each) => groups.some((name) => includesGroup(of[each], name))) ??
       "others";
     for (const { id, funds } of members) {
-      const obstacle = hindrance && funds < hindrance.missing ? hindrance.obstacle : undefined;
+      const obstacle = blocker && funds < blocker.missing ? blocker.obstacle : undefined;
       const lacksDepartment = obstacle !== undefined && audience !== "others" && department === undefined;
       const key = [audience, pays, obstacle, lacksDepartment].join();
       const line = lines.get(key) ?? { audience, pays, obstacle, lacksDepartment, people: [] };

@@ -111,7 +111,7 @@ export class PrintObstacles {
       ),
     ].join();
     if (!kind.decided.has(room))
-      kind.decided.set(room, new SamplePrints(this.#site, user).findHindrance()?.obstacle);
+      kind.decided.set(room, new SamplePrints(this.#site, user).findBlocker()?.obstacle);
     return kind.decided.get(room);
   }
 

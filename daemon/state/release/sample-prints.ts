@@ -51,7 +51,7 @@ interface Sample extends ReleaseFindings {
 type AllowedSample = Sample & { readonly priced: PricedJob };
 
 /** Why a black page prints nowhere, whichever payer the person chooses. */
-export interface Hindrance {
+export interface Blocker {
   readonly obstacle: Obstacle;
   /** The least credit that would have to be added for it to print. Infinity if none would help. */
   readonly missing: number;
@@ -202,7 +202,7 @@ export class SamplePrints {
     return prices;
   }
 
-  findHindrance(): Hindrance | undefined {
+  findBlocker(): Blocker | undefined {
     const decide = () => this.decide("black").filter(({ at }) => at.isReachable);
     if (decide().some(prints)) return undefined;
     const preset = [...decide()];

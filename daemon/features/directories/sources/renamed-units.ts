@@ -9,12 +9,12 @@ import type { ChangedPerson, KnownPerson } from "./sync-plan.ts";
 
 type Queries = Pick<Accounting, "query">;
 type Kind = DoubtedUnit["kind"];
-type Belonging = Pick<FoundPerson["fields"], "department" | "groups">;
+type Membership = Pick<FoundPerson["fields"], "department" | "groups">;
 
 /** For each kind of unit, the stored name that stands for a name in the source. */
 export type UnitNames = Readonly<Record<Kind, ReadonlyMap<string, string>>>;
 
-const listUnits = ({ department, groups = [] }: Belonging, kind: Kind): readonly string[] =>
+const listUnits = ({ department, groups = [] }: Membership, kind: Kind): readonly string[] =>
   kind === "group" ? groups : department ? [department] : [];
 
 const toUnitNames = (list: (kind: Kind) => (readonly [string, string])[]): UnitNames => ({

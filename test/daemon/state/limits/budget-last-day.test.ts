@@ -113,7 +113,7 @@ test("an ended budget is listed only for those whose payer it is, and the consol
   const reader = readWithPeople(world);
   const user = reader.get(keys.user(amelie));
   assert.equal(
-    user && new SamplePrints(new SampleSite(reader), user).findHindrance()?.obstacle,
+    user && new SamplePrints(new SampleSite(reader), user).findBlocker()?.obstacle,
     "stopped-budget",
   );
 });

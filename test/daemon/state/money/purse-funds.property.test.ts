@@ -180,7 +180,7 @@ test("prints, copies, scans, orders, moved charges, allowances, screens and samp
     const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie }, reader);
     assert.equal(terms?.credit, spendable, "the copier's screen");
     const samples = new SamplePrints(new SampleSite(reader), reader.get(keys.user(amelie)) as User);
-    assert.equal(samples.findHindrance() === undefined, sides > 0 && accepts(1), "the console's sample");
+    assert.equal(samples.findBlocker() === undefined, sides > 0 && accepts(1), "the console's sample");
     const whole =
       purse === "credit"
         ? answerQuery({ name: "user-credit", user: amelie }, reader)?.spendable

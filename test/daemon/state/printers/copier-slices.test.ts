@@ -62,7 +62,7 @@ test("the console does not count a person as blocked whose running copies have r
   const reader = readWithPeople(world);
   const user = reader.get(keys.user(amelie));
   assert.ok(user);
-  assert.equal(new SamplePrints(new SampleSite(reader), user).findHindrance(), undefined);
+  assert.equal(new SamplePrints(new SampleSite(reader), user).findBlocker(), undefined);
 });
 
 test("a print cannot take the offered pages on which running copies count", () => {

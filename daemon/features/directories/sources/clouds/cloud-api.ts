@@ -152,14 +152,14 @@ export function toEntries(value: unknown): readonly JsonObject[] {
 const concurrency = 6;
 
 /** Above this many accounts, only a sample is checked. Any sample reveals a truncated list. */
-const maxSecondLooks = 300;
+const maxRecheckedAccounts = 300;
 
 /** Says whether the cloud answers yes for any of these accounts. */
 export async function askForAny(
   ids: readonly string[],
   ask: (id: string) => Promise<boolean>,
 ): Promise<boolean> {
-  const step = Math.ceil(ids.length / maxSecondLooks);
+  const step = Math.ceil(ids.length / maxRecheckedAccounts);
   let isFound = false;
   await askForEach(
     ids.filter((_, at) => at % step === 0),

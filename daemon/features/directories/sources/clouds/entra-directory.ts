@@ -32,7 +32,7 @@ const ownProperties = [
 const groupsQuery = `${base}/groups/delta?$select=displayName,mail,createdDateTime,visibility,members`;
 /** A longer marker would not fit into the record of a run. */
 const maxMarkerLength = 20_000;
-const maxMailboxLooks = 1_000;
+const maxMailboxLookups = 1_000;
 
 export class EntraDirectory implements CloudDirectory {
   readonly suggestedAttributes = [
@@ -43,7 +43,7 @@ export class EntraDirectory implements CloudDirectory {
   readonly #options: EntraOptions;
   readonly #isKnown: (id: string) => boolean;
   readonly #doubts = new Map<string, Doubt>();
-  #mailboxLooksLeft = maxMailboxLooks;
+  #mailboxLookupsLeft = maxMailboxLookups;
   #hasReadMailbox = false;
 
   /** `isKnown` says whether an account is a user of the box already. */
@@ -128,7 +128,7 @@ export class EntraDirectory implements CloudDirectory {
         state === "active" && mail && !givenName && !surname,
     );
     await askForEach(doubtful, async (account) => {
-      if (this.#mailboxLooksLeft-- > 0 && (await this.#isMailbox(account.id))) found.add(account);
+      if (this.#mailboxLookupsLeft-- > 0 && (await this.#isMailbox(account.id))) found.add(account);
     });
     return found;
   }
