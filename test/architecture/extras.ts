@@ -1,4 +1,4 @@
-// Names the extras, and the lists through which they enter (docs/architecture.md, "Core and extras").
+// Names the extras, and the lists through which they enter (docs/extras.md).
 
 /** Each name is that of the extra's folders. */
 export const extras: readonly string[] = [
