@@ -7,7 +7,7 @@ import { panelBase, panelBindNameOf } from "#domain/printers/copier-panel.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { systemClock } from "#runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
-import { drawPanelPage, type LdapAccess } from "./copier-panel-page.ts";
+import { choosePanelWords, drawPanelPage, type LdapAccess, type PanelWords } from "./copier-panel-page.ts";
 import { failureReasonOf } from "./failure.ts";
 import type { PastBox } from "./past-box.ts";
 import { installer } from "./school-setup.ts";
@@ -43,6 +43,7 @@ async function askBox(
   box: DemoBox,
   { ldapsPort, secret }: LdapAccess,
   form: URLSearchParams,
+  words: PanelWords,
 ): Promise<string> {
   const { Client, EqualityFilter } = await import("ldapts");
   const ca = await (await fetch(new URL("/trust/quoin.pem", box.ready.http))).text();
@@ -55,7 +56,7 @@ async function askBox(
       value: card ?? form.get("login") ?? "",
     });
     const [entry] = (await client.search(panelBase, { filter })).searchEntries;
-    if (!entry) throw new Error("Utilisateur inconnu.");
+    if (!entry) throw new Error(words.unknown);
     if (!card) await client.bind(entry.dn, form.get("password") ?? "");
     return String(entry["cn"]);
   } finally {
@@ -74,30 +75,31 @@ export async function startCopierPanel(box: DemoBox): Promise<{ readonly address
   const kiosk = await box.openKiosk(token);
   let person: string | undefined;
   let touchedAt = 0;
-  const press = async (form: URLSearchParams): Promise<string> => {
+  const press = async (form: URLSearchParams, words: PanelWords): Promise<string> => {
     const secret = form.get("secret");
     if (secret) {
       access = { ldapsPort: Number(form.get("port")), secret: secret.trim() };
-      return "Réglages enregistrés.";
+      return words.saved;
     }
     if (form.has("leave") || systemClock.monotonic() - touchedAt > minuteMs) person = undefined;
     if (form.has("card") || form.has("login")) {
       person = undefined;
-      person = await askBox(box, access, form);
+      person = await askBox(box, access, form, words);
     } else if (form.has("copy") && person)
       await box.call("POST /kiosk/copies", { function: "copy", pages: 1 }, kiosk);
     else return "";
     touchedAt = systemClock.monotonic();
-    return form.has("copy") ? "Une copie est sortie. Elle est débitée après 30 secondes de pause." : "";
+    return form.has("copy") ? words.copied : "";
   };
   const server = createServer(async (request, response) => {
     if (!isOwnRequest(request)) return void response.writeHead(403).end();
+    const words = choosePanelWords(request.headers["accept-language"]);
     const notice = await text(request)
-      .then((body) => press(new URLSearchParams(body)))
-      .catch((error: unknown) => `Refusé : ${failureReasonOf(error).replace(/ Code: 0x\w+/, "")}`);
+      .then((body) => press(new URLSearchParams(body), words))
+      .catch((error: unknown) => `${words.refused} ${failureReasonOf(error).replace(/ Code: 0x\w+/, "")}`);
     response
       .writeHead(200, { "content-type": "text/html; charset=utf-8" })
-      .end(drawPanelPage(copier.title, person, notice, access));
+      .end(drawPanelPage(words, { title: copier.title, person, notice, access }));
   });
   return {
     address: `http://127.0.0.1:${await listenOnLoopback(server)}/`,

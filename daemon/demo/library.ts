@@ -6,7 +6,6 @@ import type { PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { systemRandom, uuidv7 } from "#runtime/random.ts";
-import { allLanguages } from "#words/index.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { type FakePatron, sipAccount, startLibrarySystem } from "./library-system.ts";
 import { printPhoneHint, printShellHints } from "./links.ts";
@@ -101,7 +100,7 @@ async function installEquipment({ box, paper, password }: LibraryParts): Promise
   });
   const user = uuidv7(at, systemRandom) as UserId;
   const hash = await past.secrets.hashSecret(password);
-  past.must(at, { name: "claim-box", by, user, ...librarian, password: hash, language: "fr" });
+  past.must(at, { name: "claim-box", by, user, ...librarian, password: hash });
   const profile = {
     name: "default" as PriceName,
     mono: money(1_000),
@@ -132,11 +131,11 @@ async function openLibrary({ box, servers }: LibraryParts): Promise<void> {
   );
   const provider = servers.use(await startStripe(undefined, new URL(box.ready.http).hostname));
   await box.call("POST /clock/confirmation", { now: systemClock.now() });
+  // A place that chooses no languages offers them all, and its kiosk follows the browser.
   await box.call("PUT /establishment", {
     name: "Médiathèque du Lavoir",
     kind: "library",
     ...placePresets.library.calendar,
-    languages: allLanguages,
   });
   await box.call("PATCH /settings", {
     values: {

@@ -43,7 +43,7 @@ const bar = host.appendChild(make("nav"));
 const toggle = bar.appendChild(make("button"));
 const buttons = accounts.map(() => bar.appendChild(make("button")));
 const problem = bar.appendChild(make("p"));
-const language = () => (document.documentElement.lang === "en" ? "en" : "fr");
+const language = () => (document.documentElement.lang === "fr" ? "fr" : "en");
 problem.role = "status";
 const wide = matchMedia("(min-width: 900px)");
 wide.onchange = () => (toggle.ariaExpanded = String(wide.matches));

@@ -58,8 +58,7 @@ export async function openSchool(t: CleanupContext): Promise<School> {
     args: ["--https", "127.0.0.1:0", "--ipps", "127.0.0.1:0"],
   });
   t.after(() => box.kill());
-  // The English screenshots use an administrator without a language preference. The school secretary cannot
-  // be used, because that account's preference makes the pages French on every device.
+  // The English screenshots have an administrator of their own.
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: administratorLogins.en },
     body: { roles: ["administrator"] },

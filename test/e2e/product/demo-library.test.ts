@@ -55,7 +55,14 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
   assert.equal((await asPatron("me/jobs")).jobs.length, 1);
   const asLibrarian = await signIn("console");
   const { vocabulary, languages } = await asLibrarian("establishment");
-  assert.deepEqual([vocabulary, languages.length], ["library", 6]);
+  assert.equal(vocabulary, "library");
+  assert.equal(languages, undefined, "chosen languages would win over that of the kiosk's browser");
+  for (const asPerson of [asPatron, asLibrarian])
+    assert.equal(
+      (await asPerson("session")).language,
+      undefined,
+      "a profile's language wins over the browser's",
+    );
   assert.equal((await asLibrarian("visits")).keepHours, 24);
   assert.match(output, /type the code \d{8} /);
   assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");

@@ -83,6 +83,9 @@ const getSharedSchool = (): Promise<School> => (shared ??= startSchool());
 const linkOf = ({ output }: School, name: string): string =>
   new RegExp(`^ +${name} +(\\S+)`, "m").exec(output)?.[1] ?? assert.fail(output);
 
+const panelLinkOf = ({ output }: School): string =>
+  /its own panel: (\S+)/.exec(output)?.[1] ?? assert.fail(output);
+
 test("the demo school has two years of consistent ledger, nine printers, a jam and held jobs", {
   // The first test also waits for the demo to generate its history, which takes longer than any test.
   timeout: 3 * timeout,
@@ -251,6 +254,39 @@ test("the demo switches user with one click, which a real box does not allow", {
   await picture("demo-home");
 });
 
+test("an English browser gets the demo's console, portal, kiosk and copier in English", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const it = await getSharedSchool();
+  const { page, picture } = await openWindow(t, await openBrowser(t), {
+    language: "en",
+    size: { width: 1366, height: 768 },
+  });
+  await page.goto(linkOf(it, "console"));
+  const bar = page.getByRole("navigation", { name: "See as" });
+  for (const { en, login } of seeAsAccounts.toReversed()) {
+    await bar.getByRole("button", { name: en }).click();
+    await bar.locator("[aria-current]", { hasText: en }).waitFor();
+    const session = await page.request.get(new URL("/api/v1/session", page.url()).href);
+    assert.equal(((await session.json()) as { language?: string }).language, undefined, login);
+  }
+  await page.getByText("Salle des professeurs: paper jam").waitFor();
+  await page.getByRole("slider").waitFor();
+  await page.getByText("Black toner").first().waitFor();
+  // docs/console-home.png, which the README shows, is a copy of this picture.
+  await picture("console-home");
+  await bar.getByRole("button", { name: "Pupil" }).click();
+  await page.getByRole("link", { name: say("en", "portal.history") }).waitFor();
+  await picture("demo-portal-en");
+  await page.goto(linkOf(it, "kiosk"));
+  await page.getByText(/professeurs: the paper is jammed/).waitFor();
+  await picture("demo-kiosk-en");
+  await page.goto(panelLinkOf(it));
+  await page.getByRole("heading", { name: "Show a card" }).waitFor();
+  await picture("demo-copier-panel-en");
+});
+
 test("the demo's toolbar simulates a card, a jam and a copy, and shows the printed pages", {
   skip: needs("chromium-headless-shell"),
   timeout,
@@ -341,7 +377,7 @@ test("in the demo, a card at the copier's panel unlocks it and the copy is charg
   const balance = async (): Promise<number> => JSON.parse(await it.quoin("user", "show", "hugo")).balance;
   const before = await balance();
   const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
-  await page.goto(/its own panel: (\S+)/.exec(it.output)?.[1] ?? assert.fail(it.output));
+  await page.goto(panelLinkOf(it));
   const { secret } = JSON.parse(await it.quoin("copier", "panel", "set", "copieur-cdi", "--new-secret"));
   await page.getByText("Réglages LDAP").click();
   await page.getByLabel("Password").fill(secret);

@@ -23,8 +23,6 @@ async function* openScreens(page: Page, output: string, language: Language): Asy
     const { code, stderr } = await runQuoinInProcess(["sim", ...args, "--terminal", "hall", "--data", data]);
     assert.equal(code, 0, stderr);
   };
-  // A place that has chosen its languages starts the screen in the first.
-  for (const choice of await page.locator(`button[lang=${language}]:visible`).all()) await choice.click();
   await page.locator(`html[lang=${language}]`).waitFor();
   yield "idle";
   const [, visitor] = /type the code (\d+)/.exec(output) ?? [];
