@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { type Figure, median, printFigures } from "./figure.ts";
+import { withProgress } from "./progress.ts";
 
 interface Cost {
   readonly clock: number;
@@ -36,14 +37,19 @@ const figures: Figure[] = [];
 try {
   if (isChosen("page") || isChosen("command")) {
     const [ours, theirs] = [clone("HEAD"), clone(release)];
-    if (isChosen("page")) compare("first page", [await openFirstPage(ours)], [await openFirstPage(theirs)]);
-    if (isChosen("command")) await compareCommands(ours, theirs);
+    if (isChosen("page"))
+      await withProgress("first page", 5, async () =>
+        compare("first page", [await openFirstPage(ours)], [await openFirstPage(theirs)]),
+      );
+    if (isChosen("command")) await withProgress("commands", 2, () => compareCommands(ours, theirs));
   }
   if (isChosen("test"))
-    compare(
-      "npm test",
-      [await run(clone("HEAD"), "npm", "test")],
-      [await run(clone(release), "npm", "test")],
+    await withProgress("npm test", 25, async () =>
+      compare(
+        "npm test",
+        [await run(clone("HEAD"), "npm", "test")],
+        [await run(clone(release), "npm", "test")],
+      ),
     );
   printFigures(figures, false);
 } finally {

@@ -16,6 +16,7 @@ import { startFakePrinter } from "#test/fakes/printer.ts";
 import { workbook } from "#test/fixtures/workbook.ts";
 import { type Figure, figureAtMost, median, quantile } from "./figure.ts";
 import { measureReleaseToFirstByte } from "./people.ts";
+import { reportStep } from "./progress.ts";
 
 const people = 20_000;
 const rows = 5_000;
@@ -50,6 +51,7 @@ interface Run {
 }
 
 async function measureRun(box: BoxProcess, source: string, begin: () => Promise<unknown>): Promise<Run> {
+  reportStep(`reading the people of the source "${source}"`);
   const start = systemClock.monotonic();
   const used = await readCpuSeconds(box.pid);
   await begin();

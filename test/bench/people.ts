@@ -17,6 +17,7 @@ import {
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import type { Figure } from "./figure.ts";
 import { idleMemoryMb } from "./idle-memory.ts";
+import { reportStep } from "./progress.ts";
 
 const people = 10_000;
 const printingUsers = 10;
@@ -40,6 +41,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
   try {
     await furnishBox(box, printer.uri);
     await populate(box);
+    reportStep(`timing ${sessions} cards and ${releases} releases`);
     figures.push(
       latencyFigure(
         "card read → list, 10 000 users, 1 000 held jobs",
@@ -71,6 +73,7 @@ async function idleFigures(): Promise<Figure[]> {
   const box = await startBoxProcess({ config: "version: 1\n" });
   const ready = systemClock.monotonic() - start;
   try {
+    reportStep("letting a new box idle");
     await systemClock.sleep(30_000);
     const resident =
       (Number(/VmRSS:\s*(\d+) kB/.exec(await readFile(`/proc/${box.pid}/status`, "utf8"))?.[1]) * 1024) / 1e6;
@@ -121,6 +124,7 @@ async function populate(box: BoxProcess): Promise<void> {
   const numbers = Array.from({ length: people }, (_, i) => i).values();
   const add = async (): Promise<void> => {
     for (const i of numbers) {
+      if (i % 100 === 0) reportStep(`adding person ${i + 1} of ${people}`);
       await client.call("POST /api/v1/users", {
         body: { login: `person${i}`, name: `Person ${i}`, limited: true },
       });
@@ -139,6 +143,7 @@ async function populate(box: BoxProcess): Promise<void> {
     }
   };
   await Promise.all(Array.from({ length: 16 }, add));
+  reportStep(`sending ${printingUsers * jobsEach} jobs, and waiting for their prices`);
   const document = buildCalibrationPdf("Bench");
   for (let i = 0; i < printingUsers * jobsEach; i++)
     await printJob(box.ready.ipp, document, `person${i % printingUsers}`, `Job ${i}`);

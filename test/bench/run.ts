@@ -32,6 +32,7 @@ import { runBenchmarks as held } from "./print-job/held.ts";
 import { runBenchmarks as printJobRate } from "./print-job/print-job-rate.ts";
 import { runBenchmarks as printServer } from "./print-server.ts";
 import { runBenchmarks as printers } from "./printers/run.ts";
+import { withProgress } from "./progress.ts";
 import { runBenchmarks as reports } from "./reports.ts";
 import { runBenchmarks as scans } from "./scans.ts";
 import { runBenchmarks as schoolYear } from "./school-year.ts";
@@ -50,37 +51,43 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 
-const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
-  decide,
-  inspect,
-  convert,
-  watermark,
-  ipptool,
-  door: printJobRate,
-  flood,
-  held,
-  idle,
-  loop,
-  morning,
-  office,
-  overview,
-  activities,
-  people: async () => [...(await people()), ...(await directories())],
-  "five-years": fiveYears,
-  import: importing,
-  "large-files": largeFiles,
-  "school-year": schoolYear,
-  "print-server": printServer,
-  printers: () => printers(values.json ? console.error : console.log),
-  reports: async () => [...(await reports()), ...(await mail())],
-  scans,
-  ocr,
-  copier,
-  spool,
-  store,
-  written: diskWrites,
-  university: () => university(values),
-  cluster: runBenchmarks,
+interface Benchmark {
+  /** An estimate of its length on two idle cores. A run prints the real one, by which to correct it. */
+  readonly minutes: number;
+  readonly measure: () => Promise<Figure[]>;
+}
+
+const benchmarks: Readonly<Record<string, Benchmark>> = {
+  decide: { minutes: 1, measure: decide },
+  inspect: { minutes: 2, measure: inspect },
+  convert: { minutes: 3, measure: convert },
+  watermark: { minutes: 1, measure: watermark },
+  ipptool: { minutes: 5, measure: ipptool },
+  door: { minutes: 15, measure: printJobRate },
+  flood: { minutes: 1, measure: flood },
+  held: { minutes: 15, measure: held },
+  idle: { minutes: 7, measure: idle },
+  loop: { minutes: 2, measure: loop },
+  morning: { minutes: 5, measure: morning },
+  office: { minutes: 3, measure: office },
+  overview: { minutes: 3, measure: overview },
+  activities: { minutes: 1, measure: activities },
+  people: { minutes: 10, measure: async () => [...(await people()), ...(await directories())] },
+  "five-years": { minutes: 5, measure: fiveYears },
+  import: { minutes: 3, measure: importing },
+  "large-files": { minutes: 3, measure: largeFiles },
+  "school-year": { minutes: 2, measure: schoolYear },
+  "print-server": { minutes: 3, measure: printServer },
+  printers: { minutes: 15, measure: () => printers(values.json ? console.error : console.log) },
+  reports: { minutes: 20, measure: async () => [...(await reports()), ...(await mail())] },
+  scans: { minutes: 1, measure: scans },
+  ocr: { minutes: 3, measure: ocr },
+  copier: { minutes: 1, measure: copier },
+  spool: { minutes: 2, measure: spool },
+  store: { minutes: 1, measure: store },
+  written: { minutes: 3, measure: diskWrites },
+  university: { minutes: 60, measure: () => university(values) },
+  cluster: { minutes: 30, measure: runBenchmarks },
 };
 
 const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
@@ -89,16 +96,22 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
+const chosen = Object.entries(benchmarks).filter(
+  ([name]) => positionals.length === 0 || positionals.includes(name),
+);
+if (chosen.length > 1) {
+  const total = chosen.reduce((sum, [, { minutes }]) => sum + minutes, 0);
+  const lengths = chosen.map(([name, { minutes }]) => `${name} ${minutes}`).join(", ");
+  console.error(`${chosen.length} benches, for roughly ${total} min in all: ${lengths}.`);
+}
+
 checkDebianPackages({ install: false });
 installEtcd((line) => console.error(line));
 // Run the boxes from the bundled program, as the Debian package does.
 Object.assign(process.env, await prepareBundledBoxes(join(import.meta.dirname, "../..")));
 const figures: Figure[] = [];
-for (const [name, benches] of Object.entries(benchmarks)) {
-  if (positionals.length > 0 && !positionals.includes(name)) continue;
-  console.error(`measuring ${name} …`);
-  figures.push(...(await benches()));
-}
+for (const [name, { minutes, measure }] of chosen)
+  figures.push(...(await withProgress(name, minutes, measure)));
 
 printFigures(figures, values.json);
 process.exit();

@@ -14,6 +14,7 @@ import type { BoxProcess } from "#test/e2e/support/box-process.ts";
 import type { Cupsd } from "#test/fakes/cupsd.ts";
 import { type Figure, median } from "../figure.ts";
 import { onePagePdf, onePageRaster } from "../one-page.ts";
+import { reportStep } from "../progress.ts";
 
 /** Box settings with high spool limits, because all jobs of a benchmark come from one user. */
 export const roomyConfig =
@@ -57,8 +58,10 @@ function peerOf(printer: string, pid: number, template: readonly Attribute[]): P
  * server up.
  */
 export async function fillServer({ url, small, job, pid }: Peer, jobs = warmUpJobs): Promise<void> {
+  reportStep(`filling ${new URL(url).host} with ${jobs} jobs`);
   await sendJobs(url, small, 16, jobs - warmUpJobs);
   await sendJobs(url, job, 16, warmUpJobs);
+  reportStep(`waiting for ${new URL(url).host} to inspect its jobs`);
   await waitUntilProcessIdle(pid);
 }
 
@@ -73,6 +76,7 @@ export async function measureInTurns(
 ): Promise<number[]> {
   const rates = peers.map((): number[] => []);
   for (let turn = 0; turn < turns; turn++) {
+    reportStep(`turn ${turn + 1} of ${turns}, connections: ${connections}`);
     for (const [i, peer] of peers.entries()) {
       await Promise.all(peers.map(({ pid }) => waitUntilProcessIdle(pid)));
       // Flush the writes that cupsd left unsynced, because they would delay this turn's first sync.

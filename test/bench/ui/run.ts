@@ -8,6 +8,7 @@ import { params } from "#test/e2e/support/browser/console.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { checkDebianPackages } from "#test/setup/debian.ts";
 import { type Figure, printFigures } from "../figure.ts";
+import { reportStep, withProgress } from "../progress.ts";
 import { measureFirstPaint } from "./first-paint.ts";
 import { listenerFigures } from "./listeners.ts";
 import {
@@ -26,46 +27,53 @@ const { values } = parseArgs({
   options: { json: { type: "boolean", default: false }, against: { type: "string" } },
 });
 checkDebianPackages({ install: false });
-const logProgress = (what: string): void => console.error(`measuring ${what} …`);
 
-const printer = await startFakePrinter({ pageMs: 0, pages: 1 });
-logProgress("nothing yet: filling the school");
 const { against } = values;
-const box = await (against === undefined ? startLargeSchool : startSchool)(printer.uri);
-const other = against === undefined ? undefined : await startSchool(printer.uri, against);
-const browser = await openChromium();
-try {
-  printFigures(await (other ? compareFirstPaints(other) : measureFigures(browser)), values.json);
-} finally {
-  await browser.close();
-  for (const each of other ? [box, other] : [box]) {
-    await each.stop();
-    await removeDirectory(each.data);
-  }
-  await printer.close();
-}
+printFigures(await withProgress("the pages", against === undefined ? 10 : 5, measurePages), values.json);
 process.exit(0);
 
-async function compareFirstPaints(otherBox: BoxProcess): Promise<Figure[]> {
+async function measurePages(): Promise<Figure[]> {
+  const printer = await startFakePrinter({ pageMs: 0, pages: 1 });
+  reportStep("filling the school");
+  const box = await (against === undefined ? startLargeSchool : startSchool)(printer.uri);
+  const other = against === undefined ? undefined : await startSchool(printer.uri, against);
+  const browser = await openChromium();
+  try {
+    return await (other ? compareFirstPaints(browser, box, other) : measureFigures(browser, box));
+  } finally {
+    await browser.close();
+    for (const each of other ? [box, other] : [box]) {
+      await each.stop();
+      await removeDirectory(each.data);
+    }
+    await printer.close();
+  }
+}
+
+async function compareFirstPaints(
+  browser: Browser,
+  box: BoxProcess,
+  otherBox: BoxProcess,
+): Promise<Figure[]> {
   const [ours, theirs] = await Promise.all([prepareWebApps(box), prepareWebApps(otherBox)]);
   const figures: Figure[] = [];
-  logProgress("first pages");
+  reportStep("first pages");
   for (const name of appNames) figures.push(...(await measureFirstPaint(browser, ours[name], theirs[name])));
   return figures;
 }
 
-async function measureFigures(chromium: Browser): Promise<Figure[]> {
+async function measureFigures(chromium: Browser, box: BoxProcess): Promise<Figure[]> {
   const { http } = box.ready;
   const { portal, kiosk, console } = await prepareWebApps(box);
   const boss = await signIn(http, params.login);
   const figures: Figure[] = [];
-  logProgress("the list of people");
+  reportStep("the list of people");
   figures.push(...(await boxFigures(http, boss)));
   const office = await (await openContext(chromium, http, boss)).newPage();
   figures.push(...(await browserFigures(office, http)));
-  logProgress("first pages");
+  reportStep("first pages");
   for (const app of [portal, kiosk, console]) figures.push(...(await measureFirstPaint(chromium, app)));
-  logProgress("interactions");
+  reportStep("interactions");
   const phone = await (await openContext(chromium, http, portal.cookie)).newPage();
   const screen = await (await openContext(chromium, http)).newPage();
   const times = [
@@ -74,7 +82,7 @@ async function measureFigures(chromium: Browser): Promise<Figure[]> {
     ...(await measureInteractions(screen, kiosk, typeCode)),
   ];
   figures.push(interactionFigure(times));
-  logProgress("open pages");
+  reportStep("open pages");
   figures.push(...(await listenerFigures(box, boss)));
   return figures;
 }
