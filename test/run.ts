@@ -15,7 +15,14 @@ import { quickEnv } from "./runner/quick.ts";
 import { type FileResult, totals } from "./runner/results.ts";
 import { repeatAfterDeadlines } from "./runner/second-run.ts";
 import { slowFiles } from "./runner/slow-files.ts";
-import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./runner/split.ts";
+import {
+  countLeftOut,
+  isInRest,
+  isOnlySwept,
+  loadQuickRun,
+  saveQuickRun,
+  withoutCounted,
+} from "./runner/split.ts";
 import { sweepFiles } from "./runner/sweep-files.ts";
 import { sweepEnv } from "./runner/sweeps.ts";
 import { checkDebianPackages, installEnv } from "./setup/debian.ts";
@@ -103,7 +110,8 @@ async function main(): Promise<number> {
     );
   }
   const done = isIn(steps, command) ? [await steps[command](paths)] : await wholeRuns[command]();
-  for (const line of closingLines(done, systemClock.monotonic() - start)) console.log(line);
+  const filesLeftOut = command === "quick" ? reportLeftOut(done) : 0;
+  for (const line of closingLines(done, systemClock.monotonic() - start, filesLeftOut)) console.log(line);
   return done.some((step) => step.failed > 0 || step.passed === 0) ? 1 : 0;
 }
 
@@ -112,20 +120,28 @@ async function runAll(): Promise<Step[]> {
   return [await timeStep(checkStep()), ...(await runBothSuites())];
 }
 
-/** What the quick run skips is left for the rest, which counts it. */
 async function runQuick(): Promise<Step[]> {
   // The type check uses one core, so the tests begin beside it.
   const checked = timeStep(checkStep());
   const tested = await runBothSuites();
   const done = [await checked, ...tested];
-  saveQuickRun(
-    root,
-    done.flatMap(({ results }) => results ?? []),
-  );
+  saveQuickRun(root, listResults(done));
+  return done;
+}
+
+function listResults(done: readonly Step[]): FileResult[] {
+  return done.flatMap(({ results }) => results ?? []);
+}
+
+/** Says which commands run what `npm test` has left out, and returns the number of files that it did not load. */
+function reportLeftOut(done: readonly Step[]): number {
+  const all = testFiles(root, "test/**/*.test.ts", undefined, []);
+  const { tests, slow, sweeps } = countLeftOut(all, listResults(done));
   console.log(
-    "left for npm run test:all: the other checks, slow tests, and those that need system programs, etcd or root",
+    `left for npm run test:all: the other checks, ${slow} slow files, and ${tests} skipped tests, which are slow or need system programs, etcd or root`,
   );
-  return done.map((step) => ({ ...step, skipped: 0 }));
+  console.log(`left for npm run sweeps: ${sweeps} files`);
+  return slow + sweeps;
 }
 
 async function runRest(): Promise<Step[]> {
@@ -216,9 +232,7 @@ async function e2eStep(filters: readonly string[], options: TestOptions = {}): P
 
 async function sweepsStep(filters: readonly string[]): Promise<Step> {
   const isSwept = (file: string): boolean =>
-    file.startsWith("test/e2e/sweeps/") ||
-    sweepFiles.has(file) ||
-    /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
+    isOnlySwept(file) || /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
   // The words after "ordinary-box" select a part of the everyday files.
   const [first, ...part] = filters;
   const isOrdinary = first === "ordinary-box";

@@ -7,14 +7,14 @@ import { test } from "node:test";
 import { createScratchTree } from "#test/architecture/scratch.ts";
 import { closingLines } from "./closing.ts";
 
-const printRun = (passed: number, secondTries: readonly string[]): string =>
-  closingLines([{ name: "unit", passed, failed: 0, skipped: 1, failures: [], secondTries }], 0).join("\n");
+const printRun = (passed: number, skipped: number, secondTries: readonly string[]): string =>
+  closingLines([{ name: "unit", passed, failed: 0, skipped, failures: [], secondTries }], 0).join("\n");
 
-test("the last line of the CI script sums the counts and the second tries of both runs", (t) => {
+test("the last line of the CI script sums both runs, and counts as skipped only what neither ran", (t) => {
   const root = createScratchTree(t, {
     npm: '#!/bin/sh\ncat "$(dirname "$0")/$1.txt"\n',
-    "test.txt": `${printRun(30, ["a.test.ts: waited"])}\n`,
-    "run.txt": `${printRun(12, ["b.test.ts: waited", "c.test.ts: waited"])}\n`,
+    "test.txt": `${printRun(30, 9, ["a.test.ts: waited"])}\n`,
+    "run.txt": `${printRun(12, 2, ["b.test.ts: waited", "c.test.ts: waited"])}\n`,
   });
   chmodSync(join(root, "npm"), 0o755);
   const { status, stdout } = spawnSync("bash", [join(import.meta.dirname, "../../.ci/run")], {

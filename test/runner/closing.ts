@@ -19,9 +19,10 @@ const maxReportedFailures = 12;
 /**
  * Builds the summary lines of a test run, in this order: one numbered line per retried test; each failure
  * with its whole message; "quoin: N passed, N failed, N skipped"; then PASS with a count per step, or FAIL
- * with the first failure. The simulator's seeded runs are not counted as tests.
+ * with the first failure. The simulator's seeded runs are not counted as tests. `filesLeftOut` counts the test
+ * files that were not loaded, and whose number of tests is therefore unknown.
  */
-export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
+export function closingLines(steps: readonly Step[], ms: number, filesLeftOut = 0): readonly string[] {
   const tests = steps.filter(({ name }) => name !== "check" && name !== "seeds");
   const sum = (of: readonly Step[], key: "passed" | "failed" | "skipped"): number =>
     of.reduce((total, step) => total + step[key], 0);
@@ -53,7 +54,9 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
   const parts = steps.map(({ name, passed }) => (name === "check" ? name : `${name} ${passed}`));
   if (tests.length > 0) parts.push(`skipped ${skipped}`);
   if (secondTries.length > 0) parts.push(`second tries ${secondTries.length}`);
-  return [...secondTries, counts, `PASS ${[...parts, formatMinutes(ms)].join(" · ")}`];
+  parts.push(formatMinutes(ms));
+  if (filesLeftOut > 0) parts.push(`${filesLeftOut} more files left out`);
+  return [...secondTries, counts, `PASS ${parts.join(" · ")}`];
 }
 
 export function formatMinutes(ms: number): string {

@@ -163,6 +163,10 @@ test("the runner's summary lines have a fixed format", () => {
     "quoin: 322 passed, 0 failed, 3 skipped",
     "PASS check · unit 310 · e2e 12 · seeds 2000 · skipped 3 · 5:05",
   ]);
+  assert.deepEqual(closingLines(all, 304_600, 40), [
+    "quoin: 322 passed, 0 failed, 3 skipped",
+    "PASS check · unit 310 · e2e 12 · seeds 2000 · skipped 3 · 5:05 · 40 more files left out",
+  ]);
   const broken = [
     all[0],
     { ...all[1], failed: 2, failures: ["test/a.test.ts: a\n  visit", "test/b.test.ts: b"] },

@@ -7,12 +7,12 @@ import { createScratchTree } from "#test/architecture/scratch.ts";
 import { runTests, testFiles } from "./node-tests.ts";
 import { quickEnv } from "./quick.ts";
 import { slowFiles } from "./slow-files.ts";
-import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./split.ts";
+import { countLeftOut, isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./split.ts";
 import { sweepFiles } from "./sweep-files.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-test("the full suite's second stage runs every file that `npm test` did not run in full, and counts no test twice", async (t) => {
+test("the full suite's second stage runs every file that `npm test` did not run in full, and each test or file is counted once", async (t) => {
   const quick = `import { test } from "node:test";
     import { needs } from "${import.meta.resolve("../setup/tools.ts")}";
     test("quick", () => {});`;
@@ -41,6 +41,12 @@ test("the full suite's second stage runs every file that `npm test` did not run 
     quickRun.map((result) => withoutCounted({ ...result, passed: 2 }, quickRun).passed),
     [1, 0, 1, 1],
   );
+  const unloaded = ["slow.test.ts", "test/e2e/sweeps/long.test.ts", ...[...sweepFiles].slice(0, 2)];
+  assert.deepEqual(countLeftOut([...Object.keys(files), ...unloaded], quickRun), {
+    tests: 2,
+    slow: 1,
+    sweeps: 3,
+  });
 });
 
 test("every file in the lists of slow files and of sweeps exists", () => {
