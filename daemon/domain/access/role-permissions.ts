@@ -13,15 +13,16 @@ const rolesByPermission = {
     "auditor",
     "director",
     "print-room",
+    "secretary",
   ],
-  "people.see": ["operator", "department-head", "auditor", "director"],
+  "people.see": ["operator", "secretary", "department-head", "auditor", "director"],
   /** The list of visits without an account, which names nobody. */
-  "visits.see": ["operator", "cashier", "department-head", "auditor", "director"],
-  "people.change": [],
+  "visits.see": ["operator", "secretary", "cashier", "department-head", "auditor", "director"],
+  "people.change": ["secretary"],
   /** Directories, which supply the people of all sites. */
   "people.import": [],
   /** Cards, codes and PINs. */
-  "cards.change": ["operator"],
+  "cards.change": ["operator", "secretary"],
   "roles.give": [],
   "money.see": ["department-head", "auditor", "director"],
   /** The cash desk. */

@@ -14,6 +14,7 @@ const staff = {
   technician: { roles: ["technician"] },
   cashier: { roles: ["cashier"] },
   operator: { roles: ["operator"] },
+  secretary: { roles: ["secretary"] },
   auditor: { roles: ["auditor"] },
   director: { roles: ["director"] },
   head: { roles: ["department-head"], scope },

@@ -22,9 +22,9 @@ export function useShownMenu(): readonly MenuHead[] {
     tab === open ||
     tab.segments.some(isNeededToSetUp) ||
     (tab.topic ? !hidden.includes(tab.topic) : tab.segments.some(({ service }) => !service || isOn(service)));
-  // To somebody who only reads people, this tab would offer the list of sites and no setting.
+  // To somebody who is no administrator, this tab would offer the list of sites and no setting.
   const isOfUse = (tab: MenuTab): boolean =>
-    tab === open || tab.key !== "admin.page.establishment" || may("people.change");
+    tab === open || tab.key !== "admin.page.establishment" || may("local.change");
   return permitted
     .map((head) => ({ ...head, tabs: head.tabs.filter(isShown).filter(isOfUse) }))
     .filter(({ tabs }) => tabs.length > 0);

@@ -94,6 +94,8 @@ function RareActs({ user, changeCredit }: Props) {
   const mayChange = may("people.change");
   // Administrators cannot close their own account, because that would shut them out.
   const mayClose = mayChange && login !== session.login;
+  // Joining moves money and documents, which a secretary may not do.
+  const mayJoin = mayClose && may("local.change");
   if (!mayChange && !may("money.correct")) return null;
   return (
     <>
@@ -129,7 +131,7 @@ function RareActs({ user, changeCredit }: Props) {
             {say("factor.remove")}
           </Menu.Item>
         )}
-        {mayClose && <JoinMenuItem />}
+        {mayJoin && <JoinMenuItem />}
         {mayClose && (
           <Menu.Item c="var(--quoin-danger)" onClick={() => setClosing(true)}>
             {say("admin.close")}
@@ -137,7 +139,7 @@ function RareActs({ user, changeCredit }: Props) {
         )}
       </MoreMenu>
       <ProblemNotice error={error} />
-      {mayClose && <JoinAside user={user} />}
+      {mayJoin && <JoinAside user={user} />}
       <Aside title={say("admin.close")} opened={isClosing && mayClose} close={() => setClosing(false)}>
         <CloseAccountForm user={user} />
       </Aside>

@@ -15,6 +15,7 @@ import { ValueFact } from "../parts/value-fact.tsx";
 type Role = UserView["roles"][number];
 const offeredRoles = {
   administrator: true,
+  secretary: true,
   operator: true,
   cashier: true,
   "department-head": true,

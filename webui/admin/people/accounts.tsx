@@ -10,7 +10,7 @@ import { UserImportButton } from "../lists/import-people.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { AddAccountForm } from "./add-account.tsx";
 import { AddGuestButton } from "./add-guest.tsx";
 import { PeopleList } from "./people-list.tsx";
@@ -41,10 +41,13 @@ export function AccountsPage() {
   // Guests stand under the tab of visitors where the place shows it.
   const withoutGuests = useApi("GET /api/v1/unused-services").data?.hiddenTabs.includes("visitors") === false;
   const aside = useAside();
+  const may = usePermissions();
+  // Whoever gives cards is also asked to add people. Those who only read need no such advice.
+  const lacksRole = may("cards.change") && !may("people.change");
   if (withoutGuests && group === "guests") return <Redirect to="/admin/visitors/guests" replace />;
   return (
     <>
-      <PageHead hint={say("admin.accounts.hint")}>
+      <PageHead hint={say(lacksRole ? "roles.secretary.needed" : "admin.accounts.hint")}>
         {group === "left" && (
           <Allowed to="money.correct">
             <LinkButton href="/admin/refunds/leavers">{say("visitors.refund")}</LinkButton>

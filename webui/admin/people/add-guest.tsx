@@ -66,7 +66,7 @@ function GuestForm() {
     >
       <TextField label={say("guest.name")} {...form.bind("name")} data-autofocus />
       <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />
-      <Allowed to="money.shown">
+      <Allowed to="money.add">
         <MoneyInput label={say("guest.credit")} onAmount={form.set("credit")} />
       </Allowed>
       {(credit ?? 0) > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("creditAs")} />}

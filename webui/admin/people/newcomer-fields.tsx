@@ -128,7 +128,7 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
           inputMode="numeric"
           maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
         />
-        <Allowed to="money.shown">
+        <Allowed to="money.add">
           <MoneyInput label={say("admin.accounts.first-credit")} onAmount={form.set("credit")} />
         </Allowed>
       </SimpleGrid>

@@ -121,7 +121,8 @@ export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
   const words = useWords();
   const { say } = words;
   const { filter, sort } = useTableView();
-  const mayAct = usePermissions()("money.add") && narrow.left !== true;
+  const may = usePermissions();
+  const mayAct = (may("money.add") || may("people.change")) && narrow.left !== true;
   const [search] = useDebouncedValue(toSearch(filter), debounceMs);
   // Fall back to sorting by name if the URL names an unknown column.
   const column = sort && sortKeys.includes(sort.key) ? sort : { key: "name", down: false };

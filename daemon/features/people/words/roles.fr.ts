@@ -51,6 +51,10 @@ export const roles: Translation<typeof english> = {
   "roles.administrator.hint": "Peut tout faire.",
   "roles.operator": "Opérateur",
   "roles.operator.hint": "Imprime, supprime et rembourse les documents, et donne des cartes.",
+  "roles.secretary": "Secrétaire",
+  "roles.secretary.hint": "Ajoute des personnes, importe des listes, donne mots de passe et cartes.",
+  "roles.secretary.needed":
+    "Pour ajouter des personnes ou importer une liste, demandez le rôle « Secrétaire » à un administrateur.",
   "roles.cashier": "Caissier",
   "roles.cashier.hint": "Ajoute du crédit et rembourse les documents.",
   "roles.department-head": "Responsable de département",

@@ -25,6 +25,7 @@ import {
   findOperator,
   hasMoreRights,
   hasPermissionFor,
+  hasPermissionSomewhere,
   isDelegateAbove,
   isSamePerson,
   type LimitedOperator,
@@ -176,6 +177,9 @@ const descriptiveFields: ReadonlySet<string> = new Set<keyof User>([
   "closedAt",
 ]);
 
+/** A secretary must not make their own role last longer, or lift their own credit limit. */
+const ownTerms: ReadonlySet<string> = new Set<keyof User>(["endsAt", "limited"]);
+
 function checkUserChange(
   view: RightsView,
   operator: LimitedOperator,
@@ -196,6 +200,8 @@ function checkUserChange(
     if (isAbove) return refuseBecause("above", before.login);
   }
   if (!after) return undefined;
+  const changesOwnTerms = isSamePerson(operator, after) && changed?.some((field) => ownTerms.has(field));
+  if (changesOwnTerms && !hasPermissionSomewhere(operator, "roles.give")) return notAllowed;
   const givesRoles = !changed || changed.includes("roles") || changed.includes("scope");
   if (givesRoles && !mayGiveRolesOf(view, operator, after)) return notAllowed;
   if (!mayGiveGroups(view, operator, before, after)) return refuseBecause("groups", after.login);

@@ -144,6 +144,7 @@ test("beside the previous release, an order is stored as before, and the role, p
   assert.equal((await must(ben, "GET /me/orders")).orders[0].ticket.sides, "one-sided");
   for (const answer of [
     await ask(it.socket, "PATCH /users/ben", { roles: ["print-room"] }),
+    await ask(it.socket, "PATCH /users/ben", { roles: ["secretary"] }),
     await ask(it.socket, "PUT /print-room", { ...room, place: "Room 12" }),
     await ask(ben, `GET /me/orders/${id}/file`),
     await ask(it.socket, `PUT /orders/${id}/state`, { state: "ready" }),

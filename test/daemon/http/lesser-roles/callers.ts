@@ -53,10 +53,12 @@ export const lesserCallers: readonly LesserCaller[] = [
       scope,
     }),
   ),
-  ...Object.entries({ ...powersByRole, director: [] }).flatMap(([role, powers]): LesserCaller[] => [
-    { name: `the ${role}`, powers, isLimited: false, roles: [role as Role] },
-    { name: `the ${role} of north`, powers, isLimited: true, roles: [role as Role], scope: north },
-  ]),
+  ...Object.entries({ ...powersByRole, director: [], secretary: ["people", "cards"] as const }).flatMap(
+    ([role, powers]): LesserCaller[] => [
+      { name: `the ${role}`, powers, isLimited: false, roles: [role as Role] },
+      { name: `the ${role} of north`, powers, isLimited: true, roles: [role as Role], scope: north },
+    ],
+  ),
   ...Object.entries(powersByKey).map(
     ([key, powers]): LesserCaller => ({
       name: `the key ${key}`,

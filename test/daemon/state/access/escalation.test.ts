@@ -298,3 +298,28 @@ test("a request stored under a program's name is not approved by who has or had 
   assert.equal(approve("clio", namesake), "approval-own");
   assert.equal(approve("mia", other), "done");
 });
+
+test("a secretary sets a pupil's password, but neither an operator's nor a role, and an operator sets none", () => {
+  const world = createSchool();
+  const sonia = addPerson(world, "sonia", { roles: ["secretary", "operator", "cashier"] });
+  const olga = addPerson(world, "olga", { roles: ["operator", "cashier"] });
+  const pupil = addPerson(world, "pupil");
+  const password = { password: "a hash" };
+  assert.equal(change(world, named("sonia"), pupil, password), "done");
+  assert.equal(change(world, named("sonia"), olga, password), "above");
+  assert.equal(change(world, named("olga"), pupil, password), "no right");
+  for (const user of [pupil, sonia])
+    assert.equal(change(world, named("sonia"), user, { roles: ["technician"] }), "no right");
+});
+
+test("a secretary changes neither the end nor the credit limit of their own account, as an administrator may", () => {
+  const world = createSchool();
+  const endsAt = world.now + 1_000;
+  const sonia = addPerson(world, "sonia", { roles: ["secretary"], endsAt });
+  const paul = addSiteAdministrator(world);
+  for (const fields of [{ endsAt: endsAt + 1 }, { limited: false }]) {
+    assert.equal(change(world, named("sonia"), sonia, fields), "no right");
+    assert.equal(change(world, paul, "u-paul" as UserId, fields), "done");
+  }
+  assert.equal(change(world, named("sonia"), sonia, { name: "Sonia Roy" }), "done");
+});

@@ -89,6 +89,7 @@ test("each staff role is refused commands outside its job: a cashier may top up 
     auditor: [],
     director: [],
     "print-room": [],
+    secretary: ["card", "person"],
   };
   for (const role of roles) {
     const world = acceptTestJob(createSchool());
