@@ -73,6 +73,7 @@ function buildColumns({ say, language, currency }: Words): Column<LeaseView>[] {
         [say(`lease.stage.${stage}`), describeOverbilled(language, currency, overbilled)]
           .filter(Boolean)
           .join(" · "),
+      isUsual: ({ stage, overbilled }) => stage === "running" && !overbilled,
       show: (lease) => (
         <Stack gap={2} align="flex-start">
           <StageBadge lease={lease} />

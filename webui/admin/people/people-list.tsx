@@ -18,7 +18,7 @@ import { rarely } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl } from "../parts/urls.ts";
-import { findState, StandingBadge } from "./standing.tsx";
+import { findState, hasUsualState, StandingBadge } from "./standing.tsx";
 import { UserActions } from "./user-actions.tsx";
 
 const pageSize = 50;
@@ -245,6 +245,7 @@ function buildColumns(
       head: say("timeline.state"),
       text: (user) => say(`person.state.${findState(user)}`),
       show: (user) => <StandingBadge user={user} />,
+      isUsual: hasUsualState,
     },
     {
       key: "pages",
@@ -255,7 +256,7 @@ function buildColumns(
       show: ({ standing }) =>
         standing?.pages && (
           <Group gap="sm" wrap="nowrap" justify="flex-end">
-            <Box w={96}>
+            <Box w={48}>
               <QuotaLeftBar {...standing.pages} />
             </Box>
             <Box component="span" miw={32}>

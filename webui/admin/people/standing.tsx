@@ -24,6 +24,10 @@ export function findState({ closed, leavingSince, endsAt, standing }: UserView):
   return standing.obstacle ?? (standing.isQuotaUsedUp ? "quota-used-up" : "can-print");
 }
 
+/** Having no credit is usual where people add it when they print. */
+export const hasUsualState = (user: UserView): boolean =>
+  findState(user) === (user.standing?.prepays ? "credit" : "can-print");
+
 export function StandingBadge({
   user,
   isPill = false,

@@ -19,6 +19,8 @@ export interface FullColumn<Row> {
   readonly show?: (row: Row) => ReactNode;
   readonly sort?: (row: Row) => string | number;
   readonly cell?: (row: Row) => Cell;
+  /** Says whether a row is in the usual state, which is left blank so that the others stand out. The CSV has it. */
+  readonly isUsual?: (row: Row) => boolean;
   /** Marks a column by which the box cannot sort. Its head is not a button. */
   readonly unsorted?: true;
   readonly figures?: true;

@@ -198,8 +198,8 @@ function listVisibleColumns<Row>(
   hidden: TableView["hidden"],
 ): FullColumn<Row>[] {
   const hiddenKeys = hiddenKeysOf(columns, hidden);
-  const hasContent = ({ act, text }: FullColumn<Row>, index: number): boolean =>
-    index === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
+  const hasContent = ({ act, text, isUsual }: FullColumn<Row>, index: number): boolean =>
+    index === 0 || act === true || !rows?.length || rows.some((row) => !isUsual?.(row) && text(row) !== "");
   return columns.filter((column, index) => !hiddenKeys.includes(column.key) && hasContent(column, index));
 }
 
@@ -437,7 +437,7 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
           </label>
         </td>
       )}
-      {columns.map(({ key, head, text, show, figures, strong, act }, index) => (
+      {columns.map(({ key, head, text, show, isUsual, figures, strong, act }, index) => (
         <td
           key={key}
           data-head={act ? undefined : head}
@@ -448,7 +448,7 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
             index === 0 ? classes.first : "",
           ].join(" ")}
         >
-          {show ? show(row) : <CellText>{text(row)}</CellText>}
+          {isUsual?.(row) ? null : show ? show(row) : <CellText>{text(row)}</CellText>}
         </td>
       ))}
     </tr>
