@@ -9,7 +9,7 @@ import { isDiskFull, isFault } from "#runtime/faults.ts";
 import type { Key } from "#words/en.ts";
 import { type Language, say } from "#words/index.ts";
 import { faultHttpStatus, faultSentence } from "#words/problems/faults.ts";
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { describeInvalidValue, refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import { fill, isKey } from "#words/say.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
@@ -21,6 +21,8 @@ export interface Problem {
   readonly detail: string;
   /** What a page shows, if `detail` names a field or an actor as only the API does. */
   readonly sentence?: string;
+  /** What is wrong with the field `with.field`, for a form that names the field itself. */
+  readonly fieldDetail?: string;
   /**
    * The machine-readable error code: the name of the refusal or fault, or `not-authenticated`,
    * `not-authorized` or `no-such-route`.
@@ -52,26 +54,31 @@ export const refuseFields = (errors: FieldsRefusal["errors"], label?: string): F
 });
 
 /**
- * Says what is invalid without the API's path to the field, such as `rules.0.when.size`, and without the English of
- * the HTTP server. A field that has no label goes by its name. Returns undefined if the usual sentence has neither.
+ * Says what is invalid without the API's name of the field, such as `rules.0.when.size`, and without the English of
+ * the HTTP server. A field that has no label here goes unnamed, and a form names it by its own label.
  */
-function rephraseBadInput(language: Language, refusal: Refusal, currency: string): string | undefined {
+function rephraseBadInput(
+  language: Language,
+  refusal: Refusal,
+  currency: string,
+): Pick<Problem, "sentence" | "fieldDetail"> {
+  if (!isRefusedAs(refusal, "bad-input")) return {};
   const { field, detail, label } = refusal.with ?? {};
   // The detail `choice` comes with the title that an administrator gave to a job's field.
-  if (!isRefusedAs(refusal, "bad-input") || !field || label || detail === "choice" || isKey(`field.${field}`))
-    return undefined;
-  if (field === "request") return say(language, "refused.bad-input");
-  const name = field.split(".").findLast((part) => !/^\d+$/.test(part));
-  const spell = (joiner: string): string =>
-    String(name)
-      .replace(/(?<=[a-z])(?=[A-Z])/g, joiner)
-      .toLowerCase();
-  const key = [`field.${name}`, `audit.field.${name}`, `audit.label.${spell("-")}`].find(isKey);
-  return refusalSentence(
-    language,
-    addFacts(refusal, { label: key ? fill(language, key, {}) : spell(" ") }),
-    currency,
-  );
+  if (!field || label || detail === "choice") return {};
+  if (field === "request") return { sentence: say(language, "refused.bad-input") };
+  const fieldDetail = describeInvalidValue(language, refusal, currency);
+  if (isKey(`field.${field}`)) return defined({ fieldDetail });
+  const name = field.split(".").findLast((part) => !/^\d+$/.test(part)) ?? "";
+  const dashed = name.replace(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
+  const key = [`field.${name}`, `audit.field.${name}`, `audit.label.${dashed}`].find(isKey);
+  const unnamed = fieldDetail
+    ? say(language, "refused.bad-input.unnamed", { detail: fieldDetail })
+    : say(language, "refused.bad-input");
+  const sentence = key
+    ? refusalSentence(language, addFacts(refusal, { label: fill(language, key, {}) }), currency)
+    : unnamed;
+  return { sentence, ...defined({ fieldDetail }) };
 }
 
 /**
@@ -83,7 +90,7 @@ export const refusalProblem = (language: Language, refusal: Refusal, { currency,
   title: refusal.refused,
   status: refusalHttpStatus(refusal.refused),
   detail: refusalSentence(language, refusal, currency, zone),
-  ...defined({ sentence: rephraseBadInput(language, refusal, currency) }),
+  ...rephraseBadInput(language, refusal, currency),
   code: refusal.refused,
   kind: "refusal",
   ...(refusal.with ? { with: refusal.with } : {}),

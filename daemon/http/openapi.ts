@@ -231,6 +231,10 @@ const problemSchema: Schema = {
       type: "string",
       description: "What a page shows, if `detail` names a field as only the API does.",
     },
+    fieldDetail: {
+      type: "string",
+      description: "What is wrong with the field `with.field`, without its name.",
+    },
     kind: {
       type: "string",
       enum: ["refusal", "fault"],

@@ -13,6 +13,8 @@ export class Problem extends Error {
   readonly with: AnyFacts;
   /** Validation errors of individual fields. */
   readonly errors: readonly { readonly field: string; readonly detail: string }[];
+  /** What is wrong with the field `with.field`, without its name. */
+  readonly fieldDetail: string | undefined;
 
   constructor({
     code,
@@ -20,12 +22,16 @@ export class Problem extends Error {
     detail,
     ...rest
   }: Pick<Problem, "code" | "status"> &
-    Partial<Pick<Problem, "with" | "errors">> & { readonly detail: string; readonly sentence?: string }) {
+    Partial<Pick<Problem, "with" | "errors" | "fieldDetail">> & {
+      readonly detail: string;
+      readonly sentence?: string;
+    }) {
     super(rest.sentence ?? detail);
     this.code = code;
     this.status = status;
     this.with = rest.with ?? {};
     this.errors = rest.errors ?? [];
+    this.fieldDetail = rest.fieldDetail;
   }
 }
 

@@ -32,8 +32,20 @@ export function refusalSentence(
   const message = refusals[refusal.refused].sentences.find(({ needs }) =>
     needs.every((name) => (facts[name] ?? "") !== ""),
   );
+  const values = formatFacts(language, refusal, currency, zone);
+  const counted = facts.afterOthers ? `${fill(language, "way.together", values)} ` : "";
+  const sentence = counted + fill(language, message?.key ?? "fault.bug", values);
+  if (refusal.refused === "printer-not-calibrated" && facts.reason !== undefined)
+    return `${sentence} ${wayRoundSentence(language, facts.reason)}`;
+  return refusal.refused === "quota-reached" && facts.renews !== undefined
+    ? `${sentence} ${fill(language, "way.renews", values)}`
+    : sentence;
+}
+
+/** Returns the values of a refusal's placeholders. */
+function formatFacts(language: Language, refusal: Refusal, currency: string, zone?: string) {
   const values: Record<string, PlaceholderValue> = {};
-  for (const [name, fact] of Object.entries(facts))
+  for (const [name, fact] of Object.entries(toFacts(refusal)))
     values[name] =
       typeof fact === "number"
         ? formatNumber(language, name, fact, currency, zone)
@@ -50,14 +62,16 @@ export function refusalSentence(
     values["field"] = values["label"] ?? values["field"] ?? "";
     values["detail"] = String(values["detail"]).replace(/\.$/, "");
   }
-  const counted = facts.afterOthers ? `${fill(language, "way.together", values)} ` : "";
-  const sentence = counted + fill(language, message?.key ?? "fault.bug", values);
-  if (refusal.refused === "printer-not-calibrated" && facts.reason !== undefined)
-    return `${sentence} ${wayRoundSentence(language, facts.reason)}`;
-  return refusal.refused === "quota-reached" && facts.renews !== undefined
-    ? `${sentence} ${fill(language, "way.renews", values)}`
-    : sentence;
+  return values;
 }
+
+/** Says what is wrong with a field's value without naming the field: "4 to 16 digits". */
+export const describeInvalidValue = (
+  language: Language,
+  refusal: Refusal<"bad-input">,
+  currency: string,
+): string | undefined =>
+  refusal.with?.detail ? String(formatFacts(language, refusal, currency)["detail"]) : undefined;
 
 /** Adds the count that chooses singular or plural. Where nothing is left, "print fewer pages" is no advice. */
 function toFacts({ refused, with: facts = {} }: Refusal): SentenceFacts {

@@ -97,8 +97,25 @@ test("a page names an invalid field by its label, and a program by its path", ()
   assert.equal(nested.detail, "“rules.0.printers.2” isn't valid: a whole number.");
   assert.equal(nested.sentence, "“printers” isn't valid: a whole number.");
   assert.match(problemOf(badInput("mailBytes", "missing")).sentence ?? "", /^“Largest scan by mail/);
-  assert.match(problemOf(badInput("ldap.groupBase", "missing")).sentence ?? "", /^“group base”/);
+  const unlabelled = problemOf(badInput("ldap.groupBase", "too-long", { n: 9 }));
+  assert.deepEqual(
+    [unlabelled.with?.field, unlabelled.sentence, unlabelled.fieldDetail],
+    ["ldap.groupBase", "That input isn't valid: 9 characters at most.", "9 characters at most"],
+  );
   assert.match(problemOf(badInput("request", "Body is too large")).sentence ?? "", /^That input/);
   const setting = refuseFields([{ field: "terminals", detail: "Rename one." }], "Devices");
   assert.equal(problemOf(setting).detail, "“Devices” isn't valid: Rename one.");
+});
+
+test("a field that nobody has labelled never reaches a page by its name, in any language", () => {
+  for (const language of allLanguages)
+    for (const field of ["zyxWvu", "rules.0.zyxWvu", "zyxWvu.2"])
+      for (const refusal of [badInput(field, "missing"), badInput(field, "")]) {
+        const { detail, sentence = detail } = refusalProblem(language, refusal, {
+          currency: "EUR",
+          zone: "UTC",
+        });
+        assert.match(detail, /zyxWvu/);
+        assert.doesNotMatch(sentence, /zyx|\{/i);
+      }
 });

@@ -43,5 +43,5 @@ export const bindParts =
   (name) => ({
     value: values[name],
     change: (value) => change({ ...values, [name]: value }),
-    ...(prefix !== undefined && { "data-path": prefix + name }),
+    ...(prefix === undefined ? { "data-part": name } : { "data-path": prefix + name }),
   });

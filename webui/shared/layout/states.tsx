@@ -1,4 +1,5 @@
 // Shared status components: loading spinner, unreachable notice, alerts, hints and status badges.
+
 import {
   Alert,
   type AlertProps,
@@ -25,11 +26,14 @@ import {
   type ComponentType,
   createContext,
   type ReactNode,
+  type RefAttributes,
   useContext,
   useEffect,
   useEffectEvent,
+  useState,
 } from "react";
 import { Problem, UnreachableError } from "../api.ts";
+import { findRefusedLabel, type LabelledField } from "../forms/refused-field.ts";
 import { useWords } from "../languages/words.tsx";
 import classes from "./states.module.css";
 import type { Tone } from "./theme.ts";
@@ -88,19 +92,35 @@ export function LoadError({ error }: { readonly error: unknown }) {
 /** The console provides a component that links a refusal to the setting that it asks for. */
 export const RefusalLinkContext = createContext<ComponentType<{ readonly problem: Problem }>>(() => null);
 
-/** Shows an error: the box's own message for a refusal, or a generic one otherwise. */
+/** Lists the bound fields of the form around `element`. A label's first node leaves out the star of a required one. */
+const listFieldsAround = (element: Element | null): LabelledField[] =>
+  Array.from(
+    element?.closest("form, [role=dialog]")?.querySelectorAll<HTMLInputElement>("[data-path], [data-part]") ??
+      [],
+    (input) => ({
+      path: input.dataset["path"] ?? input.dataset["part"] ?? "",
+      label: input.labels?.[0]?.firstChild?.textContent ?? input.getAttribute("aria-label") ?? "",
+    }),
+  );
+
+/** Shows an error: the box's own message for a refusal, or a generic one otherwise. An invalid field goes by its label. */
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
   const RefusalLink = useContext(RefusalLinkContext);
+  const [alert, setAlert] = useState<Element | null>(null);
   if (error === null || error === undefined) return null;
+  const describe = ({ with: facts, fieldDetail: detail, message }: Problem): string => {
+    const field = detail && findRefusedLabel(listFieldsAround(alert), facts.field ?? "");
+    return field ? say("page.invalid", { field, detail }) : message;
+  };
   const sentence =
     error instanceof Problem
-      ? error.message
+      ? describe(error)
       : error instanceof UnreachableError
         ? `${say("page.lost")}.`
         : say("page.bug");
   return (
-    <ErrorAlert role="alert">
+    <ErrorAlert role="alert" ref={setAlert}>
       {sentence}
       {error instanceof Problem && <RefusalLink problem={error} />}
     </ErrorAlert>
@@ -118,7 +138,7 @@ export function PendingPage({ error, height = 320 }: Parameters<typeof Pending>[
 }
 
 /** Red alert for a problem that blocks the user and is too long for a status badge. */
-export function ErrorAlert(props: AlertProps) {
+export function ErrorAlert(props: AlertProps & RefAttributes<HTMLDivElement>) {
   return <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="note" {...props} />;
 }
 
