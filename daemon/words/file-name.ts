@@ -4,6 +4,7 @@ import { foldForSearch } from "#domain/search-text.ts";
 /** Leaves out accents, spaces and signs, which some programs mangle: "Coût, à l'année" is "cout-a-l-annee". */
 export const toFileName = (title: string): string =>
   foldForSearch(title)
-    .split(/[^\p{L}\p{N}]+/u)
+    .normalize("NFC")
+    .split(/[^\p{L}\p{M}\p{N}]+/u)
     .filter(Boolean)
     .join("-");

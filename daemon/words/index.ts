@@ -1,11 +1,12 @@
 // The public interface of the translation module: the languages and the functions that look up texts.
 
+export { isExternalHost } from "#domain/access/external-host.ts";
 export { firstPartOf } from "#domain/jobs/job-parts.ts";
 export { watermarkNumberPattern } from "#domain/jobs/watermark.ts";
 export { includesGroup } from "#domain/people/group-nesting.ts";
 export type { AnyFacts } from "#domain/refusal.ts";
 export { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
-export { suggestUnusedName } from "#domain/unused-name.ts";
+export { suggestUnusedName, toUrlName } from "#domain/unused-name.ts";
 export type { Key } from "./en.ts";
 export {
   allLanguages,

@@ -1,17 +1,35 @@
 // Tests converting typed printer and queue names into URL-safe ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sortByName, toPrinterUri, toUrlName } from "#webui/shared/names.ts";
+import { sortByName, toPrinterUri } from "#webui/shared/names.ts";
+import { toFileName } from "#words/file-name.ts";
+import { suggestUnusedName, toUrlName } from "#words/index.ts";
 
 test("a name typed in the console is made URL-safe by dropping accents and turning spaces into hyphens", () => {
   for (const [typed, name] of [
     ["Salle des profs", "Salle-des-profs"],
     [" Secrétariat, 2e étage ", "Secretariat-2e-etage"],
+    ["Œuvre du Sacré-Cœur", "Oeuvre-du-Sacre-Coeur"],
+    ["Łódź, Straße", "Lodz-Strasse"],
     ["_hall", "hall"],
     ["hp-2.b_c", "hp-2.b_c"],
     ["教室", ""],
   ] as const)
     assert.equal(toUrlName(typed), name);
+});
+
+test("a suggested name has no gap for an accent, and a title in another script gets the fallback", () => {
+  const suggest = (title: string) => suggestUnusedName(title, new Set(["till"]), "till");
+  assert.deepEqual(["Régie", "Re\u0301gie", "Cœur 2", "Касса"].map(suggest), [
+    "regie",
+    "regie",
+    "coeur-2",
+    "till-2",
+  ]);
+});
+
+test("a file name keeps the words of another script whole", () => {
+  assert.deepEqual(["도서관 1", "हिंदी किताब"].map(toFileName), ["도서관-1", "हिंदी-किताब"]);
 });
 
 test("a bare host is expanded to a printer URI, and a full URI is unchanged", () => {

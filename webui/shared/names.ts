@@ -24,14 +24,6 @@ export function truncateText(text: string, maxLength: number): string {
 export const toPrinterUri = (typed: string): string =>
   /^[\w.-]+(:631)?$/.test(typed.trim()) ? `ipp://${typed.trim()}/ipp/print` : typed;
 
-/** Converts a title to a name that is safe in URLs: Salle des profs → Salle-des-profs. */
-export const toUrlName = (typed: string): string =>
-  typed
-    .normalize("NFD")
-    .replace(/\p{M}+/gu, "")
-    .replace(/[^A-Za-z0-9._-]+/g, "-")
-    .replace(/^[^A-Za-z0-9]+|-+$/g, "");
-
 /** Made at the first comparison, because it would delay the first screen. */
 let collator: Intl.Collator | undefined;
 

@@ -40,8 +40,8 @@ async function buildPrivacyView({ accounting, privacy }: PrivacyContext): Promis
   return { ...accounting.query({ name: "retention" }), clear: await privacy.clearRows() };
 }
 
-/** Characters that are unsafe in an HTTP header are replaced in the file name. */
+/** The file is named after the login, with its letters in any script but without its signs. */
 function toDataFile(user: User, page: Buffer): FileAnswer {
-  const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
+  const name = `${(user.login || user.id).replaceAll(/[^\p{L}\p{M}\p{N}_.-]/gu, "_")}.html`;
   return { name, type: "text/html; charset=utf-8", body: page };
 }

@@ -37,7 +37,7 @@ export async function printBatch(
     ...defined({ endsAt }),
   };
   return {
-    name: `${title.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.pdf`,
+    name: `${title.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-")}.pdf`,
     type: "application/pdf",
     body: await makeFileInThread(new URL("./voucher-sheets-thread.ts", import.meta.url), order),
   };

@@ -9,9 +9,8 @@ import { type Answer, callApi } from "#shared/api.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { toUrlName } from "#shared/names.ts";
 import { useApi } from "#shared/queries.ts";
-import { suggestUnusedName } from "#words/index.ts";
+import { suggestUnusedName, toUrlName } from "#words/index.ts";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { boxUrl } from "../parts/urls.ts";
 import { BoxActionForm } from "./action-form.tsx";
@@ -37,7 +36,7 @@ export function AddBoxForm({ cluster, back }: BoxActionProps) {
   const [ownSite, setOwnSite] = useState("");
   const invited = useApi("GET /api/v1/cluster/invitations").data?.boxes ?? [];
   const taken = new Set([...cluster.boxes, ...invited].map((box) => box.name));
-  const name = typedName ?? (site.trim() && suggestUnusedName(site, taken));
+  const name = typedName ?? (site.trim() && suggestUnusedName(site, taken, "box"));
   const siteless = site.trim() && cluster.boxes.find((box) => box.here && box.site === undefined);
   const isAlone = cluster.role === "alone";
   const create = useAction(async () => {

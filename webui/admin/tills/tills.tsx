@@ -12,7 +12,7 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { maxLengthOf } from "#shared/limits.ts";
+import { suggestUnusedName } from "#words/index.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -102,7 +102,11 @@ export function TillList({
         close={() => setSelected(undefined)}
       >
         {selected !== undefined && (
-          <TillForm till={selected === "new" ? undefined : selected} close={() => setSelected(undefined)} />
+          <TillForm
+            tills={tills}
+            till={selected === "new" ? undefined : selected}
+            close={() => setSelected(undefined)}
+          />
         )}
       </Aside>
     </Section>
@@ -110,19 +114,21 @@ export function TillList({
 }
 
 /**
- * Derives a till's name from its title: `Accueil 2` becomes `accueil-2`, whose first receipt is
- * `accueil-2-1`.
+ * Derives a new till's name from its title: `Accueil 2` becomes `accueil-2`, whose first receipt is `accueil-2-1`.
+ * A title that a till has already gives that till's name, which the box then refuses to add again.
  */
-const toTillName = (title: string): string =>
-  title
-    .normalize("NFKD")
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, " ")
-    .trim()
-    .replaceAll(" ", "-")
-    .slice(0, maxLengthOf("PUT /api/v1/tills/{till}", "till"));
+const toTillName = (title: string, tills: readonly TillView[]): string =>
+  title &&
+  (tills.find((till) => till.title === title)?.name ??
+    suggestUnusedName(title, new Set(tills.map(({ name }) => name)), "till"));
 
-function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
+interface TillFormProps {
+  readonly till: TillView | undefined;
+  readonly tills: readonly TillView[];
+  readonly close: () => void;
+}
+
+function TillForm({ till, tills, close }: TillFormProps) {
   const { say, labelled } = useWords();
   const form = useFields({
     title: till?.title ?? "",
@@ -130,7 +136,7 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
     paysOut: till?.paysOut ?? false,
   });
   const { title, cashLimit, paysOut } = form.values;
-  const name = till?.name ?? toTillName(title);
+  const name = till?.name ?? toTillName(title.trim(), tills);
   const version = till?.version ?? 0;
   const save = useApiAction(
     "PUT /api/v1/tills/{till}",

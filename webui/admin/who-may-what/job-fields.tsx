@@ -1,4 +1,5 @@
 // The custom job fields, which users fill in before they print: a sentence among the rules, and their form.
+
 import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { JobFieldView } from "#features/jobs/routes/job-fields.ts";
@@ -10,6 +11,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
+import { suggestUnusedName } from "#words/index.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 
@@ -37,14 +39,7 @@ export function JobFieldsSection() {
  * Derives a custom field's name, which is used in exported files, from the field's title. The administrator
  * can then type another name.
  */
-const toFieldName = (title: string): string =>
-  title
-    .normalize("NFKD")
-    .replace(/\p{M}+/gu, "")
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, "-")
-    .replace(/^-|-$/g, "")
-    .slice(0, 32);
+const toFieldName = (title: string): string => suggestUnusedName(title, new Set(), "");
 
 function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] }) {
   const { say, labelled } = useWords();

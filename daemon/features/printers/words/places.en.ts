@@ -3,6 +3,7 @@
 export const places = {
   "place.title": "Display name",
   "place.title.hint": "For example: Hall, ground floor",
+  "place.address-name.label": "Name in addresses",
   "place.address-name": "In addresses: {name}",
 
   "queue.who": "Who can print here?",

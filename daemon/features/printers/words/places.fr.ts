@@ -6,6 +6,7 @@ import type { places as english } from "./places.en.ts";
 export const places: Translation<typeof english> = {
   "place.title": "Nom affiché",
   "place.title.hint": "Par exemple : Hall, rez-de-chaussée",
+  "place.address-name.label": "Nom dans les adresses",
   "place.address-name": "Dans les adresses : {name}",
 
   "queue.who": "Qui peut imprimer ici ?",

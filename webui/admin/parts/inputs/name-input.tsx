@@ -1,9 +1,10 @@
 // Field for a name that is used in URLs: unaccented letters, digits, dot, dash and underscore. Other text is
 // converted.
+
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { toUrlName } from "#shared/names.ts";
+import { toUrlName } from "#words/index.ts";
 
 const maxNameLength = maxLengthOf("PUT /api/v1/printers/{printer}", "printer");
 const maxTitleLength = maxLengthOf("PUT /api/v1/printers/{printer}", "title");
@@ -59,25 +60,35 @@ interface TitledProps extends Bound<NameAndTitle> {
 
 /**
  * Field for the title of a new item, such as a printer. The item's name, which is used in URLs, is derived
- * from the title.
+ * from the title, or asked for if the title is in another script.
  */
 export function TitledNameInput({ value: { name, title }, change, hint, isInAddress = false }: TitledProps) {
   const { say } = useWords();
   return (
-    <TextField
-      label={say("admin.name")}
-      description={
-        isInAddress && name !== "" && titleToStore({ name, title }) !== ""
-          ? say("place.address-name", { name })
-          : hint
-      }
-      value={title}
-      change={(value) => change({ title: value, name: toUrlName(value).slice(0, maxNameLength) })}
-      maxLength={maxTitleLength}
-      required
-      withAsterisk={false}
-      data-autofocus
-    />
+    <>
+      <TextField
+        label={say("admin.name")}
+        description={
+          isInAddress && name !== "" && titleToStore({ name, title }) !== ""
+            ? say("place.address-name", { name })
+            : hint
+        }
+        value={title}
+        change={(value) => change({ title: value, name: toUrlName(value).slice(0, maxNameLength) })}
+        maxLength={maxTitleLength}
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      {title.trim() !== "" && toUrlName(title) === "" && (
+        <NameInput
+          label={say("place.address-name.label")}
+          hint={say("admin.name.pattern")}
+          value={name}
+          change={(typed) => change({ title, name: typed })}
+        />
+      )}
+    </>
   );
 }
 
