@@ -1,8 +1,8 @@
 // Chooses the addresses on which a box listens: from the command line, else from the settings. Automatically
 // chosen ports are reused after a restart.
 import type { Config, Listen } from "#config/index.ts";
+import { isExternalHost } from "#domain/access/external-host.ts";
 import { Fault } from "#runtime/faults.ts";
-import { isExternalHost } from "#runtime/network/addresses.ts";
 import type { ListenFlags, SettingProblem } from "./layered-settings.ts";
 
 const listenerNames = ["http", "https", "ipp", "ipps"] as const;

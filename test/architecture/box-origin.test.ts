@@ -22,3 +22,18 @@ test("only boxOrigin builds a link from the public address", () => {
   );
   assert.deepEqual(found.sort(), readers);
 });
+
+/** The console's files that read the browser's own address, which may be a loopback one, and what for. */
+const browserReaders = [
+  "integrations/api-reference/detail.tsx", // a command for this very computer
+  "parts/box-origin.ts",
+  "sign-in/sign-in-service-form.tsx", // compares it, and hands out none
+];
+
+test("the console hands out the browser's address only through useBoxOrigin", () => {
+  const admin = join(import.meta.dirname, "../../webui/admin");
+  const found = globSync("**/*.{ts,tsx}", { cwd: admin }).filter((file) =>
+    /\blocation\.(origin|host)|useLinkOrigin\(\)/.test(readFileSync(join(admin, file), "utf8")),
+  );
+  assert.deepEqual(found.sort(), browserReaders);
+});

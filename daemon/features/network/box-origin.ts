@@ -2,8 +2,9 @@
 // redirects and to other services.
 import { isIP } from "node:net";
 import type { Core } from "#core.ts";
+import { isExternalHost } from "#domain/access/external-host.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { type Addresses, isExternalHost } from "#runtime/network/addresses.ts";
+import type { Addresses } from "#runtime/network/addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 import type { NetworkContext } from "./service.ts";
 

@@ -3,7 +3,8 @@
 import type { ClusterAccess } from "#boxes/engine.ts";
 import { readEnvironment } from "#config/index.ts";
 import type { StartupCore } from "#core.ts";
-import { type Addresses, isExternalHost } from "#runtime/network/addresses.ts";
+import { isExternalHost } from "#domain/access/external-host.ts";
+import type { Addresses } from "#runtime/network/addresses.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { announcedEndpoint, type ListenAddresses, usesTls } from "#settings/listen-addresses.ts";
 import { encryptStoredSecrets } from "#settings/settings-encryption.ts";

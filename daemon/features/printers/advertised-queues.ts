@@ -2,6 +2,7 @@
 // server.
 import { hostname } from "node:os";
 import type { Core } from "#core.ts";
+import { isExternalHost } from "#domain/access/external-host.ts";
 import {
   checkDiscoveryZone,
   type ExpectedService,
@@ -11,7 +12,7 @@ import {
 import { type AdvertisedQueue, buildAdvertisement, formatZoneLines } from "#ipp/server/dns-sd-records.ts";
 import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
 import type { Printing } from "#printing/start.ts";
-import { type Addresses, isExternalHost, portOf } from "#runtime/network/addresses.ts";
+import { type Addresses, portOf } from "#runtime/network/addresses.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
 
 interface Parts extends Pick<Core, "accounting" | "box" | "config"> {

@@ -35,9 +35,6 @@ const withHostName = (listening: string): string =>
     )
     .replace(/\/$/, "");
 
-/** Says whether any other machine can reach the address. */
-export const isExternalHost = (host: string): boolean => !/^(localhost|127\..*|::1|\[::1\])$/.test(host);
-
 export interface Addresses {
   ipp: string;
   http: string;

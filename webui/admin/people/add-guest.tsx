@@ -1,4 +1,5 @@
 // Makes an account for a guest, and shows the slip to hand over: login, code, and how to print.
+
 import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
@@ -11,6 +12,7 @@ import { useWords, useZone } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
+import { useBoxOrigin } from "../parts/box-origin.ts";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";
@@ -76,15 +78,14 @@ function GuestForm() {
 }
 
 function GuestSlip({
-  guest: { user, code, page },
+  guest: { user, code },
   next,
 }: {
   readonly guest: GuestView;
   readonly next: () => void;
 }) {
   const { say, priceText, when } = useWords();
-  // Without a public address, the one that this browser uses works for the guest too, unless it is localhost.
-  const address = useLinkOrigin(location.hostname === "localhost" ? page : location.origin);
+  const address = useLinkOrigin(useBoxOrigin());
   return (
     <Stack>
       <article className={classes.slip}>

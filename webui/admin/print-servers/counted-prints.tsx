@@ -1,5 +1,6 @@
 // Counts jobs that servers and computers print without going through the box. The jobs come from a print log
 // that is uploaded here or sent by a script.
+
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import type { PrintLogAnswer } from "#features/print-servers/routes/print-servers.ts";
@@ -8,6 +9,7 @@ import { downloadBlob } from "#shared/download.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useBoxOrigin } from "../parts/box-origin.ts";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 
 /** The page log format to set in CUPS. Debian leaves this setting empty, which turns the page log off. */
@@ -23,9 +25,10 @@ const scriptFiles = { windows: "quoin-count.ps1", macos: "quoin-count-macos.sh",
 export function CountedPrints() {
   const { say } = useWords();
   const { mutate, data, error } = useAction((log: Blob) => uploadList("POST /api/v1/print-logs", log));
+  const address = useBoxOrigin();
   const script = useApiAction(
     "POST /api/v1/print-logs/script",
-    (_system: keyof typeof scriptFiles) => ({ body: { address: location.origin } }),
+    (_system: keyof typeof scriptFiles) => ({ body: { address } }),
     (scripts, system) =>
       downloadBlob(scriptFiles[system], new Blob([scripts[system]], { type: "text/plain;charset=utf-8" })),
   );

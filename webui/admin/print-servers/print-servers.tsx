@@ -1,9 +1,11 @@
 // Section for existing print servers: either redirect their queues through the box, or only count their pages.
+
 import { Group, Stack } from "@mantine/core";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { useBoxOrigin } from "../parts/box-origin.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
@@ -40,10 +42,11 @@ export function PrintServers() {
  */
 function CupsCommands() {
   const { say } = useWords();
-  const isSecure = location.protocol === "https:";
+  const origin = useBoxOrigin();
+  const isSecure = origin.startsWith("https:");
   const { data } = useApi("GET /api/v1/certificate", { enabled: isSecure });
   const fingerprint = isSecure && data?.inForce?.end !== "public" ? data?.inForce?.fingerprint : undefined;
-  const boxOptions = `--box ${location.origin} --token KEY${fingerprint === undefined ? "" : ` --fingerprint ${fingerprint}`}`;
+  const boxOptions = `--box ${origin} --token KEY${fingerprint === undefined ? "" : ` --fingerprint ${fingerprint}`}`;
   return (
     <>
       <CopyField label={say("print-servers.command.list")} value="quoin print-server list" />

@@ -1,5 +1,6 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
+
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
@@ -18,6 +19,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { PageLink } from "#shared/links.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { useBoxOrigin } from "../parts/box-origin.ts";
 import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { SentenceList } from "../parts/lists/sentence-list.tsx";
@@ -70,7 +72,8 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   const trustedComputers = splitList(server);
   const areAddressesValid = trustedComputers.every(isIpAddress);
   const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
-  const addQueues = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
+  const { hostname } = new URL(useBoxOrigin());
+  const addQueues = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }, hostname));
   const { data: scripts } = addQueues;
   return (
     <>
@@ -177,7 +180,7 @@ type QueueSettings = Pick<QueueView, "mode" | "trustedComputers">;
 const concurrency = 8;
 
 /** Adds a printer and a queue for each Windows queue, and returns the scripts to run on the server. */
-async function importQueues(queues: readonly WindowsQueueView[], settings: QueueSettings) {
+async function importQueues(queues: readonly WindowsQueueView[], settings: QueueSettings, host: string) {
   const remaining = queues.values();
   const work = async (): Promise<void> => {
     for (const queue of remaining) await addQueue(queue, settings);
@@ -185,7 +188,7 @@ async function importQueues(queues: readonly WindowsQueueView[], settings: Queue
   await Promise.all(Array.from({ length: concurrency }, work));
   const printers = queues.map(({ name, port, suggested }) => ({ name, port, queue: suggested }));
   return callApi("POST /api/v1/print-servers/windows/scripts", {
-    body: { host: location.hostname, printers },
+    body: { host, printers },
   });
 }
 

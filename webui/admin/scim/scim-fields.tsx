@@ -10,6 +10,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { FieldMapping, SampleUsers } from "../directories/source-directory.tsx";
 import { Steps } from "../directories/steps.tsx";
+import { useBoxOrigin } from "../parts/box-origin.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import type { Slots } from "../parts/frame/slots.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
@@ -24,12 +25,13 @@ export function ScimFields({ source, scim, change, children }: Props) {
     { params: { source: source.name }, body: { scim } },
     { refetch: false },
   );
+  const origin = useBoxOrigin();
   const address = source.pushing?.address;
   const { people = [], unused = [], attributes = [] } = sample.data ?? {};
   return (
     <>
       <AtMainBox act="scim-push">
-        <CopyField label={say("source.scim.address")} value={address ?? `${location.origin}/scim/v2`} />
+        <CopyField label={say("source.scim.address")} value={address ?? `${origin}/scim/v2`} />
         {!address && <Text size="sm">{say("source.scim.no-name")}</Text>}
       </AtMainBox>
       <Token source={source} />

@@ -2,7 +2,7 @@
 import { IconX } from "@tabler/icons-react";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import Code from "#shared/qr-code.tsx";
-import { toFullLanguage } from "#words/index.ts";
+import { isExternalHost, toFullLanguage } from "#words/index.ts";
 import { TouchButton } from "../controls.tsx";
 import phone from "../input/code.module.css";
 import css from "../kiosk.module.css";
@@ -36,7 +36,8 @@ export default function HelpPanel({
           ))}
       </ul>
       <footer className={help.foot}>
-        {isReachableByPhone(new URL(origin).hostname) && (
+        {/* A screen that is attached to the box uses localhost, which leads no phone there. */}
+        {isExternalHost(new URL(origin).hostname) && (
           <>
             <Code className={phone.code} text={address} label={say("kiosk.help.code", { address })} />
             <p className={help.phone}>{say("kiosk.help.phone")}</p>
@@ -50,9 +51,3 @@ export default function HelpPanel({
     </div>
   );
 }
-
-/**
- * Says whether a phone could reach this host name. A screen attached directly to the box uses localhost,
- * which a phone cannot reach.
- */
-const isReachableByPhone = (host: string): boolean => !/^(localhost|127\.|\[::1\])/.test(host);
