@@ -73,7 +73,7 @@ function rephraseBadInput(
   const dashed = name.replace(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
   const key = [`field.${name}`, `audit.field.${name}`, `audit.label.${dashed}`].find(isKey);
   const unnamed = fieldDetail
-    ? say(language, "refused.bad-input.unnamed", { detail: fieldDetail })
+    ? say(language, "page.invalid.unnamed", { detail: fieldDetail })
     : say(language, "refused.bad-input");
   const sentence = key
     ? refusalSentence(language, addFacts(refusal, { label: fill(language, key, {}) }), currency)

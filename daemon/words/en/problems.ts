@@ -182,7 +182,6 @@ export const problems = {
   "refused.bad-input": "That input isn't valid. Check what you typed.",
   "refused.bad-input.field": "“{field}” isn't valid.",
   "refused.bad-input.detail": "“{field}” isn't valid: {detail}.",
-  "refused.bad-input.unnamed": "That input isn't valid: {detail}.",
   "refused.already-claimed": "This box already has an administrator. Sign in.",
   "refused.recovery-code-wrong": "This recovery code is wrong, or no longer valid.",
   "refused.recovery-no-administrator": "Only an administrator of everything can have a recovery code.",

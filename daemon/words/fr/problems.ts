@@ -191,7 +191,6 @@ export const problems: Translation<typeof english> = {
   "refused.bad-input": "La saisie n'est pas valide. Vérifiez-la.",
   "refused.bad-input.field": "« {field} » n'est pas valide.",
   "refused.bad-input.detail": "« {field} » n'est pas valide : {detail}.",
-  "refused.bad-input.unnamed": "La saisie n'est pas valide : {detail}.",
   "refused.already-claimed": "Ce boîtier a déjà un administrateur. Connectez-vous.",
   "refused.recovery-code-wrong": "Ce code de récupération est faux, ou n'est plus valable.",
   "refused.recovery-no-administrator":
