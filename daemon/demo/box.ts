@@ -143,12 +143,17 @@ export class DemoBox {
     return this.#openSession("POST /session", { login, password });
   }
 
+  /** The visit has the language of this shell, because a kiosk takes on that of a visitor who types their code. */
   beginVisit(): Promise<DemoSession> {
-    return this.#openSession("POST /visits", {});
+    return this.#openSession(
+      "POST /visits",
+      {},
+      { "accept-language": new Intl.Collator().resolvedOptions().locale },
+    );
   }
 
-  async #openSession(route: string, body: object): Promise<DemoSession> {
-    const response = await this.#send(route, body, {});
+  async #openSession(route: string, body: object, headers = {}): Promise<DemoSession> {
+    const response = await this.#send(route, body, headers);
     return { cookie: cookieOf(response), "quoin-csrf": ((await response.json()) as { csrf: string }).csrf };
   }
 

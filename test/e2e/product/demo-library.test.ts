@@ -7,10 +7,10 @@ import { test } from "node:test";
 import type { Screen } from "#terminals/screen.ts";
 import { cookieOf, requestApi } from "#test/daemon/http/api-fixture.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
+import { allLanguages, languageOf } from "#words/index.ts";
 import { readDemoLink, startDemo, demoTimeoutMs as timeout } from "../support/demo-run.ts";
 
-/** Inserts 2.00 at the kiosk, makes six copies and leaves. Returns the receipt. */
-async function photocopy(kioskLink: string) {
+async function openKiosk(kioskLink: string) {
   const { origin: url, hash } = new URL(kioskLink);
   const csrf = { "quoin-csrf": "kiosk" };
   const bound = await requestApi({ url, headers: csrf }, "POST", "/api/v1/kiosk", {
@@ -26,18 +26,20 @@ async function photocopy(kioskLink: string) {
       },
       200,
     );
-  await send("coins", { amount: 20_000 });
-  await send("copies", { function: "copy", pages: 6 });
-  await send("keys", { keys: "*" });
-  const live = await fetch(new URL("/api/v1/kiosk/live", url), { headers });
-  const input = Readable.from(live.body ?? []);
-  for await (const line of createInterface({ input })) {
-    const { screen }: { screen?: Screen } = JSON.parse(line || "{}");
-    if (screen?.state !== "receipt" || !screen.ending) continue;
-    input.on("error", () => undefined).destroy();
-    return screen.ending.receipt;
+  /** Returns the first value that `read` finds on a screen. */
+  async function waitFor<T>(read: (screen: Screen) => T | undefined): Promise<T | undefined> {
+    const live = await fetch(new URL("/api/v1/kiosk/live", url), { headers });
+    const input = Readable.from(live.body ?? []);
+    for await (const line of createInterface({ input })) {
+      const { screen }: { screen?: Screen } = JSON.parse(line || "{}");
+      const found = screen && read(screen);
+      if (found === undefined) continue;
+      input.on("error", () => undefined).destroy();
+      return found;
+    }
+    return undefined;
   }
-  return undefined;
+  return { send, waitFor };
 }
 
 test("the demo library is set up for patrons, visitors and photocopies", { timeout }, async (t) => {
@@ -64,7 +66,6 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
       "a profile's language wins over the browser's",
     );
   assert.equal((await asLibrarian("visits")).keepHours, 24);
-  assert.match(output, /type the code \d{8} /);
   assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");
   const { steps } = await asLibrarian("first-run/steps");
   assert.deepEqual(
@@ -74,6 +75,20 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
       { step: "ready", state: "waiting" },
     ],
   );
-  const receipt = await photocopy(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
+  const { send, waitFor } = await openKiosk(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
+  const [, code] = /type the code (\d{8}) /.exec(output) ?? assert.fail(output);
+  await send("keys", { keys: `${code}#` });
+  assert.partialDeepStrictEqual(await waitFor((screen) => (screen.state === "list" ? screen : undefined)), {
+    visitorLanguage: languageOf(new Intl.Collator().resolvedOptions().locale, "fr", allLanguages),
+  });
+  await send("keys", { keys: "*" });
+  await waitFor(({ state }) => state === "idle" || undefined);
+
+  await send("coins", { amount: 20_000 });
+  await send("copies", { function: "copy", pages: 6 });
+  await send("keys", { keys: "*" });
+  const receipt = await waitFor((screen) =>
+    screen.state === "receipt" ? screen.ending?.receipt : undefined,
+  );
   assert.partialDeepStrictEqual(receipt, { pages: 6, total: 9_000, returned: 11_000 });
 });
