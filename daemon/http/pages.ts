@@ -98,6 +98,10 @@ export function addPages(app: FastifyInstance, isNew: () => boolean, config: Pic
     // The paths below /add serve installer files (`daemon/features/printers/installers.ts`), not the portal.
     if (address !== "/" && address !== "/add") app.get(`${address}/*`, show);
   }
+  // A screen's short address. The page sends the code, so a scanner's preview of the link does not use it up.
+  app.get<{ Params: { code: string } }>("/e/:code", ({ params }, reply) =>
+    reply.redirect(`/kiosk#${encodeURIComponent(params.code)}`),
+  );
   addManual(app, config);
   for (const { address, name, type } of fixedNameFiles)
     app.get(address, async (_request, reply) =>

@@ -56,7 +56,13 @@ export const firstRunShots: readonly Shot[] = [
       await page.getByRole("button", { name: say("admin.printer.calibrate") }).click();
       await page.getByText(say("calibration.open")).waitFor();
     },
-    last: clickNext,
+    last: async (seen) => {
+      const { page, say } = seen;
+      await clickNext(seen);
+      await waitForHeading(seen, say("first-run.terminal"));
+      const buttons = [say("first-run.next"), say("first-run.skip")];
+      await page.getByRole("button", { name: new RegExp(buttons.join("|")) }).click();
+    },
   },
   {
     name: "first-run-person",

@@ -21,6 +21,7 @@ export const notEveryday: Reasons = {
     "product/faculty-first-run.test.ts",
     "product/firm-first-run.test.ts",
     "product/first-run.test.ts",
+    "product/first-terminal.test.ts",
     "product/place-kind.test.ts",
   ],
   "they test the package, the demonstration or a recording": [

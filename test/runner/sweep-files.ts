@@ -86,6 +86,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/product/demo-school.test.ts",
   "test/e2e/product/faculty-first-run.test.ts",
   "test/e2e/product/firm-first-run.test.ts",
+  "test/e2e/product/first-terminal.test.ts",
   "test/e2e/product/place-kind.test.ts",
   // Whole boxes with real peers. A shorter test with each peer stays.
   "test/e2e/boxes/adding.test.ts",

@@ -45,7 +45,7 @@ const lockTable = {
   /** Unknown cards and codes at one terminal, and at all terminals of a box. */
   reader: { prefix: "place", of: "place", limit: attemptsPerReader },
   readers: { prefix: "box", of: "place", limit: triesPerBox },
-  /** Codes that name nobody and come over the web: vouchers, card numbers and the set-up code. */
+  /** Codes that name nobody and come over the web: vouchers, card numbers, the set-up code and a screen's code. */
   "web-codes": { prefix: "web", of: "place", limit: triesPerBox },
   "setup-code": { prefix: "setup", of: "place", limit: attemptsPerReader },
   "recovery-code": { prefix: "recovery", of: "place", limit: triesPerAccount },

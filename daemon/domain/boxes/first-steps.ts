@@ -2,10 +2,11 @@
 import { isWalkIn, type PlaceKind } from "./place-kind.ts";
 import { precautionSteps } from "./precautions.ts";
 
-/** The establishment's name, a printer, people, who pays, ways to pay, a library's own two, mail, and a first print. */
+/** The place, a printer, its terminal, people, who pays, ways to pay, a library's own two, mail, and a first print. */
 export const firstSteps = [
   "place",
   "printer",
+  "terminal",
   "person",
   "prices",
   "payment",
@@ -22,11 +23,13 @@ export type DeclinableStep = (typeof declinableSteps)[number];
 
 /**
  * Lists the steps of a kind of place. One that is open to all sets up ways to pay, where the others import
- * people. A library also connects its library system and its copier. One that charges nothing needs no way to pay.
+ * people. A library also connects its library system, and sets up its terminal with its copier and coins.
+ * One that charges nothing needs no way to pay.
  */
 export function firstStepsOf(kind: PlaceKind, charges: boolean): FirstStep[] {
   const needless: FirstStep[] = [isWalkIn(kind) ? "person" : "payment"];
   if (kind !== "library") needless.push("patrons", "photocopy");
+  else if (charges) needless.push("terminal");
   if (!charges) needless.push("payment", "photocopy");
   return firstSteps.filter((step) => !needless.includes(step));
 }

@@ -25,6 +25,8 @@ export interface TrialRequest {
   readonly made: number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
+  /** Is told after each reading how many copies have been counted. */
+  readonly onCount?: (copies: number) => void;
 }
 
 /** How long to wait for the first page, allowing the operator to walk to the copier. */
@@ -82,7 +84,9 @@ export async function runCopierTrial(
   if (needed && !counterFeaturesOf(first).includes(needed)) return refuse("copier-counter-unknown");
   const poll = async (): Promise<PriceMovements> => {
     await clock.sleep(meter.lookMs, signal);
-    return priceMovements(first, await meter.read(signal));
+    const moved = priceMovements(first, await meter.read(signal));
+    request.onCount?.(copiesIn(moved));
+    return moved;
   };
   await open(copierFunctions);
   try {

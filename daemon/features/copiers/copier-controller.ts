@@ -73,6 +73,8 @@ const heartbeatMs = 10_000;
 const terminalSignOutMs = 40_000;
 
 export class CopierPoint {
+  /** The copies that the running trial has counted so far. */
+  countedInTrial: number | undefined;
   readonly #parts: CopierPointParts;
   readonly #booking: PageBooking;
   readonly #slices: SliceKeeper;
@@ -234,6 +236,7 @@ export class CopierPoint {
         if (trial && !isRefusal(trial)) await this.#write((record) => applyCounterTrial(record, look));
         return trial;
       } finally {
+        this.countedInTrial = undefined;
         const counts = await this.#read();
         this.#processedAt = this.#parts.clock.now();
         if (counts) await this.#write((record) => ({ ...record, look: { at: this.#processedAt, counts } }));

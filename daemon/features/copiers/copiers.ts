@@ -22,7 +22,6 @@ import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
 import type { CopyPrices, CopyTariff } from "#domain/printers/copy-offer.ts";
 import { deviceOf } from "#domain/printers/printing.ts";
 import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
-import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
 import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
 import type { StateFiles } from "#runtime/formats/json-file.ts";
 import type { Query } from "#state/queries.ts";
@@ -35,7 +34,7 @@ import { createCoinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import { withCounterReports } from "./meters/reporting.ts";
 import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
-import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
+import { createSnmpMeter, type ProposedMaker, proposeMaker } from "./meters/snmp.ts";
 import { toTermsQuery } from "./session-standing.ts";
 import type { CopierUser } from "./session-totals.ts";
 import { countSides } from "./unconfirmed-copies.ts";
@@ -367,7 +366,7 @@ export class Copiers {
    * Detects the manufacturer profile that fits the machine at an address. Rejects with a Fault if it does not
    * respond.
    */
-  propose(address: string, signal: AbortSignal): Promise<CopierMaker> {
+  propose(address: string, signal: AbortSignal): Promise<ProposedMaker> {
     return proposeMaker(address, this.#parts.snmp, signal);
   }
 

@@ -61,8 +61,11 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
 
   "POST /api/v1/copiers/proposal": async ({ copiers, clock }, { body }) => {
     try {
-      const { name, title } = await copiers.propose(body.address, clock.timeout(probeTimeoutMs));
-      return { profile: name, title };
+      const { name, title, countsCopies } = await copiers.propose(
+        body.address,
+        clock.timeout(probeTimeoutMs),
+      );
+      return { profile: name, title, countsCopies };
     } catch {
       return refuse("copier-silent", { name: body.address });
     }

@@ -106,6 +106,7 @@ export const copierView = z
       .exactOptional()
       .describe("A profile that would read more of this copier's counters."),
     trial: trial.exactOptional(),
+    countedSoFar: z.int().exactOptional().describe("The copies that a running test has counted so far."),
     silentSince: time
       .exactOptional()
       .describe("When the copier stopped answering the box that served this request."),
@@ -196,7 +197,11 @@ export const routes = defineRoutes("printers", {
     permission: "equipment.change",
     ...usualSafeguards,
     body: z.strictObject({ address }),
-    answer: z.object({ profile: z.string(), title: z.string() }),
+    answer: z.object({
+      profile: z.string(),
+      title: z.string(),
+      countsCopies: z.boolean().describe("True if the machine counts its copies apart from its prints."),
+    }),
   },
   "POST /api/v1/copiers/{copier}/trial": {
     summary: {

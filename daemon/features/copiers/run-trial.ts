@@ -38,7 +38,10 @@ export async function runTrial(
       // The operator is already on the way to the copier, so the trial does not wait for this reading.
       const host = copier.interface === "counters" ? toOwnHost(copier.address) : "";
       const watched = core.trialLog?.begin(copier.address, { host });
-      const found = await runCopierTrial(meter, { part, made, clock: core.clock, signal }).catch(
+      const onCount = (copies: number): void => {
+        point.countedInTrial = copies;
+      };
+      const found = await runCopierTrial(meter, { part, made, clock: core.clock, signal, onCount }).catch(
         (error: unknown) => {
           watched?.end({ part, made, failure: signal.aborted ? "given-up" : "counters-unread" });
           throw error;

@@ -23,6 +23,7 @@ export function buildCopierView(context: CopiersContext, record: Copier): Copier
     control: controlOf(record),
     panelSignIn: panel && true,
     betterProfile: found?.betterProfile,
+    countedSoFar: point?.countedInTrial,
     silentSince: point?.silentSince,
     alarm: point?.record.alarm,
     version,

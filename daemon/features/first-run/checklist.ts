@@ -8,6 +8,7 @@ import { isContractOffered } from "#domain/money/payment.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import { controlOf } from "#domain/printers/copier.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { listTerminalParts } from "#settings/terminal-boxes.ts";
 import { type Language, languages, sayAt } from "#words/index.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import type { FirstStepView, SchoolView } from "./routes/first-run.ts";
@@ -16,9 +17,13 @@ import type { FirstRunContext } from "./service.ts";
 export async function listFirstSteps(context: FirstRunContext): Promise<FirstStepView[]> {
   const { accounting, books, mailer, config } = context;
   const { jobs } = await books.endedJobs({ limit: recentJobs });
+  const untried = accounting
+    .query({ name: "copiers" })
+    .find((copier) => copier.interface === "counters" && controlOf(copier) === "none");
   const isDone: Readonly<Record<FirstStep, boolean>> = {
     place: accounting.query({ name: "establishment" })?.name !== undefined,
     printer: accounting.query({ name: "printers" }).length > 0,
+    terminal: !untried && hasEquippedTerminal(context),
     prices: !placeCharges() || (accounting.query({ name: "prices" }).length > 0 && !lacksPayer(context)),
     // The first administrator is a user too.
     person: accounting.query({ name: "user-count" }) > 1,
@@ -34,7 +39,20 @@ export async function listFirstSteps(context: FirstRunContext): Promise<FirstSte
   return firstStepsOf(kindOf(accounting.query({ name: "establishment" })), placeCharges()).map((step) => ({
     step,
     state: isDone[step] ? "done" : declined.includes(step) ? "declined" : "waiting",
+    ...(step === "terminal" && untried && { copier: untried.title ?? untried.name }),
   }));
+}
+
+function hasEquippedTerminal(core: Core): boolean {
+  const equipped = listTerminalParts(core).flatMap(({ kind, terminal }) =>
+    kind === "devices" ? terminal : [],
+  );
+  return core.accounting
+    .query({ name: "terminals" })
+    .some(
+      ({ name }) =>
+        equipped.includes(name) || core.accounting.query({ name: "screens", terminal: name }).length > 0,
+    );
 }
 
 /** Looks for a copier that locks, with a screen and a way to pay. Another box's devices are known by their till. */

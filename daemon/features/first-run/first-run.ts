@@ -18,6 +18,7 @@ export const firstRunSteps = [
   "network",
   "printer",
   "calibration",
+  "terminal",
   "person",
   "prices",
   "payment",

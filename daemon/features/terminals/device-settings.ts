@@ -51,6 +51,20 @@ export const addTerminalDevice = async (
   checkSameBox(core, request.terminal, core.box) ??
   changeDevices(core, request, (devices) => [...devices, device]);
 
+/**
+ * Copies a terminal's printers to its entry in this box's settings, whose list the next start applies again.
+ * An entry that the operator's own file fixes stays as it is.
+ */
+export async function alignTerminalSetting(
+  core: Core,
+  request: DeviceChange,
+  printers: readonly string[],
+): Promise<void> {
+  const own = readTerminalSettings(core).find(({ name }) => name === request.terminal);
+  if (own?.devices?.length && `${own.printers}` !== `${printers}`)
+    await changeDevices(core, request, (devices) => devices);
+}
+
 /** A site's administrator reaches only the devices of their own terminals, at their own boxes. */
 export const checkOwnTerminal = (core: Core, name: TerminalName): Refusal | undefined =>
   core.scope?.includesBox(core.box) === false ? refuseAsShared() : checkOwn(core, { kind: "terminal", name });

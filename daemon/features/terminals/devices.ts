@@ -23,11 +23,13 @@ import type { CardForm } from "#domain/printers/reader-profile.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import { type DeviceConfig, planTerminals, type TerminalPlan } from "#terminals/device-plan.ts";
 import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
 import { toTerminalKey } from "#terminals/terminal.ts";
 import type { Touch } from "#terminals/touch.ts";
 import { toHexId, writePickedKeyboards } from "./picked-keyboards.ts";
+import { type FoundReader, listenForCard, planCandidates } from "./reader-search.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
 import type { DeviceCondition, PluggedInDevice, TerminalDevice, Terminals } from "./terminal-access.ts";
 import { followLines } from "./terminal-displays.ts";
@@ -73,6 +75,10 @@ export class BoxDevices implements Terminals {
     string,
     Pick<TerminalDevice, "changedAt" | "heardAt" | "droppedAt" | "droppedAs">
   >();
+  readonly #enqueueSearch = createSerialQueue();
+  #search = new AbortController();
+  /** The devices to which a search for a reader is listening. */
+  #candidates: readonly PluggedInDevice[] = [];
   readonly #screenSeenAt = new Map<TerminalName, number>();
   readonly #waiters = new TextWaiters();
   /**
@@ -130,7 +136,9 @@ export class BoxDevices implements Terminals {
     this.#renewing = this.#renewing
       .then(async () => {
         this.#planned = planTerminals(config, accounting.query({ name: "reader-profiles" }));
-        await writePickedKeyboards(data, this.#planned.plan);
+        const { plan } = this.#planned;
+        const devices = [...plan.devices, ...planCandidates(this.#candidates).devices];
+        await writePickedKeyboards(data, { ...plan, devices });
         await this.#parts.payments.keepOnly(new Set(this.#planned.terminals.keys()));
         await this.#devices.change(this.#planned.plan);
       })
@@ -284,6 +292,27 @@ export class BoxDevices implements Terminals {
     return (await this.#devices.unused()).map(toPluggedInDevice);
   }
 
+  findReader(candidates: readonly PluggedInDevice[], signal: AbortSignal): Promise<FoundReader | undefined> {
+    const { clock: timers, closed } = this.#parts;
+    this.#search.abort();
+    this.#search = new AbortController();
+    const ended = AbortSignal.any([signal, this.#search.signal]);
+    return this.#enqueueSearch(async () => {
+      this.#candidates = candidates;
+      await this.renew();
+      try {
+        return await listenForCard(
+          candidates,
+          { timers, closed, pcscSocket: readEnvironment().pcscSocket },
+          ended,
+        );
+      } finally {
+        this.#candidates = [];
+        await this.renew();
+      }
+    });
+  }
+
   async surveyCoinLine(adapter: PluggedInDevice): ReturnType<Terminals["surveyCoinLine"]> {
     const unused = await this.#devices.unused();
     const found = unused.find((each) => isDeepStrictEqual(toPluggedInDevice(each), adapter));
@@ -296,6 +325,8 @@ export class BoxDevices implements Terminals {
 
   async close(): Promise<void> {
     this.#unfollow();
+    this.#search.abort();
+    await this.#enqueueSearch(async () => undefined);
     await this.#renewing;
     await this.#devices.close();
   }

@@ -16,7 +16,7 @@ import { findTerminalBox } from "#settings/terminal-boxes.ts";
 import { cardFormText } from "#words/card-form.ts";
 import type { Language } from "#words/index.ts";
 import { say } from "#words/index.ts";
-import { removeReaderProfile } from "./device-settings.ts";
+import { alignTerminalSetting, removeReaderProfile } from "./device-settings.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
 import { panelAddress } from "./panel/address.ts";
@@ -24,6 +24,7 @@ import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
 import type { routes } from "./routes.ts";
+import { isScreenCode } from "./screen-code.ts";
 import { addScreen, linkBrowser, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
@@ -39,6 +40,8 @@ import { buildVisitReceipt } from "./walk-up/receipt.ts";
 import { buildWholeReceipt, describeOwnReceipt, giveVoucherByKey } from "./walk-up/whole-visit.ts";
 
 type Routes = typeof simulationRoutes;
+
+const readerSearchMs = 30_000;
 
 export const handlers: Handlers<typeof routes, TerminalsContext> = {
   // Insert simulated coins at a terminal and return a user's coins.
@@ -107,11 +110,28 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     return { token, address: `${box}/kiosk#${token}`, panelAddress: box + panelAddress({ link: token }) };
   },
 
+  "POST /api/v1/screen-code": (context, { body: { terminal, printer }, by, browser }) => {
+    const elsewhere = checkSameBox(context, terminal, context.box);
+    if (elsewhere) return elsewhere;
+    const { code, lastsMs } = context.screenCode.offer(async () => {
+      const place = { name: terminal, printers: [printer] };
+      const made =
+        context.accounting.query({ name: "terminal", terminal }) ??
+        (await context.accounting.execute({ name: "set-terminal", by, terminal: place }));
+      return isRefusal(made) ? made : addScreen(context, terminal, by);
+    });
+    const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
+    return { address: `${boxOrigin(context, "this-box", origin)}/e/${code}`, lastsMs };
+  },
+
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>
     removeScreen(context, params.terminal, params.screen, by),
 
-  "POST /api/v1/kiosk": (context, { body, browser }) => {
-    const terminal = linkBrowser(context, browser, body.token);
+  "POST /api/v1/kiosk": async (context, { body, browser }) => {
+    const token = isScreenCode(body.token)
+      ? await context.screenCode.redeem(body.token, browser.address)
+      : body.token;
+    const terminal = isRefusal(token) ? token : linkBrowser(context, browser, token);
     return isRefusal(terminal) ? terminal : buildKioskView(context, terminal);
   },
 
@@ -161,6 +181,16 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     devices: await (query.allBoxes ? listPluggedInEverywhere : listPluggedInHere)(context),
     ...(context.simulation ? { simulated: true } : {}),
   }),
+
+  "POST /api/v1/discovery/card-readings": async ({ terminals, clock }, { body, signal }) => {
+    const candidates = (await terminals.unused()).filter(
+      ({ kind, known }) => kind === "reader" && (known || body.unrecognised),
+    );
+    const ended = AbortSignal.any([signal, clock.timeout(readerSearchMs)]);
+    return defined({
+      found: candidates.length > 0 ? await terminals.findReader(candidates, ended) : undefined,
+    });
+  },
 
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
     profiles: Object.values(accounting.query({ name: "reader-profiles" })).map((profile) =>
@@ -256,7 +286,9 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
       terminal,
       ...defined({ version }),
     });
-    return isRefusal(outcome) ? outcome : buildTerminalView(context, outcome, language);
+    if (isRefusal(outcome)) return outcome;
+    await alignTerminalSetting(context, { terminal: outcome.name, by, language }, outcome.printers);
+    return buildTerminalView(context, outcome, language);
   },
 
   "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) => {

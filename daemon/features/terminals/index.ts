@@ -16,6 +16,7 @@ import { ConfirmedJobFile } from "./confirmed-job-file.ts";
 import { BoxDevices } from "./devices.ts";
 import { canAskAt, listLoneReaders, tellOfUnconfirmed } from "./lone-readers.ts";
 import { RunningTerminals } from "./running-terminals.ts";
+import { ScreenCode } from "./screen-code.ts";
 import type { TerminalsService } from "./service.ts";
 import { createSimulation } from "./simulation.ts";
 import { serveReports } from "./site/box-reports.ts";
@@ -127,6 +128,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     printers: needs.printers,
     copiers,
     terminals: devices,
+    screenCode: new ScreenCode(core),
     visits: needs.visits,
     walkUps,
     terminalService: service,

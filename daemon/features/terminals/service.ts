@@ -7,6 +7,7 @@ import type { NetworkService } from "#features/network/index.ts";
 import type { Visits } from "#features/people/index.ts";
 import type { PrintersService } from "#features/printers/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
+import type { ScreenCode } from "./screen-code.ts";
 import type { Simulation } from "./simulation.ts";
 import type { Terminals } from "./terminal-access.ts";
 import type { WalkUpPoints } from "./walk-up/walk-up-points.ts";
@@ -18,6 +19,7 @@ export interface TerminalsService
   readonly terminals: Terminals;
   /** The way to the devices of the other boxes. Absent at a box that works alone. */
   readonly deviceBoxes?: Pick<ClusterAccess, "peers" | "voters" | "neighbours"> | undefined;
+  readonly screenCode: ScreenCode;
   readonly visits: Visits;
   readonly walkUps: Pick<WalkUpPoints, "at" | "listOffering">;
   /** Absent unless the settings enable simulated devices. */

@@ -87,6 +87,11 @@ export interface Terminals {
   simulated(terminal: TerminalName, kind?: "reader" | "cash"): boolean;
   /** Lists the plugged-in devices that no terminal uses. */
   unused(): Promise<readonly PluggedInDevice[]>;
+  /** Listens to unused devices until one reads a card. A newer search ends an older one. */
+  findReader(
+    candidates: readonly PluggedInDevice[],
+    signal: AbortSignal,
+  ): Promise<{ readonly device: PluggedInDevice; readonly number: string } | undefined>;
   /** Asks which coin devices are behind an unused serial adapter. Undefined if none answers. */
   surveyCoinLine(adapter: PluggedInDevice): Promise<CoinLine | undefined>;
 }

@@ -3,6 +3,7 @@ import type { ShortName } from "./caller.ts";
 
 const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
   "it searches the network, or asks its name servers": ["GET /discovery/printers", "POST /queues/zone/check"],
+  "it waits for a card at a reader that is really plugged in": ["POST /discovery/card-readings"],
   "it restarts the box, or changes its address or certificate": [
     "PUT /certificate",
     "DELETE /certificate",

@@ -448,6 +448,8 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/first-run/steps": "mts",
   "PUT /api/v1/first-run/steps/{step}": "mts",
   "GET /api/v1/first-run/school": "mts",
+  "POST /api/v1/screen-code": "mts",
+  "POST /api/v1/discovery/card-readings": "mts",
   "POST /api/v1/first-run/terminal": "mts",
   "POST /api/v1/first-run/test-print": "mts",
   "GET /api/v1/establishment": "apmkts",

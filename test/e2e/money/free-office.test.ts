@@ -114,6 +114,8 @@ async function setUpOffice(window: Window, box: BoxProcess, printerUri: string):
   await press(page, "Add this printer");
   await page.getByRole("button", { name: "Calibrate" }).waitFor();
   await press(page, "Continue");
+  await heading(page, "Your first terminal");
+  await press(page, "Continue");
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Choose a file")]);
   await chooser.setFiles({ name: "staff.csv", mimeType: "text/csv", buffer: staffList });
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, /^Create 80 accounts/)]);

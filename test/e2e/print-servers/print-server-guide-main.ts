@@ -76,7 +76,7 @@ async function completeSetupAssistant(page: Page, address: string, code: string)
   await page.getByLabel(text("setup.password")).fill("a long enough secret");
   await press(page, "setup.begin");
   await press(page, "recovery.noted");
-  for (const heading of ["first-run.place", "first-run.printer"] as const) {
+  for (const heading of ["first-run.place", "first-run.printer", "first-run.terminal"] as const) {
     await page.getByRole("heading", { level: 1, name: text(heading) }).waitFor();
     await press(page, "first-run.skip");
   }

@@ -108,6 +108,8 @@ async function connect(t: TestContext, preset: string) {
   await press(page, "Chercher");
   await press(page, "Ajouter cette imprimante");
   await press(page, "Continuer");
+  await see(page, "Votre premier terminal");
+  await press(page, "Continuer");
 
   await press(page, /^Relier un annuaire/);
   await page.getByRole("combobox", { name: "Type d'annuaire" }).click();

@@ -67,6 +67,8 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   await press(page, "Chercher");
   await press(page, "Ajouter cette imprimante");
   await press(page, "Continuer");
+  await see(page, "Votre premier terminal");
+  await press(page, "Continuer");
   await bringFile(page, "equipe.csv", [
     "Identifiant;Nom;Prénom",
     "camille;Roux;Camille",

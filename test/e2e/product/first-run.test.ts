@@ -188,6 +188,8 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   await page.getByRole("group", { name: "Salle des profs" }).waitFor();
   await show(window, "printer");
   await press(page, "Continuer");
+  await heading(page, "Votre premier terminal");
+  await press(page, "Continuer");
 
   await heading(page, "Vos élèves et votre personnel");
   await show(window, "people");
@@ -386,6 +388,8 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await press(two.page, say("en", "discovery.ask"));
   await press(two.page, "Add this printer");
   await press(two.page, "Continue");
+  await heading(two.page, "Your first terminal");
+  await press(two.page, "Continue");
   await heading(two.page, say("en", "first-run.person@school"));
   await press(one.page, "Back");
   await heading(one.page, "Where are you installing Quoin?");
@@ -485,6 +489,8 @@ test("the setup assistant proposes a share of a class's budget, beyond which a p
   await page.getByLabel("Nom", { exact: true }).fill("Hall");
   await press(page, "Ajouter cette imprimante");
   await page.getByRole("group", { name: "Hall" }).waitFor();
+  await press(page, "Continuer");
+  await heading(page, "Votre premier terminal");
   await press(page, "Continuer");
   await heading(page, "Vos élèves et votre personnel");
   await chooseFile(page, "Choisir un fichier", "eleves.csv", "text/csv", buildList("Classe", 0, 4, ["CM2"]));

@@ -35,6 +35,7 @@ import { createAccountRecovery } from "#features/sign-in/recovery-codes.ts";
 import { signInAtVoters } from "#features/sign-in/remote-sign-in.ts";
 import { SecondFactors } from "#features/sign-in/second-factor.ts";
 import { SignedInPeople } from "#features/sign-in/signed-in-addresses.ts";
+import { ScreenCode } from "#features/terminals/screen-code.ts";
 import { SmallWindows } from "#printing/jobs/small-windows.ts";
 import { Stops } from "#printing/jobs/stop-printing.ts";
 import { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
@@ -449,6 +450,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       return reserved;
     },
     paymentDevices: noPaymentDevices,
+    screenCode: new ScreenCode({ accounting, clock, box, recordSecurityEvent, random: systemRandom }),
     printers: createFakePrinters(fake, moved, accounting, clock),
     ...stubSiteServices(clock),
     walkUps: { at: () => undefined, listOffering: () => [] },

@@ -23,6 +23,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
   return {
     handle: () => undefined,
     unused: async () => [],
+    findReader: async () => undefined,
     surveyCoinLine: async () => undefined,
     screen: (terminal) => (known(terminal) ? screen() : undefined),
     view: (terminal) => (known(terminal) ? { state: "idle", terminal, printers: ["hall"] } : undefined),

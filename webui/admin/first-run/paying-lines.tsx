@@ -5,6 +5,7 @@ import type { Fields } from "#shared/forms/fields.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { usePrinters } from "../parts/queries.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
@@ -63,8 +64,48 @@ export function PupilSentences({ form, hasClasses }: Props & { readonly hasClass
         <Sentence text="first-run.line.gift" words={{ gift: <Gift form={form} /> }} />
       )}
       <Sentence text="first-run.line.color" words={{ ban }} />
+      <Sentence text="first-run.line.printers" words={{ printers: <StaffPrinters form={form} /> }} />
     </>
   );
+}
+
+function StaffPrinters({ form }: Props) {
+  const { say, printerName } = useWords();
+  const all = usePrinters();
+  const { staffPrinters } = form.values;
+  const printers = staffPrinters.map(printerName).join(", ");
+  return (
+    <WordFields
+      label={printers ? say("first-run.printers.but", { printers }) : say("first-run.printers.all")}
+      title={say("first-run.printers.staff")}
+    >
+      <Chip.Group
+        multiple
+        value={staffPrinters}
+        onChange={(names) => form.setFieldValue("staffPrinters", names.toSorted())}
+      >
+        <Group gap={4} mah={160} style={{ overflowY: "auto" }}>
+          {all.map(({ name, title = name }) => (
+            <Chip key={name} value={name} size="sm" radius="sm">
+              {title}
+            </Chip>
+          ))}
+        </Group>
+      </Chip.Group>
+    </WordFields>
+  );
+}
+
+export function CashSentence({ form }: Props) {
+  const { say } = useWords();
+  const cash = (
+    <WordChoice<boolean>
+      among={[true, false]}
+      name={(takesCash) => say(takesCash ? "first-run.cash.yes" : "first-run.cash.no")}
+      {...form.bind("takesCash")}
+    />
+  );
+  return <Sentence text="first-run.line.cash" words={{ cash }} />;
 }
 
 function SpanField({ form, name }: Props & { readonly name: "span" | "giftSpan" }) {

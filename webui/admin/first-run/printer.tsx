@@ -25,7 +25,7 @@ const formId = "printer";
 const maxShownPrinters = 20;
 const noPrinter = { uri: "", name: "", title: "", login: noLogin, wantsPassword: false };
 
-async function addPrinter(printer: typeof noPrinter, newQueue: string) {
+async function addPrinter(printer: typeof noPrinter, newQueue: string, needsTerminal: boolean) {
   const { name, uri, login } = printer;
   const added = await callApi("PUT /api/v1/printers/{printer}", {
     params: { printer: name },
@@ -39,12 +39,14 @@ async function addPrinter(printer: typeof noPrinter, newQueue: string) {
     body: { mode: "pull", printers: [...new Set([...(shared?.printers ?? []), name])], makeDefault: true },
   });
   // The box's own card reader stands beside one printer only.
-  if (!shared?.printers.some((other) => other !== name))
+  if (needsTerminal && !shared?.printers.some((other) => other !== name))
     await callApi("POST /api/v1/first-run/terminal", { body: { printer: name } });
   return added;
 }
 
-export function PrinterStep({ isDone, next, back }: StepProps) {
+export function PrinterStep({ run, choice, isDone, next, back }: StepProps) {
+  // Elsewhere, the next step makes the terminal.
+  const needsTerminal = run.reader !== undefined || choice.kind === "library";
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
   const form = useFields(noPrinter, {
@@ -56,7 +58,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
     },
   });
   const add = useAction(
-    (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
+    (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue"), needsTerminal),
     ({ printer }) => (isPasswordRefused(printer) ? form.set("wantsPassword")(true) : form.reset()),
   );
   const { data } = add;

@@ -22,15 +22,19 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { printersQuery, statusQuery } from "../parts/queries.ts";
 import { queuesQuery } from "../printers/queries.ts";
+import { useFirstTerminal } from "./first-terminal.ts";
 import { countPeople, Readiness } from "./readiness.tsx";
 import { schoolQuery } from "./school.ts";
 import { SenderNetworks } from "./sender-networks.tsx";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
+import { useTerminalWay } from "./terminal-way.ts";
 import { TestPrint } from "./test-print.tsx";
 
-export function ReadyStep({ run, next, back }: StepProps) {
+export function ReadyStep({ card, setCard, next, back }: StepProps) {
+  const { terminal } = useFirstTerminal();
+  const way = useTerminalWay(terminal, { card, setCard });
   const { say, charges } = useWords();
   const { login } = useSession();
   const { data: status } = useQuery(statusQuery);
@@ -53,7 +57,9 @@ export function ReadyStep({ run, next, back }: StepProps) {
   const able = countPeople(readiness.lines.filter(({ obstacle }) => !obstacle));
   const ableKey = readiness.canCallerPrint ? "first-run.ready.you-too" : "first-run.ready.able";
   const queue = queues.find((each) => each.default);
-  const printer = printers.find(({ name }) => name === queue?.printers[0]);
+  const printer = printers.find(
+    ({ name }) => name === ((way && terminal?.printers[0]) ?? queue?.printers[0]),
+  );
   const waiting = steps.filter(({ step, state }) => step !== "ready" && state === "waiting");
   return (
     <WizardStep
@@ -73,15 +79,16 @@ export function ReadyStep({ run, next, back }: StepProps) {
           <Readiness readiness={readiness} school={school} />
           <Section isBare title={say("first-run.test")}>
             {printer && (school.price || !charges) ? (
-              <TestPrint person={login} printer={printer.name} title={printer.title ?? printer.name} />
+              <TestPrint
+                person={login}
+                printer={printer.name}
+                title={printer.title ?? printer.name}
+                way={way}
+              />
             ) : (
               <Text>{say("first-run.test.needs")}</Text>
             )}
-            <Text>
-              {run.reader === undefined
-                ? say("first-run.ready.no-reader")
-                : say("first-run.ready.terminal", { terminal: run.reader })}
-            </Text>
+            <Text>{way ? say(`first-run.ready.${way.by}`) : say("first-run.terminal.without")}</Text>
           </Section>
           {!status.clock.trusted && <ClockQuestion now={status.now} />}
           {waiting.length > 0 && (

@@ -4,6 +4,7 @@ import { queryOptions } from "@tanstack/react-query";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { maxItemsOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
+import { printerFunctions } from "#words/choices.ts";
 import { includesGroup } from "#words/index.ts";
 import { defaultPriceName } from "#words/money/price-names.ts";
 import { fetchAllPages } from "../parts/lists/paging.ts";
@@ -20,17 +21,27 @@ export const findPayer = (payers: Payers, ...groups: readonly string[]): string 
   payers.find(({ kind, name }) => kind === "group" && includesGroup(groups, name))?.pays;
 
 async function fetchSchool() {
-  const [groups, { prices }, { quotas }, { payers }, { rights }, { plans }, { budgets }, activities] =
-    await Promise.all([
-      callApi("GET /api/v1/first-run/school"),
-      callApi("GET /api/v1/prices"),
-      callApi("GET /api/v1/quotas"),
-      callApi("GET /api/v1/payers"),
-      callApi("GET /api/v1/rights"),
-      callApi("GET /api/v1/grants"),
-      callApi("GET /api/v1/budgets"),
-      callApi("GET /api/v1/activities", { query: { limit: 1 } }),
-    ]);
+  const [
+    groups,
+    { prices },
+    { quotas },
+    { payers },
+    { rights },
+    { plans },
+    { budgets },
+    activities,
+    { tills },
+  ] = await Promise.all([
+    callApi("GET /api/v1/first-run/school"),
+    callApi("GET /api/v1/prices"),
+    callApi("GET /api/v1/quotas"),
+    callApi("GET /api/v1/payers"),
+    callApi("GET /api/v1/rights"),
+    callApi("GET /api/v1/grants"),
+    callApi("GET /api/v1/budgets"),
+    callApi("GET /api/v1/activities", { query: { limit: 1 } }),
+    callApi("GET /api/v1/tills"),
+  ]);
   const ofPupils = [groups.pupils.group, ...groups.pupils.groups];
   const isOfPupils = (group: string): boolean => includesGroup(ofPupils, group);
   const ofStaff = budgets.filter(({ kind }) => kind === "department");
@@ -50,6 +61,14 @@ async function fetchSchool() {
     staffPayer:
       findPayer(payers, groups.staff.group, ...groups.staff.groups) ??
       (paysNobody && groups.staff.groups.length === 0 ? "credit" : undefined),
+    hasTill: tills.length > 0,
+    staffPrinters: [
+      ...new Set(
+        rights
+          .filter(({ group }) => isOfPupils(group))
+          .flatMap(({ printers }) => Object.keys(printers).filter((name) => printers[name]?.print === false)),
+      ),
+    ].toSorted(),
     pupilsWithoutColor: withoutColor.filter(isOfPupils),
     hasClassesWithoutColor: includesGroup(withoutColor, groups.noColor.group),
   };
@@ -81,6 +100,9 @@ export interface PayingPlan {
   readonly giftSpan: Span;
   readonly colorBan: "none" | "all" | "classes";
   readonly noColorClasses: string[];
+  /** The printers that pupils may not use, sorted. */
+  readonly staffPrinters: string[];
+  readonly takesCash: boolean;
   /** With `projects` the establishment pays, and each print names the activity to which it is billed. */
   readonly staff: "department" | "establishment" | "credit" | "projects";
   readonly monoPrice: number;
@@ -91,6 +113,17 @@ export interface PayingPlan {
 export type PayingGroups = Readonly<Record<"pupils" | "staff", readonly string[]>>;
 
 export const offersPages = (way: PayingPlan["pupils"]): boolean => way === "offered" || way === "mixed";
+
+/** Says whether anybody pays from a credit of their own, which must be topped up. */
+export const usesCredit = ({ pupils, staff }: PayingPlan, groups: PayingGroups): boolean =>
+  staff === "credit" || (groups.pupils.length > 0 && (pupils === "prepaid" || pupils === "mixed"));
+
+/** Takes all of a group's rights at these printers, or with `null` leaves them to its general rights. */
+async function setPrinterRights(group: string, printers: string[], right: false | null): Promise<void> {
+  if (printers.length === 0) return;
+  const ticks = Object.fromEntries(printerFunctions.map((each) => [each, right]));
+  await callApi("PUT /api/v1/rights/{group}", { params: { group }, body: { ticks, printers } });
+}
 
 async function setPayer(name: string, pays: Exclude<PayingPlan["staff"], "projects">): Promise<void> {
   await saveUnit("group", name, {});
@@ -188,7 +221,7 @@ type ChangeTest = (...fields: readonly (keyof PayingPlan)[]) => boolean;
 
 async function savePupilTerms(
   school: School,
-  { pupils, pages, color, span, gift, giftSpan, colorBan }: PayingPlan,
+  { pupils, pages, color, span, gift, giftSpan, colorBan, staffPrinters }: PayingPlan,
   group: string,
   isChanged: ChangeTest,
 ): Promise<void> {
@@ -208,6 +241,14 @@ async function savePupilTerms(
   if (isChanged("gift", "giftSpan")) await saveGift(group, given, { amount: gift, span: giftSpan });
   if (isChanged("colorBan") && (colorBan === "all") !== includesGroup(school.pupilsWithoutColor, group))
     await setColorBan(group, colorBan === "all");
+  if (isChanged("staffPrinters")) {
+    await setPrinterRights(group, staffPrinters, false);
+    await setPrinterRights(
+      group,
+      school.staffPrinters.filter((name) => !staffPrinters.includes(name)),
+      null,
+    );
+  }
 }
 
 /** Opens the departments' budgets to everybody or closes them. One that is kept for some groups stays so. */

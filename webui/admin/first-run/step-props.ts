@@ -11,6 +11,9 @@ export interface PlaceChoice {
 export interface StepProps {
   readonly choice: PlaceChoice;
   readonly choose: (choice: PlaceChoice) => void;
+  /** The number of the card that was last shown to the wizard. */
+  readonly card: string | undefined;
+  readonly setCard: (number: string) => void;
   readonly run: FirstRunView;
   /** True if the site's records show that this step is done. */
   readonly isDone: boolean;

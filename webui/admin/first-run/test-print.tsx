@@ -2,8 +2,8 @@
 // refunds the job, even if this page is left.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
-import { useState } from "react";
-import { useApiAction } from "#shared/actions.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -12,23 +12,29 @@ import { useIsElsewhere } from "../parts/main-box.tsx";
 
 const pollMs = 500;
 
-export function TestPrint({
-  person,
-  printer,
-  title,
-}: {
+/** How the administrator can release the test at a terminal. */
+export interface TerminalWay {
+  readonly by: "card" | "code";
+  /** Gives them the card or the code, if they have none. Undefined while no card has been shown. */
+  readonly prepare: (() => Promise<unknown>) | undefined;
+  readonly hint: string | undefined;
+}
+
+interface Props {
   readonly person: string;
   readonly printer: string;
   readonly title: string;
-}) {
-  const { say, money } = useWords();
-  const [job, setJob] = useState<string>();
+  readonly way: TerminalWay | undefined;
+}
 
-  const print = useApiAction(
-    "POST /api/v1/first-run/test-print",
-    { body: { login: person, printer } },
-    (submitted) => setJob(String(submitted.job)),
-  );
+export function TestPrint({ person, printer, title, way }: Props) {
+  const { say, money } = useWords();
+  const print = useAction(async (isAtTerminal: boolean) => {
+    if (isAtTerminal) await way?.prepare?.();
+    const body = { login: person, ...(!isAtTerminal && { printer }) };
+    return callApi("POST /api/v1/first-run/test-print", { body });
+  });
+  const job = print.data && String(print.data.job);
   const { data: currentJob } = useApi("GET /api/v1/jobs/{job}", {
     params: { job: job ?? "" },
     query: { printer },
@@ -43,23 +49,33 @@ export function TestPrint({
   const isOrdinary = useIsElsewhere()("boxes");
   const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
   const staysCharged = print.data ? print.data.staysCharged === true : isOrdinary && isCutOff;
+  const awaited = print.variables && currentJob?.held === true && !isOver ? way?.by : undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver);
   return (
     <Stack gap="xs">
       <Text>{say(staysCharged ? "first-run.test.charged" : "first-run.test.hint", { printer: title })}</Text>
-      <Group>
+      {way?.hint && <Text>{way.hint}</Text>}
+      <Group gap="xs">
+        {way && (
+          <Button variant="default" disabled={!way.prepare || isUnderWay} onClick={() => print.mutate(true)}>
+            {say(`first-run.test.with.${way.by}`)}
+          </Button>
+        )}
         <Button
-          variant="default"
-          loading={isUnderWay}
-          onClick={() => {
-            setJob(undefined);
-            print.mutate();
-          }}
+          variant={way ? "subtle" : "default"}
+          loading={isUnderWay && !awaited}
+          onClick={() => print.mutate(false)}
         >
           {say("first-run.test.print")}
         </Button>
       </Group>
-      {isUnderWay && <Text role="status">{say("first-run.test.waits")}</Text>}
+      {isUnderWay && (
+        <Text role="status" fw={600}>
+          {awaited
+            ? say(awaited === "card" ? "first-run.test.show" : "first-run.test.type", { printer: title })
+            : say("first-run.test.waits")}
+        </Text>
+      )}
       {currentJob?.endedAt !== undefined && (
         <Alert
           role="status"

@@ -9,7 +9,7 @@ import { Form } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ErrorAlert, Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
-import { placePresets } from "#words/place-kinds.ts";
+import { isWalkIn, placePresets } from "#words/place-kinds.ts";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { stepUrl } from "../parts/first-steps.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
@@ -18,7 +18,14 @@ import { everybody } from "../who-may-what/cards/overview.ts";
 import { labelOpening, NewBudgetsTable, useNewBudgets } from "../who-may-what/new-budgets.tsx";
 import { isValidShare, proposedShare, ShareFields } from "../who-may-what/share-fields.tsx";
 import { type ChargingAnswer, ChargingChoice, NoChargeLink, NoChargeStep } from "./no-charge.tsx";
-import { NoColorClasses, PriceSentence, PupilSentences, StaffSentence } from "./paying-lines.tsx";
+import {
+  CashSentence,
+  NoColorClasses,
+  PriceSentence,
+  PupilSentences,
+  StaffSentence,
+} from "./paying-lines.tsx";
+import { addFirstTill } from "./payment.tsx";
 import classes from "./place-presets.module.css";
 import { PresetLine } from "./place-presets.tsx";
 import {
@@ -29,6 +36,7 @@ import {
   type School,
   savePayingPlan,
   schoolQuery,
+  usesCredit,
 } from "./school.ts";
 import { WizardStep } from "./step.tsx";
 import type { PlaceChoice, StepProps } from "./step-props.ts";
@@ -67,6 +75,8 @@ function toPlan(school: School, { kind, payers }: PlaceChoice): PayingPlan {
     colorBan: school.pupilsWithoutColor.length > 0 ? "all" : classBan,
     noColorClasses:
       noColor.departments.length > 0 ? noColor.departments : findYoungestClasses(pupils.departments),
+    staffPrinters: school.staffPrinters,
+    takesCash: placePresets[kind].tabs.includes("cash-desk") && !school.price,
     // Without a group of staff, the establishment can pay for nobody.
     staff: staff ?? (findGroups(school, { kind, payers }).staff.length > 0 ? payers.staff : "department"),
     monoPrice: price?.mono ?? defaultPrice.mono,
@@ -85,6 +95,10 @@ function findGroups({ pupils, staff }: School, { kind, payers }: PlaceChoice): P
 /** Leaves out the groups that keep another payer than their department, since their side's was not changed. */
 const keepOnBudgets = ({ payers }: School, groups: readonly string[], isChanged: boolean): string[] =>
   groups.filter((group) => isChanged || (findPayer(payers, group) ?? "department") === "department");
+
+/** A place that is open to all is asked in a step of its own. */
+const asksForCash = (plan: PayingPlan, school: School, choice: PlaceChoice): boolean =>
+  !school.hasTill && !isWalkIn(choice.kind) && usesCredit(plan, findGroups(school, choice));
 
 const isWholeIn = (value: number, min: number, max: number): boolean =>
   Number.isInteger(value) && value >= min && value <= max;
@@ -149,6 +163,7 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
   const save = useAction(async (plan: PayingPlan) => {
     if (!words.charges) await saveChargesNothing(false);
     await savePayingPlan(school, shown, plan, { ...groups, staff: staffGroups });
+    if (plan.takesCash && asksForCash(plan, school, choice)) await addFirstTill(say("first-run.cash.till"));
     await ofClasses.open(share);
     await ofStaff.open(null);
   }, next);
@@ -247,6 +262,7 @@ function PayingLines({ form, school, choice, stopCharging }: LinesProps) {
       <ul className={classes.presets}>
         <PresetLine Icon={IconCoins} title={say("menu.prices")}>
           <PriceSentence form={form} />
+          {asksForCash(form.values, school, choice) && <CashSentence form={form} />}
         </PresetLine>
         {(audience === "enrolled" || groups.pupils.length > 0) && (
           <PresetLine Icon={IconUsers} title={say("first-run.group.pupils")}>

@@ -31,11 +31,13 @@ import { PrinterStep } from "./printer.tsx";
 import { ReadyStep } from "./ready.tsx";
 import classes from "./step.module.css";
 import type { PlaceChoice, StepProps } from "./step-props.ts";
+import { TerminalStep } from "./terminal.tsx";
 import { WhoPaysStep } from "./who-pays.tsx";
 
 const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
   place: EstablishmentStep,
   printer: PrinterStep,
+  terminal: TerminalStep,
   prices: WhoPaysStep,
   person: PeopleStep,
   payment: PaymentStep,
@@ -85,6 +87,7 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const [chosen, choose] = useState<PlaceChoice>();
+  const [card, setCard] = useState<string>();
   // A kind that was not saved holds only in the step where it is chosen.
   const choice =
     chosen && (current === "place" || chosen.kind === kind)
@@ -121,6 +124,8 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
         run={run}
         choice={choice}
         choose={choose}
+        card={card}
+        setCard={setCard}
         isDone={done.includes(current)}
         back={run.open && previous ? () => navigate(stepUrl(previous)) : undefined}
         next={() =>

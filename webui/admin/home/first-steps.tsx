@@ -38,9 +38,9 @@ export function UnfinishedSetupNotice() {
     <section aria-label={say("first-run.title")}>
       <Section title={say("first-run.title")} beside={<Count value={waiting.length} />} isBare>
         <ul className={classes.steps}>
-          {waiting.map(({ step }) => (
+          {waiting.map(({ step, copier }) => (
             <li key={step}>
-              <p>{say(`first-run.todo.${step}`)}</p>
+              <p>{copier ? say("first-run.todo.copier", { copier }) : say(`first-run.todo.${step}`)}</p>
               <LinkButton href={stepUrl(step)} size="xs">
                 {say(`first-run.do.${step}`)}
               </LinkButton>

@@ -6,6 +6,7 @@ export type StepName = FirstStepView["step"];
 export const stepNames = [
   "place",
   "printer",
+  "terminal",
   "person",
   "prices",
   "payment",

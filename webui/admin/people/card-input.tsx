@@ -28,7 +28,7 @@ export function CardInput({ reader, ...field }: Bound<string> & { readonly reade
 }
 
 /** Long-polls the terminal's reader for cards while the page is open. */
-function useCardReader(terminal: string | undefined, onCard: (number: string) => void): void {
+export function useCardReader(terminal: string | undefined, onCard: (number: string) => void): void {
   const onCardRef = useRef(onCard);
   onCardRef.current = onCard;
   useEffect(() => {

@@ -96,10 +96,16 @@ async function readStatus(reader: AgentReader): Promise<PrinterState | undefined
  * manufacturer that the machine reports. Counter layouts that count each function (copy, scan, fax)
  * separately are tried first, and those with only totals last.
  */
-export const proposeMaker = (address: string, context: SnmpDeps, signal: AbortSignal): Promise<CopierMaker> =>
-  new CounterAgent(address, context).look(signal, findMaker);
+export const proposeMaker = (
+  address: string,
+  context: SnmpDeps,
+  signal: AbortSignal,
+): Promise<ProposedMaker> => new CounterAgent(address, context).look(signal, findMaker);
 
-async function findMaker(reader: AgentReader): Promise<CopierMaker> {
+/** `countsCopies`: the machine has a counter for copies alone, which a plain printer lacks. */
+export type ProposedMaker = CopierMaker & { readonly countsCopies: boolean };
+
+async function findMaker(reader: AgentReader): Promise<ProposedMaker> {
   const reportedMaker = await readReportedMaker(reader.line);
   const layoutsOf = (maker: CopierMaker, areTotals: boolean) =>
     maker.layouts
@@ -109,8 +115,9 @@ async function findMaker(reader: AgentReader): Promise<CopierMaker> {
     ...[...new Set([reportedMaker, ...copierMakers])].flatMap((maker) => layoutsOf(maker, false)),
     ...[reportedMaker, standardMaker].flatMap((maker) => layoutsOf(maker, true)),
   ];
-  for (const { maker, layout } of candidates) if (await readLayout(reader, maker, layout)) return maker;
-  return reportedMaker;
+  for (const { maker, layout } of candidates)
+    if (await readLayout(reader, maker, layout)) return { ...maker, countsCopies: !layout.countsPrints };
+  return { ...reportedMaker, countsCopies: false };
 }
 
 /**

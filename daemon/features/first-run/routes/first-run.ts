@@ -15,6 +15,7 @@ const step = z.enum([
   "network",
   "printer",
   "calibration",
+  "terminal",
   "prices",
   "person",
   "payment",
@@ -35,7 +36,11 @@ export const firstRunView = z
   .meta({ id: "FirstRun" });
 export type FirstRunView = z.output<typeof firstRunView>;
 
-const firstStepView = z.object({ step: z.enum(firstSteps), state: z.enum(["done", "waiting", "declined"]) });
+const firstStepView = z.object({
+  step: z.enum(firstSteps),
+  state: z.enum(["done", "waiting", "declined"]),
+  copier: z.string().exactOptional().describe("The copier whose unfinished test keeps this step waiting."),
+});
 export type FirstStepView = z.output<typeof firstStepView>;
 const stepsView = z.object({ steps: z.array(firstStepView) });
 

@@ -118,7 +118,7 @@ export const vocabularies = {
   "approval.kind.school-year@school": "Start a school year",
   "first-run.how.portal@library": "Send your documents, with your library card or without an account:",
   "first-run.how.portal@shop": "Send your documents on this page:",
-  "first-run.ready.no-reader@library": "People print from their page, or at the screen beside the printer.",
+  "first-run.ready.code@library": "People print from their page, or at the screen beside the printer.",
   "first-run.prices.page.hint@library": "It also applies to photocopies. A3 prints start at twice the price.",
   "first-run.prices.page.hint@shop": "It also applies to photocopies. A3 prints start at twice the price.",
 } as const;

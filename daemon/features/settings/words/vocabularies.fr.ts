@@ -121,7 +121,7 @@ export const vocabularies: Translation<typeof english> = {
   "approval.kind.school-year@school": "Faire la rentrée",
   "first-run.how.portal@library": "Envoyez vos documents, avec votre carte de bibliothèque ou sans compte :",
   "first-run.how.portal@shop": "Envoyez vos documents sur cette page :",
-  "first-run.ready.no-reader@library": "On imprime depuis sa page, ou sur l'écran près de l'imprimante.",
+  "first-run.ready.code@library": "On imprime depuis sa page, ou sur l'écran près de l'imprimante.",
   "first-run.prices.page.hint@library":
     "Il vaut aussi pour les photocopies. Au départ, l'A3 imprimé coûte le double.",
   "first-run.prices.page.hint@shop":

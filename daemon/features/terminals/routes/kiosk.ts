@@ -7,6 +7,7 @@ import {
   done,
   jobSecret,
   optionalFlag,
+  printerName,
   terminalName,
   time,
   typedLogin,
@@ -107,6 +108,17 @@ export const kioskRoutes = defineRoutes("screen", {
       token: z.string(),
     }),
   },
+  "POST /api/v1/screen-code": {
+    summary: {
+      en: "A short URL that pairs one screen, once, within ten minutes. A terminal that does not exist by then is created beside `printer`",
+      fr: "Une adresse courte qui associe un seul écran, une fois, dans les dix minutes. Un terminal qui n'existe pas alors est créé à côté de `printer`",
+    },
+    subject: "terminals",
+    permission: "settings.change",
+    ...usualSafeguards,
+    body: z.strictObject({ terminal: terminalName, printer: printerName }),
+    answer: z.object({ address: z.string(), lastsMs: z.int() }),
+  },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {
     summary: { en: "Unpair a screen from its terminal", fr: "Dissocier un écran de son terminal" },
     subject: "terminals",
@@ -117,8 +129,8 @@ export const kioskRoutes = defineRoutes("screen", {
   },
   "POST /api/v1/kiosk": {
     summary: {
-      en: "Pair this browser with a terminal, using a token. Sets an HttpOnly cookie",
-      fr: "Associer ce navigateur à un terminal, avec un jeton. Dépose un cookie HttpOnly",
+      en: "Pair this browser with a terminal, using a token or the code of a short URL. Sets an HttpOnly cookie",
+      fr: "Associer ce navigateur à un terminal, avec un jeton ou le code d'une adresse courte. Dépose un cookie HttpOnly",
     },
     who: "anyone",
     ...usualSafeguards,

@@ -88,6 +88,17 @@ export const pluggedInDevice = z
   .meta({ id: "PluggedIn" });
 
 export const readerRoutes = defineRoutes("terminals", {
+  "POST /api/v1/discovery/card-readings": {
+    summary: {
+      en: "Wait 30 seconds for a card at this box's unused readers, and say which one read it. `unrecognised`: at unknown devices too, which silences a keyboard meanwhile",
+      fr: "Attendre 30 secondes une carte aux lecteurs inutilisés de ce boîtier, et dire lequel l'a lue. `unrecognised` : aussi aux appareils inconnus, ce qui rend un clavier muet entre-temps",
+    },
+    subject: "terminals",
+    permission: "settings.change",
+    ...usualSafeguards,
+    body: z.strictObject({ unrecognised: z.boolean().exactOptional() }),
+    answer: z.object({ found: z.object({ device: pluggedInDevice, number: z.string() }).exactOptional() }),
+  },
   "GET /api/v1/discovery/devices": {
     summary: {
       en: "Plugged-in devices that are not configured yet. `allBoxes`: at the other boxes too",

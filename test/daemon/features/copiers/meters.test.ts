@@ -80,6 +80,7 @@ for (const [machine, [profile, counted]] of Object.entries(expected))
     assert.equal(proposed.name, profile);
     const meter = createSnmpMeter("127.0.0.1", proposed, deps);
     let counts = await meter.read(signal);
+    assert.equal(proposed.countsCopies, !findLayoutByName(counts.layout)?.countsPrints);
     const { proofs } = findLayoutByName(counts.layout) ?? assert.fail("no layout");
     for (const feature of counterFeaturesOf(counts, meter.countsPrints))
       assert.ok(proofs[feature], `no evidence is named for ${feature}`);

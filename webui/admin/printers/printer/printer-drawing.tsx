@@ -209,8 +209,14 @@ const deviceShapes = {
   ),
 };
 
-export const DeviceDrawing = ({ kind }: { readonly kind: keyof typeof deviceShapes }) => (
-  <svg className={classes.drawing} width={48} height={52} viewBox="-6 -42 56 56" aria-hidden="true">
+export const DeviceDrawing = ({
+  kind,
+  size = 48,
+}: {
+  readonly kind: keyof typeof deviceShapes;
+  readonly size?: number;
+}) => (
+  <svg className={classes.drawing} width={size} height={size + 4} viewBox="-6 -42 56 56" aria-hidden="true">
     {deviceShapes[kind]}
   </svg>
 );

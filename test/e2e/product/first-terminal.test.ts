@@ -1,0 +1,214 @@
+// Takes an empty box through the first run to a page that a card releases, or a code, and counts the acts.
+
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import type { Page } from "playwright-core";
+import { systemClock } from "#runtime/clock.ts";
+import { startCopier } from "#test/fakes/copiers/copier.ts";
+import { plugInPcProx, withHidraw } from "#test/fakes/devices/hidraw.ts";
+import { h10301, PcProx } from "#test/fakes/devices/pcprox.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
+import { needs } from "#test/setup/tools.ts";
+import { newDirectory, removeDirectory, startBoxProcess, until } from "../support/box-process.ts";
+import { watchAdministrator } from "../support/browser/act-counter.ts";
+import {
+  browserTestMs,
+  openBrowser,
+  openWindow,
+  password,
+  sizes,
+  type Window,
+} from "../support/browser/browser.ts";
+
+const maxActs = 35;
+const timeout = 3 * browserTestMs;
+
+const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+const see = (page: Page, name: string | RegExp) => page.getByRole("heading", { level: 1, name }).waitFor();
+const part = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
+
+async function show({ page, picture, assertAccessible }: Window, name: string): Promise<void> {
+  await assertAccessible();
+  await picture(`first-terminal-${name}`);
+  await page.setViewportSize(sizes.phone);
+  await picture(`first-terminal-${name}-phone`, true);
+  await page.setViewportSize(sizes.desk);
+}
+
+/** Claims a new box, and adds printers with these names. */
+async function reachTerminalStep(
+  t: TestContext,
+  kind: RegExp,
+  names: readonly string[],
+  snmpPort: number,
+  env = {},
+) {
+  const data = await newDirectory();
+  const box = await startBoxProcess({ data, env, config: `version: 1\nsnmp:\n  port: ${snmpPort}\n` });
+  t.after(async () => {
+    await box.kill();
+    await removeDirectory(data);
+  });
+  const browser = await openBrowser(t);
+  const window = await openWindow(t, browser);
+  const { page } = window;
+  const { acts } = await watchAdministrator(page, "Connexion perdue");
+  await page.goto((await box.client.call("GET /api/v1/setup/notice", {})).link ?? box.ready.http);
+  await page.getByLabel("Votre nom").fill("Nadia Ferrand");
+  await page.getByLabel(/Mot de passe, 8/).fill(password);
+  await press(page, "Commencer");
+  await press(page, "J'ai noté le code");
+  await page.getByRole("radio", { name: kind }).click();
+  await page.getByLabel("Nom de l'établissement").fill("Les Trois-Rives");
+  await press(page, "Continuer");
+  const printers = [];
+  for (const name of names) {
+    const printer = await startFakePrinter();
+    t.after(() => printer.close());
+    printers.push(printer);
+    await page.getByLabel("Nom ou adresse de l'imprimante").fill(printer.uri);
+    await press(page, "Chercher");
+    await page.getByLabel("Nom", { exact: true }).fill(name);
+    await press(page, "Ajouter cette imprimante");
+    await page.getByRole("group", { name }).waitFor();
+  }
+  await press(page, "Continuer");
+  await see(page, "Votre premier terminal");
+  const linkTablet = async (): Promise<Page> => {
+    const address = (await page.locator("b", { hasText: /\/e\/\w{4}-\w{4}$/ }).textContent()) ?? "";
+    const tablet = await openWindow(t, browser, { size: sizes.kiosk });
+    await tablet.page.goto(address);
+    await page.getByText("Tablette reliée").waitFor();
+    return tablet.page;
+  };
+  return { box, window, page, acts, printers, linkTablet };
+}
+
+async function bringList(page: Page, rows: readonly string[]): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Choisir un fichier")]);
+  await chooser.setFiles({ name: "liste.csv", mimeType: "text/csv", buffer: Buffer.from(rows.join("\r\n")) });
+  await Promise.all([page.waitForEvent("download"), press(page, /^Créer 2 comptes/)]);
+  await press(page, "Continuer");
+  await see(page, /^Qui paie/);
+}
+
+async function touch(tablet: Page, name: string | RegExp): Promise<void> {
+  const button = tablet.getByRole("button", { name, exact: true });
+  await button.click({ trial: true });
+  // A terminal ignores a touch just after its screen has changed.
+  await tablet.locator("[data-settling=true]").waitFor({ state: "detached" });
+  await button.click();
+}
+
+async function skipMail(page: Page): Promise<void> {
+  await press(page, "Continuer");
+  await see(page, /mail/);
+  await press(page, "Passer cette étape");
+}
+
+test(`a school gets reader, screen, copier and till, and a card prints within ${maxActs} acts`, {
+  skip: needs("chromium-headless-shell", "snmpd"),
+  timeout,
+}, async (t) => {
+  const usb = await newDirectory();
+  const reader = new PcProx(() => systemClock.monotonic());
+  const [unplug, copier] = [await plugInPcProx(reader, usb), await startCopier("kyocera")];
+  t.after(async () => {
+    unplug();
+    await Promise.all([copier.close(), removeDirectory(usb)]);
+  });
+  const run = await reachTerminalStep(t, /^École/, ["Salle des profs"], copier.port, withHidraw(usb));
+  const { box, window, page } = run;
+  const findStep = async () =>
+    (await box.client.call("GET /api/v1/first-run/steps", {})).steps.find(({ step }) => step === "terminal");
+  await part(page, "Lecteur de cartes").getByText("Branché", { exact: true }).waitFor();
+  await part(page, "Copieur").getByText("Non compté").waitFor();
+  await show(window, "arrival");
+  assert.deepEqual((await box.client.call("GET /api/v1/terminals", {})).terminals, []);
+
+  reader.hold(h10301(123, 45_678));
+  await page.getByText("Carte lue").waitFor();
+  reader.hold(undefined);
+  const tablet = await run.linkTablet();
+  await page.getByRole("switch", { name: "Compter les photocopies" }).click();
+  await page.getByText("Comptées : 0 sur 3").waitFor();
+  await until(
+    "the trial",
+    async () =>
+      (await box.client.call("GET /api/v1/copiers", {})).copiers[0]?.countedSoFar === 0 || undefined,
+  );
+  assert.deepEqual(await findStep(), { step: "terminal", state: "waiting", copier: "Salle des profs" });
+  await show(window, "trial");
+  await copier.press({ copy: 2 });
+  await page
+    .getByRole("alert")
+    .getByText(/3.*2|2.*3/)
+    .waitFor();
+  await press(page, "Recommencer");
+  await copier.press({ copy: 3 }, 3_000);
+  await page.getByText("3 copies sur 3").waitFor();
+  await see(page, "Votre terminal est prêt");
+  await show(window, "ready");
+  assert.deepEqual(await findStep(), { step: "terminal", state: "done" });
+  await press(page, "Continuer");
+
+  await bringList(page, ["Nom;Prénom;Classe", "ABADIE;Léonie;6e A", "GARCIN;Noé;5e B"]);
+  await press(page, "à toutes les imprimantes");
+  await page.getByRole("dialog").getByText("Salle des profs").click();
+  await show(window, "who-pays");
+  await skipMail(page);
+  await page.getByText("La carte 7BB26E devient la vôtre").waitFor();
+  await press(page, "Essayer avec ma carte");
+  await page.getByText(/^L'essai vous attend/).waitFor();
+  await show(window, "test");
+  reader.hold(h10301(123, 45_678));
+  await touch(tablet, /^Imprimer|^Tout imprimer/);
+  await page.getByText(/C'est imprimé et compté.*remboursé/).waitFor();
+  assert.equal(run.printers[0]?.paper.length, 3);
+
+  // Away from the console: two cards shown, a scan, two runs of copies and a touch.
+  const acts = run.acts.length + 6;
+  t.diagnostic(`${acts} acts`);
+  assert.ok(acts <= maxActs, run.acts.join("\n"));
+  assert.partialDeepStrictEqual((await box.client.call("GET /api/v1/tills", {})).tills, [
+    { title: "Accueil" },
+  ]);
+  const { readiness } = await box.client.call("GET /api/v1/first-run/school", { query: { readiness: true } });
+  assert.partialDeepStrictEqual(readiness?.lines, [{ audience: "pupils", obstacle: "right", people: 2 }]);
+});
+
+test("with only a screen, the terminal follows the chosen printer, and a code prints", {
+  skip: needs("chromium-headless-shell", "snmpd"),
+  timeout,
+}, async (t) => {
+  const silent = await startCopier("kyocera");
+  t.after(() => silent.close());
+  await silent.pull();
+  const run = await reachTerminalStep(t, /^Mairie/, ["Accueil", "Atelier"], silent.port);
+  const { box, window, page } = run;
+  await page.getByText("Branchez-le sur le boîtier").waitFor();
+  await page.getByRole("img", { name: /\/e\// }).waitFor();
+  await show(window, "no-reader");
+  const tablet = await run.linkTablet();
+  await press(page, "Accueil");
+  await page.getByRole("menuitem", { name: "Atelier" }).click();
+  await tablet
+    .getByText(/Atelier/)
+    .first()
+    .waitFor();
+  assert.equal(await part(page, "Copieur").count(), 0);
+  await press(page, "Continuer");
+  await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
+  await skipMail(page);
+  await press(page, "Essayer avec mon code");
+  const [code = ""] = /\d+/.exec((await page.getByText(/^Votre code est/).textContent()) ?? "") ?? [];
+  await page.getByText(/^L'essai vous attend/).waitFor();
+  await show(window, "code");
+  for (const shown of [page, tablet]) assert.equal(await shown.getByText(/carte/i).count(), 0);
+  await tablet.keyboard.type(code, { delay: 150 });
+  await tablet.keyboard.press("Enter");
+  await touch(tablet, /^Imprimer|^Tout imprimer/);
+  await untilEqual("the paper", () => run.printers.map(({ paper }) => paper.length), [0, 3]);
+  assert.deepEqual((await box.client.call("GET /api/v1/tills", {})).tills, []);
+});

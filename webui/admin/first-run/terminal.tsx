@@ -1,0 +1,191 @@
+// Setup wizard step for the first terminal: a card installs its reader, a scan links its screen, and a switch
+// counts its copier.
+import { Button, Skeleton, Text } from "@mantine/core";
+import { useQueries, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { CopierView } from "#features/copiers/routes.ts";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import Code from "#shared/qr-code.tsx";
+import { hostOf } from "../copiers/copier-form.tsx";
+import { copiersQuery } from "../copiers/queries.ts";
+import { printersQuery, slowPollMs } from "../parts/queries.ts";
+import { DeviceDrawing } from "../printers/printer/printer-drawing.tsx";
+import { Sentence } from "../who-may-what/cards/sentence.tsx";
+import { WordChoice } from "../who-may-what/word-choice.tsx";
+import { findReader, type TerminalSpot, useFirstTerminal } from "./first-terminal.ts";
+import { WizardStep } from "./step.tsx";
+import type { StepProps } from "./step-props.ts";
+import classes from "./terminal.module.css";
+import { CopierPart } from "./terminal-copier.tsx";
+import { TerminalPart } from "./terminal-part.tsx";
+import { ReaderPart } from "./terminal-reader.tsx";
+
+const maxAskedPrinters = 4;
+
+/** Asks the first printers and the chosen one for a copy counter. Returns the profiles of those that have one. */
+function useCopierProfiles(
+  printers: readonly PrinterView[],
+  chosen: string | undefined,
+): Map<string, string> {
+  const asked = printers.filter(
+    ({ name, uri }, index) => (index < maxAskedPrinters || name === chosen) && hostOf(uri) !== "",
+  );
+  const answers = useQueries({
+    queries: asked.map(({ name, uri }) => ({
+      queryKey: ["copy counter", name, uri],
+      // A printer that does not answer by SNMP has no counter that the box could read.
+      queryFn: () =>
+        callApi("POST /api/v1/copiers/proposal", { body: { address: hostOf(uri) } }).catch(() => null),
+      staleTime: "static" as const,
+      gcTime: 0,
+      meta: { isCostly: () => true },
+    })),
+  });
+  return new Map(
+    asked.flatMap(({ name }, index) => {
+      const answer = answers[index]?.data;
+      return answer?.countsCopies ? [[name, answer.profile] as const] : [];
+    }),
+  );
+}
+
+/** Reader and screen follow their terminal. A copier stays with its printer, so it changes terminal. */
+async function moveTerminal({ printer, terminal }: TerminalSpot, to: string, copiers: readonly CopierView[]) {
+  if (!terminal || to === printer.name) return;
+  const printers = [...new Set([to, ...terminal.printers.filter((name) => name !== printer.name)])];
+  await callApi("PUT /api/v1/terminals/{terminal}", {
+    params: { terminal: terminal.name },
+    body: { printers },
+  });
+  for (const copier of copiers) {
+    const isLeft = copier.printer === printer.name && copier.terminal === terminal.name;
+    if (isLeft || (copier.printer === to && !copier.terminal))
+      await callApi("PUT /api/v1/copiers/{copier}", {
+        params: { copier: copier.name },
+        body: { terminal: isLeft ? "" : terminal.name },
+      });
+  }
+}
+
+export function TerminalStep({ card, setCard, next, back }: StepProps) {
+  const { say, printerName } = useWords();
+  const { data: printers } = useQuery(printersQuery);
+  const copiers = useQuery(copiersQuery).data?.copiers;
+  const { terminal, isKnown, error } = useFirstTerminal();
+  const [chosen, choose] = useState<string>();
+  const wanted = terminal?.printers[0] ?? chosen;
+  const profiles = useCopierProfiles(printers ?? [], wanted);
+  const printer =
+    printers?.find(({ name }) => (wanted ? name === wanted : profiles.has(name))) ?? printers?.[0];
+  const move = useAction(async (to: string) => {
+    choose(to);
+    if (printer) await moveTerminal({ printer, terminal }, to, copiers ?? []);
+  });
+  if (!printers || !copiers || !isKnown) return <Pending error={error} height={320} />;
+  const copier = copiers.find((each) => each.printer === printer?.name);
+  const reader = findReader(terminal);
+  const hasScreen = (terminal?.screens ?? 0) > 0;
+  const isUntried = copier?.control === "none";
+  const isBegun = reader !== undefined || hasScreen || copier !== undefined;
+  const isReady = !isUntried && (hasScreen || card !== undefined || reader?.heardAt !== undefined);
+  const note = isUntried ? "untried" : reader || hasScreen ? "others" : "without";
+  const chip = printer && (
+    <WordChoice
+      value={printer.name}
+      among={printers.map(({ name }) => name)}
+      name={printerName}
+      change={move.mutate}
+    />
+  );
+  return (
+    <WizardStep
+      title={say(isReady ? "first-run.terminal.ready" : "first-run.terminal")}
+      back={back}
+      note={say(`first-run.terminal.${note}`)}
+      actions={
+        <Button variant={isBegun ? "filled" : "default"} onClick={next}>
+          {say(isBegun ? "first-run.next" : "first-run.skip")}
+        </Button>
+      }
+    >
+      <Text fz={16}>
+        {printer ? (
+          <Sentence text="first-run.terminal.place" words={{ printer: chip }} />
+        ) : (
+          say("first-run.photocopy.no-printer")
+        )}
+      </Text>
+      <ProblemNotice error={move.error} />
+      {printer && (
+        <div className={classes.parts}>
+          <ReaderPart printer={printer} terminal={terminal} card={card} setCard={setCard} />
+          {hasScreen ? <LinkedScreen /> : <ScreenToLink printer={printer} terminal={terminal} />}
+          {(copier || profiles.has(printer.name)) && (
+            <CopierPart
+              key={printer.name}
+              printer={printer}
+              terminal={terminal}
+              copier={copier}
+              profile={profiles.get(printer.name)}
+            />
+          )}
+        </div>
+      )}
+    </WizardStep>
+  );
+}
+
+function ScreenToLink({ printer, terminal }: TerminalSpot) {
+  const { say } = useWords();
+  const body = { terminal: terminal?.name ?? printer.name, printer: printer.name };
+  const { data, error } = useQuery({
+    queryKey: ["screen code", body],
+    queryFn: () => callApi("POST /api/v1/screen-code", { body }),
+    // A box that restarts forgets the code before its time.
+    refetchInterval: ({ state }) => Math.min(state.data?.lastsMs ?? slowPollMs, slowPollMs),
+    gcTime: 0,
+    meta: { isCostly: () => true },
+  });
+  const label = say("first-run.code", { uri: data?.address ?? "" });
+  return (
+    <TerminalPart
+      title={say("first-run.screen")}
+      tone="held"
+      state={say("first-run.screen.unlinked")}
+      picture={
+        data ? (
+          <Code className={classes.code} text={data.address} label={label} />
+        ) : (
+          <Skeleton w={184} h={184} />
+        )
+      }
+      headline={say("first-run.screen.scan")}
+    >
+      <Text>
+        {say("first-run.screen.open")}
+        <br />
+        <b>{data?.address}</b>
+      </Text>
+      <ProblemNotice error={error} />
+    </TerminalPart>
+  );
+}
+
+function LinkedScreen() {
+  const { say } = useWords();
+  return (
+    <TerminalPart
+      title={say("first-run.screen")}
+      tone="ready"
+      state={say("first-run.part.ready")}
+      picture={<DeviceDrawing kind="terminal" size={200} />}
+      headline={say("first-run.screen.linked")}
+    >
+      <Text>{say("first-run.screen.linked.hint")}</Text>
+    </TerminalPart>
+  );
+}
