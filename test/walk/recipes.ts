@@ -309,6 +309,11 @@ const invoiced: Recipe = async (walk) => {
 };
 
 const ownTerminal: Recipe = ({ life }) => ({ params: { terminal: life.site.box.core.config.box.name } });
+const secondReader: Recipe = async (walk, as) => {
+  const { params } = await ownTerminal(walk, as);
+  await walk.send("POST /terminals/{terminal}/devices", { params, body: { driver: "simulated-reader" } });
+  return { params: { ...params, device: "simulated-reader-2" } };
+};
 const atTerminal: Recipe = async (walk) => {
   await walk.send("POST /kiosk/card", { as: "kiosk", body: { number: walk.chance.pick(cards) } });
   return {};
@@ -601,14 +606,12 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   ),
   "PUT /reader-profiles/{profile}": () => ({ body: { form: { reverse: true } } }),
   "DELETE /reader-profiles/{profile}": after("PUT /reader-profiles/{profile}"),
-  ...forRoutes(
-    "PATCH /terminals/{terminal}/devices/{device}, DELETE /terminals/{terminal}/devices/{device}",
-    async (walk, as) => {
-      const { params } = await ownTerminal(walk, as);
-      await walk.send("POST /terminals/{terminal}/devices", { params, body: { driver: "simulated-reader" } });
-      return { params: { ...params, device: "simulated-reader-2" } };
-    },
-  ),
+  "PATCH /terminals/{terminal}/devices/{device}": async (walk, as) => ({
+    ...(await secondReader(walk, as)),
+    // A reader has no address and no options, which most drawn requests name.
+    ...(walk.chance.is(0.5) && { body: { profile: null, address: undefined, options: undefined } }),
+  }),
+  "DELETE /terminals/{terminal}/devices/{device}": secondReader,
   "DELETE /prices/{price}": unused("PUT /prices/{price}", "price", "price"),
   "DELETE /queues/{queue}": unused("PUT /queues/{queue}", "queue", "queue"),
   "DELETE /printers/{printer}": unused("PUT /printers/{printer}", "printer", "printer"),

@@ -73,6 +73,11 @@ export class Walker {
   /** Tries each of the routes a few times, at a site that has printed, and has a month to close. */
   async aimAt(routes: readonly string[]): Promise<void> {
     await furnish(this);
+    // Only a budget that was used in a month gets a statement.
+    const budget = { kind: "department", name: "maths" };
+    await this.send("PATCH /budgets/{kind}/{name}", { params: budget, body: { pays: true } });
+    const allocation = { amount: 50_000, reason: "Walk" };
+    await this.send("POST /budgets/{kind}/{name}/allocations", { params: budget, body: allocation });
     for (let n = 0; n < 3; n++) await this.request("POST /me/jobs/{job}/release");
     await this.life.take({ passMs: 32 * dayMs });
     for (let tries = 0; tries < triesForRoute; tries++)
