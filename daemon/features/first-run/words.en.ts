@@ -87,7 +87,7 @@ export const firstRun = {
   "first-run.copier.off": "Not counted",
   "first-run.copier.off.hint": "This printer also copies. For now, [[nobody pays|nothing is counted]].",
   "first-run.copier.testing": "Testing",
-  "first-run.copier.make": "Make {made} black copies on plain paper.",
+  "first-run.copier.make": "Make {made} black copies on {paper}.",
   "first-run.copier.so-far": "Counted: {counted} of {made}",
   "first-run.copier.right": "{counted} copies of {made}",
   "first-run.copier.right.hint": "The copier also works without a card. You will be told of those copies.",

@@ -25,7 +25,7 @@ import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
 import type { routes } from "./routes.ts";
 import { isScreenCode } from "./screen-code.ts";
-import { addScreen, linkBrowser, removeScreen } from "./screen-links.ts";
+import { addScreen, linkBrowser, offerScreenCode, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
@@ -113,13 +113,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "POST /api/v1/screen-code": (context, { body: { terminal, printer }, by, browser }) => {
     const elsewhere = checkSameBox(context, terminal, context.box);
     if (elsewhere) return elsewhere;
-    const { code, lastsMs } = context.screenCode.offer(async () => {
-      const place = { name: terminal, printers: [printer] };
-      const made =
-        context.accounting.query({ name: "terminal", terminal }) ??
-        (await context.accounting.execute({ name: "set-terminal", by, terminal: place }));
-      return isRefusal(made) ? made : addScreen(context, terminal, by);
-    });
+    const { code, lastsMs } = offerScreenCode(context, { name: terminal, printers: [printer] }, by);
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
     return { address: `${boxOrigin(context, "this-box", origin)}/e/${code}`, lastsMs };
   },

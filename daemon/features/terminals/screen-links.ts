@@ -3,9 +3,13 @@
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { TerminalName } from "#domain/ids.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
+import { findCallerProof, withCallerProof } from "#runtime/caller-proof.ts";
 import type { Outcome } from "#state/commands.ts";
+import type { ScreenCode } from "./screen-code.ts";
+import type { TerminalsContext } from "./service.ts";
 
 /** Returns the token with which a screen signs in as the terminal's. Only its hash is stored. */
 export async function addScreen(
@@ -21,6 +25,26 @@ export async function addScreen(
     hash: secrets.tokenHash(token),
   });
   return isRefusal(outcome) ? outcome : token;
+}
+
+/**
+ * Returns the short code that adds one screen, and its terminal if that does not exist by then. The operator's proof
+ * is kept with the code, because an ordinary box must show it to a main box when the screen comes.
+ */
+export function offerScreenCode(
+  context: TerminalsContext,
+  terminal: Terminal,
+  by: Actor,
+): ReturnType<ScreenCode["offer"]> {
+  const { accounting, screenCode } = context;
+  const proof = findCallerProof(by);
+  const add = async (): Promise<string | Refusal> => {
+    const made =
+      accounting.query({ name: "terminal", terminal: terminal.name }) ??
+      (await accounting.execute({ name: "set-terminal", by, terminal }));
+    return isRefusal(made) ? made : addScreen(context, terminal.name, by);
+  };
+  return screenCode.offer(() => withCallerProof(by, proof, add));
 }
 
 /** Gives the cookie of a linked screen to a browser that shows its token. Returns the screen's terminal. */

@@ -261,6 +261,14 @@ async function importPins(): Promise<void> {
   assert.equal(await forge("use-pin-mandate", { mandate, hash: "h" }), "browser-needed");
 }
 
+async function linkScreenByCode(): Promise<void> {
+  const { odile, office, post } = site;
+  const { address } = await odile("POST", "screen-code", { terminal: "door", printer: "hall" });
+  const linked = await post("kiosk", { token: address.split("/").at(-1) });
+  assert.equal(linked.status, 200, linked.text);
+  assert.equal((await office("GET", "terminals/door/screens")).screens.length, 1);
+}
+
 async function sayWhyItWaits(): Promise<void> {
   const { boxes, observer, post } = site;
   const odile = await signIn(observer.box, "odile");
@@ -295,6 +303,7 @@ describe("at an observer", { skip: needs("etcd"), timeout: 600_000 }, () => {
     "a printer that only the voter reaches is recorded, but not with the box's key alone",
     recordOthersPrinter,
   );
+  test("a short code links a screen in the name of the administrator who showed it", linkScreenByCode);
   test("the PINs of a list are set after the operator has signed out and the box has restarted", importPins);
   test(
     "a registration, a test print and a new card say what cannot be done while the box is cut off",

@@ -192,7 +192,8 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   await setUpCopier(librarian, module);
   const tablet = countActs(await openWindow(t, browser, { size: sizes.kiosk }));
   await tablet.page.addInitScript("localStorage.setItem('quoin-simulation', 'no')");
-  await act(tablet.page.goto(await page.getByLabel("Adresse de l'écran").first().inputValue()));
+  await act(tablet.page.goto((await page.locator("b", { hasText: "/e/" }).textContent()) ?? ""));
+  await page.getByText("Tablette reliée").waitFor();
   await show("photocopy");
   await press("Continuer");
   await see("Imprimez un essai");

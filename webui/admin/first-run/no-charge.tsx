@@ -1,8 +1,8 @@
 // The step "Who pays" at a place that charges nothing: its paper, its currency, a limit, and a preview.
 import { Anchor, Button, NumberInput, Select, Stack } from "@mantine/core";
-import { IconCoins, IconFileText, IconListCheck } from "@tabler/icons-react";
+import { IconCoins, IconFileText, IconListCheck, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import type { LocaleView } from "#features/settings/routes/place.ts";
 import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
@@ -28,10 +28,12 @@ import {
 import { everybody } from "../who-may-what/cards/overview.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
+import { PrintersSentence } from "./paying-lines.tsx";
 import classes from "./place-presets.module.css";
 import { MenuPreview, PresetLine } from "./place-presets.tsx";
 import { keptFieldsOf } from "./quota-change.ts";
 import type { PayingPlan } from "./school.ts";
+import { type School, saveStaffPrinters } from "./school.ts";
 import stepClasses from "./step.module.css";
 import { Choices, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
@@ -64,6 +66,7 @@ export function NoChargeLink({ onClick }: { readonly onClick: () => void }) {
 }
 
 interface Props extends StepProps {
+  readonly school: School;
   /** The choice that led here. */
   readonly children: ReactNode;
 }
@@ -93,33 +96,21 @@ async function saveLimit(pages: number, limits: QuotaView | undefined): Promise<
   else await callApi("DELETE /api/v1/quotas/{kind}/{name}", { params });
 }
 
-function NoChargeForm({ place, saved, limits, choice, back, next, children }: FormProps) {
+function NoChargeForm({ place, saved, limits, school, choice, back, next, children }: FormProps) {
   const { say, language, charges } = useWords();
   const locale = useFields(toLocaleValues(place, saved));
   const limit = limits?.pages ?? 0;
   const quota = useFields({ pages: limit });
   const { pages } = quota.values;
+  const [staffPrinters, setStaffPrinters] = useState(school.staffPrinters);
   const holdsMoney = useApi("GET /api/v1/unused-services").data?.holdsMoney;
   const save = useAction(async () => {
     if (charges) await saveChargesNothing(true);
     if (pages !== limit) await saveLimit(pages, limits);
+    if (`${staffPrinters}` !== `${school.staffPrinters}`)
+      for (const group of school.pupils.groups) await saveStaffPrinters(school, group, staffPrinters);
     await saveLocale(place, saved, locale.values);
   }, next);
-  const limitWord = (
-    <WordFields
-      label={pages > 0 ? say("place.limit.pages", { n: pages }) : say("place.limit.none")}
-      title={say("place.limit")}
-    >
-      <NumberInput
-        label={say("place.limit.field")}
-        allowDecimal={false}
-        allowNegative={false}
-        hideControls
-        value={pages || ""}
-        onChange={(typed) => quota.setFieldValue("pages", Number(typed))}
-      />
-    </WordFields>
-  );
   return (
     <WizardStep
       title={say("first-run.prices")}
@@ -146,8 +137,13 @@ function NoChargeForm({ place, saved, limits, choice, back, next, children }: Fo
             <Section isBare title={say("place.optional")}>
               <ul className={classes.presets}>
                 <PresetLine Icon={IconListCheck} title={say("place.limit")}>
-                  <Sentence text="place.limit.line" words={{ limit: limitWord }} />
+                  <LimitSentence {...quota.bind("pages")} />
                 </PresetLine>
+                {school.pupils.groups.length > 0 && (
+                  <PresetLine Icon={IconUsers} title={say("first-run.group.pupils")}>
+                    <PrintersSentence value={staffPrinters} change={setStaffPrinters} />
+                  </PresetLine>
+                )}
               </ul>
             </Section>
             <ProblemNotice error={save.error} />
@@ -157,6 +153,26 @@ function NoChargeForm({ place, saved, limits, choice, back, next, children }: Fo
       </Stack>
     </WizardStep>
   );
+}
+
+function LimitSentence({ value: pages, change }: Bound<number>) {
+  const { say } = useWords();
+  const limit = (
+    <WordFields
+      label={pages > 0 ? say("place.limit.pages", { n: pages }) : say("place.limit.none")}
+      title={say("place.limit")}
+    >
+      <NumberInput
+        label={say("place.limit.field")}
+        allowDecimal={false}
+        allowNegative={false}
+        hideControls
+        value={pages || ""}
+        onChange={(typed) => change(Number(typed))}
+      />
+    </WordFields>
+  );
+  return <Sentence text="place.limit.line" words={{ limit }} />;
 }
 
 function RegionLines({ form, place }: { readonly form: Fields<LocaleValues>; readonly place: LocaleView }) {

@@ -2,6 +2,7 @@
 import { Chip, Fieldset, Group, NumberInput } from "@mantine/core";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
 import type { Fields } from "#shared/forms/fields.ts";
+import type { Bound } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
@@ -64,26 +65,22 @@ export function PupilSentences({ form, hasClasses }: Props & { readonly hasClass
         <Sentence text="first-run.line.gift" words={{ gift: <Gift form={form} /> }} />
       )}
       <Sentence text="first-run.line.color" words={{ ban }} />
-      <Sentence text="first-run.line.printers" words={{ printers: <StaffPrinters form={form} /> }} />
+      <PrintersSentence {...form.bind("staffPrinters")} />
     </>
   );
 }
 
-function StaffPrinters({ form }: Props) {
+/** `value` lists the printers that are kept for staff. */
+export function PrintersSentence({ value, change }: Bound<string[]>) {
   const { say, printerName } = useWords();
   const all = usePrinters();
-  const { staffPrinters } = form.values;
-  const printers = staffPrinters.map(printerName).join(", ");
-  return (
+  const kept = value.map(printerName).join(", ");
+  const printers = (
     <WordFields
-      label={printers ? say("first-run.printers.but", { printers }) : say("first-run.printers.all")}
+      label={kept ? say("first-run.printers.but", { printers: kept }) : say("first-run.printers.all")}
       title={say("first-run.printers.staff")}
     >
-      <Chip.Group
-        multiple
-        value={staffPrinters}
-        onChange={(names) => form.setFieldValue("staffPrinters", names.toSorted())}
-      >
+      <Chip.Group multiple value={value} onChange={(names) => change(names.toSorted())}>
         <Group gap={4} mah={160} style={{ overflowY: "auto" }}>
           {all.map(({ name, title = name }) => (
             <Chip key={name} value={name} size="sm" radius="sm">
@@ -94,6 +91,7 @@ function StaffPrinters({ form }: Props) {
       </Chip.Group>
     </WordFields>
   );
+  return <Sentence text="first-run.line.printers" words={{ printers }} />;
 }
 
 export function CashSentence({ form }: Props) {

@@ -17,11 +17,11 @@ import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { placesQuery, printersQuery } from "../parts/queries.ts";
 import { useConnections } from "../terminals/add-payment-device.tsx";
-import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
+import { ScreenPart } from "./terminal-screen.tsx";
 
 export function PhotocopyStep({ isDone, next, back }: StepProps) {
   const { say } = useWords();
@@ -59,7 +59,8 @@ interface PointProps {
 }
 
 /** One form installs the copier and the coin acceptor. The trials and the screen then follow by themselves. */
-function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: PointProps) {
+function CopyPoint({ printer, terminal, copier }: PointProps) {
+  const { name, uri, color = false } = printer;
   const { say, printerName } = useWords();
   const [port, another] = useConnections("cash") ?? [];
   const acceptor = another || terminal.devices.some(({ kind }) => kind === "cash") ? undefined : port;
@@ -122,7 +123,7 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
         {isLocked && isPayable && <Text>{say("first-run.photocopy.payable")}</Text>}
         {isLocked && !isPayable && <TerminalDevices terminal={terminal} />}
       </Stack>
-      {isLocked && <TerminalScreens terminal={terminal} bindsAtOnce />}
+      {isLocked && <ScreenPart printer={printer} terminal={terminal} />}
     </SimpleGrid>
   );
 }

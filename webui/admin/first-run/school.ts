@@ -118,11 +118,17 @@ export const offersPages = (way: PayingPlan["pupils"]): boolean => way === "offe
 export const usesCredit = ({ pupils, staff }: PayingPlan, groups: PayingGroups): boolean =>
   staff === "credit" || (groups.pupils.length > 0 && (pupils === "prepaid" || pupils === "mixed"));
 
-/** Takes all of a group's rights at these printers, or with `null` leaves them to its general rights. */
-async function setPrinterRights(group: string, printers: string[], right: false | null): Promise<void> {
-  if (printers.length === 0) return;
-  const ticks = Object.fromEntries(printerFunctions.map((each) => [each, right]));
-  await callApi("PUT /api/v1/rights/{group}", { params: { group }, body: { ticks, printers } });
+/** Takes from a group of pupils all rights at the `kept` printers, and gives back those that are no longer kept. */
+export async function saveStaffPrinters(school: School, group: string, kept: string[]): Promise<void> {
+  const freed = school.staffPrinters.filter((name) => !kept.includes(name));
+  for (const [printers, right] of [
+    [kept, false],
+    [freed, null],
+  ] as const) {
+    const ticks = Object.fromEntries(printerFunctions.map((each) => [each, right]));
+    if (printers.length > 0)
+      await callApi("PUT /api/v1/rights/{group}", { params: { group }, body: { ticks, printers } });
+  }
 }
 
 async function setPayer(name: string, pays: Exclude<PayingPlan["staff"], "projects">): Promise<void> {
@@ -241,14 +247,7 @@ async function savePupilTerms(
   if (isChanged("gift", "giftSpan")) await saveGift(group, given, { amount: gift, span: giftSpan });
   if (isChanged("colorBan") && (colorBan === "all") !== includesGroup(school.pupilsWithoutColor, group))
     await setColorBan(group, colorBan === "all");
-  if (isChanged("staffPrinters")) {
-    await setPrinterRights(group, staffPrinters, false);
-    await setPrinterRights(
-      group,
-      school.staffPrinters.filter((name) => !staffPrinters.includes(name)),
-      null,
-    );
-  }
+  if (isChanged("staffPrinters")) await saveStaffPrinters(school, group, staffPrinters);
 }
 
 /** Opens the departments' budgets to everybody or closes them. One that is kept for some groups stays so. */

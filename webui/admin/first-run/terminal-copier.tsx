@@ -5,6 +5,7 @@ import { useRef } from "react";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
+import { establishmentQuery } from "#shared/establishment-query.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
@@ -63,6 +64,7 @@ function useCounting({ copier, profile, ...spot }: Props) {
 export function CopierPart(props: Props) {
   const { say } = useWords();
   const { start, stop } = useCounting(props);
+  const { paper } = useQuery(establishmentQuery).data ?? {};
   const { printer, copier } = props;
   const { trial, countedSoFar, control = "none" } = copier ?? {};
   const isTesting = start.isPending || countedSoFar !== undefined;
@@ -90,7 +92,9 @@ export function CopierPart(props: Props) {
       {!isOn && <Text>{say("first-run.copier.off.hint")}</Text>}
       {isOn && isTesting && (
         <>
-          <Text fw={600}>{say("first-run.copier.make", { made })}</Text>
+          <Text fw={600}>
+            {say("first-run.copier.make", { made, paper: paper === "letter" ? "Letter" : "A4" })}
+          </Text>
           <Bar value={countedSoFar ?? 0} of={made} />
           <Text role="status">{say("first-run.copier.so-far", { counted: countedSoFar ?? 0, made })}</Text>
         </>
@@ -99,7 +103,9 @@ export function CopierPart(props: Props) {
       <ProblemNotice error={start.error ?? stop.error} />
       {isOn && !isTesting && !passed && (
         <>
-          {trial && !start.error && <ErrorAlert role="alert">{describeTrial(say, "counted", trial).text}</ErrorAlert>}
+          {trial && !start.error && (
+            <ErrorAlert role="alert">{describeTrial(say, "counted", trial).text}</ErrorAlert>
+          )}
           <Button variant="default" w="fit-content" onClick={() => start.mutate()}>
             {say("first-run.again")}
           </Button>

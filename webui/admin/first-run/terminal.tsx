@@ -1,6 +1,6 @@
 // Setup wizard step for the first terminal: a card installs its reader, a scan links its screen, and a switch
 // counts its copier.
-import { Button, Skeleton, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "#features/copiers/routes.ts";
@@ -9,11 +9,9 @@ import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
-import Code from "#shared/qr-code.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
-import { printersQuery, slowPollMs } from "../parts/queries.ts";
-import { DeviceDrawing } from "../printers/printer/printer-drawing.tsx";
+import { printersQuery } from "../parts/queries.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { WordChoice } from "../who-may-what/word-choice.tsx";
 import { findReader, type TerminalSpot, useFirstTerminal } from "./first-terminal.ts";
@@ -21,8 +19,8 @@ import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 import classes from "./terminal.module.css";
 import { CopierPart } from "./terminal-copier.tsx";
-import { TerminalPart } from "./terminal-part.tsx";
 import { ReaderPart } from "./terminal-reader.tsx";
+import { ScreenPart } from "./terminal-screen.tsx";
 
 const maxAskedPrinters = 4;
 
@@ -123,7 +121,7 @@ export function TerminalStep({ card, setCard, next, back }: StepProps) {
       {printer && (
         <div className={classes.parts}>
           <ReaderPart printer={printer} terminal={terminal} card={card} setCard={setCard} />
-          {hasScreen ? <LinkedScreen /> : <ScreenToLink printer={printer} terminal={terminal} />}
+          <ScreenPart printer={printer} terminal={terminal} />
           {(copier || profiles.has(printer.name)) && (
             <CopierPart
               key={printer.name}
@@ -136,56 +134,5 @@ export function TerminalStep({ card, setCard, next, back }: StepProps) {
         </div>
       )}
     </WizardStep>
-  );
-}
-
-function ScreenToLink({ printer, terminal }: TerminalSpot) {
-  const { say } = useWords();
-  const body = { terminal: terminal?.name ?? printer.name, printer: printer.name };
-  const { data, error } = useQuery({
-    queryKey: ["screen code", body],
-    queryFn: () => callApi("POST /api/v1/screen-code", { body }),
-    // A box that restarts forgets the code before its time.
-    refetchInterval: ({ state }) => Math.min(state.data?.lastsMs ?? slowPollMs, slowPollMs),
-    gcTime: 0,
-    meta: { isCostly: () => true },
-  });
-  const label = say("first-run.code", { uri: data?.address ?? "" });
-  return (
-    <TerminalPart
-      title={say("first-run.screen")}
-      tone="held"
-      state={say("first-run.screen.unlinked")}
-      picture={
-        data ? (
-          <Code className={classes.code} text={data.address} label={label} />
-        ) : (
-          <Skeleton w={184} h={184} />
-        )
-      }
-      headline={say("first-run.screen.scan")}
-    >
-      <Text>
-        {say("first-run.screen.open")}
-        <br />
-        <b>{data?.address}</b>
-      </Text>
-      <ProblemNotice error={error} />
-    </TerminalPart>
-  );
-}
-
-function LinkedScreen() {
-  const { say } = useWords();
-  return (
-    <TerminalPart
-      title={say("first-run.screen")}
-      tone="ready"
-      state={say("first-run.part.ready")}
-      picture={<DeviceDrawing kind="terminal" size={200} />}
-      headline={say("first-run.screen.linked")}
-    >
-      <Text>{say("first-run.screen.linked.hint")}</Text>
-    </TerminalPart>
   );
 }

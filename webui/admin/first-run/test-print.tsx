@@ -43,13 +43,15 @@ export function TestPrint({ person, printer, title, way }: Props) {
       data?.endedAt === undefined || data.refundable ? pollMs : false,
   });
   // A job that the printer did not take waits again, and says why.
-  const problem = currentJob?.held === true ? currentJob.sentence : undefined;
+  const reason = currentJob?.held === true ? currentJob.sentence : undefined;
+  // At a terminal that may be a question, such as the project, which its screen will ask.
+  const awaited = print.variables && currentJob?.held === true ? way?.by : undefined;
+  const problem = awaited ? undefined : reason;
   const isOver = currentJob?.endedAt !== undefined || problem !== undefined;
   // An ordinary box needs a main box for the refund.
   const isOrdinary = useIsElsewhere()("boxes");
   const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
   const staysCharged = print.data ? print.data.staysCharged === true : isOrdinary && isCutOff;
-  const awaited = print.variables && currentJob?.held === true && !isOver ? way?.by : undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver);
   return (
     <Stack gap="xs">
@@ -76,6 +78,7 @@ export function TestPrint({ person, printer, title, way }: Props) {
             : say("first-run.test.waits")}
         </Text>
       )}
+      {awaited && reason && <Text>{reason}</Text>}
       {currentJob?.endedAt !== undefined && (
         <Alert
           role="status"

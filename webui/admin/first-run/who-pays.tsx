@@ -125,7 +125,7 @@ export function WhoPaysStep(props: StepProps) {
   if (answer !== "nothing")
     return <WhoPaysForm school={school} answer={answer} stopCharging={() => choose("nothing")} {...props} />;
   return (
-    <NoChargeStep {...props}>
+    <NoChargeStep school={school} {...props}>
       <ChargingChoice isOffice={isOffice} value={answer} change={choose} />
     </NoChargeStep>
   );

@@ -1,7 +1,6 @@
 // Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
 // opens it acts as that terminal.
 import { Alert, Box, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
-import { useEffect } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
@@ -14,11 +13,9 @@ import { useBoxChoice } from "./terminal-box.tsx";
 
 interface Props {
   readonly terminal: { readonly name: string; readonly box?: string };
-  /** Shows the address for a first screen without being asked. */
-  readonly bindsAtOnce?: boolean;
 }
 
-export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
+export function TerminalScreens({ terminal }: Props) {
   const { say, when } = useWords();
   const params = { terminal: terminal.name };
   const { data } = useApi("GET /api/v1/terminals/{terminal}/screens", { params });
@@ -27,10 +24,6 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
   const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
     params: { ...params, screen },
   }));
-  const isDue = bindsAtOnce && bind.isIdle && data?.screens.length === 0;
-  useEffect(() => {
-    if (isDue) bind.mutate();
-  }, [isDue, bind.mutate]);
   return (
     <Section title={say("admin.screens")}>
       <Hint>{say("admin.screens.hint")}</Hint>
@@ -53,12 +46,9 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
             </Box>
             <CopyField label={say("admin.screens.address.label")} value={bind.data.address} />
             <CopyField label={say("admin.screens.address.panel")} value={bind.data.panelAddress} />
-            {/* The first run asks to scan "the code", so it shows only one. */}
-            {!bindsAtOnce && (
-              <Box w={144} h={144} bg="white">
-                <Code text={bind.data.panelAddress} label={say("admin.screens.address.panel")} />
-              </Box>
-            )}
+            <Box w={144} h={144} bg="white">
+              <Code text={bind.data.panelAddress} label={say("admin.screens.address.panel")} />
+            </Box>
           </Stack>
         </Alert>
       )}

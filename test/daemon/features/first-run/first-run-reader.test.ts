@@ -1,5 +1,5 @@
 // Tests that a card reader plugged in during the first run is assigned to the first printer, without a
-// restart or a prompt.
+// restart or a prompt, and stays with the printer that it is moved to.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
@@ -26,4 +26,17 @@ test("during first setup, a release terminal is created for the first printer on
   assert.deepEqual((await use()).json, { terminal: printer, restarts: false });
   const device = { driver: "keyboard-wedge", vendorId: "09d8", productId: "0410" };
   assert.deepEqual(given, [[{ name: printer, printers: [printer], devices: [device] }]]);
+});
+
+test("a terminal's new printer is copied to its entry in the settings, which the next start applies", async () => {
+  await using it = await startFurnishedApi();
+  const { settings } = it.box.deps;
+  const entry = { name: "hall", printers: ["hall"], devices: [{ driver: "pcsc" }] };
+  settings.writtenValue = () => [entry];
+  const given: unknown[] = [];
+  settings.change = async ({ values }) => void given.push(JSON.parse(values["terminals"] ?? ""));
+  await requestApi(it.socket, "PUT", "/api/v1/printers/annex", { body: { uri: "folder:/srv/annex" } });
+  for (const printer of ["hall", "annex"])
+    await requestApi(it.socket, "PUT", "/api/v1/terminals/hall", { body: { printers: [printer] } });
+  assert.deepEqual(given, [[{ ...entry, printers: ["annex"] }]]);
 });
