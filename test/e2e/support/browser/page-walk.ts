@@ -28,6 +28,8 @@ export function watchRequests(page: Page) {
   const pending = new Set<unknown>();
   let count = 0;
   page.on("request", (request) => {
+    // A page that listens for a card always has a request open.
+    if (request.url().endsWith("/card-readings")) return;
     pending.add(request);
     count += 1;
   });
