@@ -145,7 +145,7 @@ export const acts: readonly Act[] = [
   {
     name: "add-group",
     at: "/admin/groups?add=1",
-    permission: "people.change",
+    permission: "local.change",
     words: adding("groupe, classe, group, class"),
   },
   {
