@@ -25,7 +25,9 @@ export const setUpTrials: Trials = {
     ofSite({ printer, terminal: site, address: `${site}.example`, interface: "codes" }),
   "POST /copiers/{copier}/recording": () => ofSite(),
   "POST /copiers/proposal": ({ box }) => {
-    Object.assign(box.deps.copiers, { propose: async () => ({ name: "ricoh", title: "Ricoh" }) });
+    Object.assign(box.deps.copiers, {
+      propose: async () => ({ name: "ricoh", title: "Ricoh", countsCopies: true }),
+    });
     return { ...ofSite({ address: "copier.example" }), isOwn: true };
   },
   "PUT /tills/{till}": (side) => ({ ...ofKiosk(side), body: { paysOut: true }, isOwn: true }),
