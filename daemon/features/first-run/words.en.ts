@@ -81,7 +81,7 @@ export const firstRun = {
   "first-run.screen.scan": "Scan with the tablet",
   "first-run.screen.open": "Or open this address on it:",
   "first-run.screen.linked": "Tablet linked",
-  "first-run.screen.linked.hint": "Put it near the printer, on its charger.",
+  "first-run.screen.linked.hint": "Put it near the printer, and keep it plugged in.",
   "first-run.copier": "Copier",
   "first-run.copier.switch": "Count photocopies",
   "first-run.copier.off": "Not counted",
