@@ -181,9 +181,11 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
       ({ kind, known }) => kind === "reader" && (known || body.unrecognised),
     );
     const ended = AbortSignal.any([signal, clock.timeout(readerSearchMs)]);
-    return defined({
-      found: candidates.length > 0 ? await terminals.findReader(candidates, ended) : undefined,
-    });
+    const found = candidates.length > 0 ? await terminals.findReader(candidates, ended) : undefined;
+    if (!found) return {};
+    // The card has shown which of the drivers that could fit is right.
+    const { could: _could, ...device } = found.device;
+    return { found: { device, number: found.number } };
   },
 
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
