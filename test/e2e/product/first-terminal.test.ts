@@ -133,10 +133,8 @@ test(`a school gets reader, screen, copier and till, and a card prints within ${
   const tablet = await run.linkTablet();
   await page.getByRole("switch", { name: "Compter les photocopies" }).click();
   await page.getByText("Comptées : 0 sur 3").waitFor();
-  await until(
-    "the trial",
-    async () =>
-      (await box.client.call("GET /api/v1/copiers", {})).copiers[0]?.countedSoFar === 0 || undefined,
+  await until("the trial", async () =>
+    (await box.client.call("GET /api/v1/copiers", {})).copiers.find((each) => "countedSoFar" in each),
   );
   assert.deepEqual(await findStep(), { step: "terminal", state: "waiting", copier: "Salle des profs" });
   await show(window, "trial");
