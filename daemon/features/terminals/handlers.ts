@@ -24,7 +24,6 @@ import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
 import type { routes } from "./routes.ts";
-import { isScreenCode } from "./screen-code.ts";
 import { addScreen, linkBrowser, offerScreenCode, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
@@ -122,7 +121,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     removeScreen(context, params.terminal, params.screen, by),
 
   "POST /api/v1/kiosk": async (context, { body, browser }) => {
-    const token = isScreenCode(body.token)
+    const token = context.screenCode.couldBe(body.token)
       ? await context.screenCode.redeem(body.token, browser.address)
       : body.token;
     const terminal = isRefusal(token) ? token : linkBrowser(context, browser, token);

@@ -15,9 +15,6 @@ const lifetimeMs = 10 * 60_000;
 /** Adds the screen in the name of the operator who asked for the code, and returns the screen's token. */
 type AddScreen = () => Promise<string | Refusal>;
 
-/** Tells a code from a screen's token, which is much longer. */
-export const isScreenCode = (text: string): boolean => normalizeCode(text).length <= codeLength;
-
 export class ScreenCode {
   readonly #parts: AttemptParts & Pick<Core, "random">;
   readonly #attempts: SignInAttempts;
@@ -37,6 +34,14 @@ export class ScreenCode {
     };
     this.#offer = { code, until, add };
     return { code: code.toLowerCase().replace(/^.{4}/, "$&-"), lastsMs: Math.ceil(until - now) };
+  }
+
+  /**
+   * Tells a code from a screen's token, which is much longer. Without an offer there is nothing to guess, so no
+   * stranger's tries count towards the lock that vouchers share.
+   */
+  couldBe(text: string): boolean {
+    return this.#findOffer() !== undefined && normalizeCode(text).length <= codeLength;
   }
 
   /** Exchanges the code for a new screen's token. Wrong codes count like wrong set-up codes. */

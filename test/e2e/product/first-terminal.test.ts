@@ -80,6 +80,10 @@ async function reachTerminalStep(
     const tablet = await openWindow(t, browser, { size: sizes.kiosk });
     await tablet.page.goto(address);
     await page.getByText("Tablette reliée").waitFor();
+    await tablet.page.getByRole("heading").first().waitFor();
+    // A tablet that opens its used address again stays linked.
+    await tablet.page.goto("about:blank");
+    await tablet.page.goto(address);
     return tablet.page;
   };
   return { box, window, page, acts, printers, linkTablet };

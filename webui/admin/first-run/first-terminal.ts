@@ -29,7 +29,10 @@ export const findReader = (terminal: SiteTerminal | undefined) =>
 /** Returns the terminal's name. A new one is named after its printer. */
 export async function ensureTerminal({ printer, terminal }: TerminalSpot): Promise<string> {
   if (terminal) return terminal.name;
+  // Another box may have a terminal of that name, whose printers must stay.
+  const { terminals } = await callApi("GET /api/v1/terminals");
   const params = { terminal: printer.name };
-  await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers: [printer.name] } });
+  if (!terminals.some(({ name }) => name === printer.name))
+    await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers: [printer.name] } });
   return printer.name;
 }

@@ -26,6 +26,10 @@ interface Props extends TerminalSpot {
   readonly profile: string | undefined;
 }
 
+/** The switch removes the copier, and could not bring back another way of counting or a panel's sign-in. */
+const hasOwnSettings = (copier: CopierView): boolean =>
+  copier.interface !== "counters" || copier.panelSignIn === true;
+
 function useCounting({ copier, profile, ...spot }: Props) {
   const { name, title, uri } = spot.printer;
   const params = { copier: copier?.name ?? name };
@@ -86,8 +90,7 @@ export function CopierPart(props: Props) {
         styles={{ body: { justifyContent: "space-between" }, label: { fontSize: 16, fontWeight: 600 } }}
         value={isOn}
         change={(wanted) => (wanted ? start : stop).mutate()}
-        // Other ways of counting have settings that this switch could not bring back.
-        disabled={stop.isPending || (copier ? copier.interface !== "counters" : start.isPending)}
+        disabled={stop.isPending || (copier ? hasOwnSettings(copier) : start.isPending)}
       />
       {!isOn && <Text>{say("first-run.copier.off.hint")}</Text>}
       {isOn && isTesting && (

@@ -11,14 +11,16 @@ import type { TerminalWay } from "./test-print.tsx";
 
 export function useTerminalWay(
   terminal: SiteTerminal | undefined,
-  { card, setCard }: Pick<StepProps, "card" | "setCard">,
+  { run, card, setCard }: Pick<StepProps, "run" | "card" | "setCard">,
 ): TerminalWay | undefined {
   const { say, printerName } = useWords();
   const { data: me } = useApi("GET /api/v1/me");
   const [code, setCode] = useState<string>();
   const hasReader = findReader(terminal)?.state === "ready";
   // Any card did for the reader's trial, so another may be shown until the administrator has one.
-  useCardReader(hasReader && me?.cards === 0 ? terminal?.name : undefined, setCard);
+  // After the first run the terminal is in use, and a card that this page takes signs nobody in.
+  const wantsCard = me?.cards === 0 && (run.open || card === undefined);
+  useCardReader(hasReader && wantsCard ? terminal?.name : undefined, setCard);
   if (!terminal || !me) return undefined;
   const nothing = async (): Promise<void> => undefined;
   if (hasReader) {

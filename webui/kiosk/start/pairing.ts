@@ -22,14 +22,21 @@ const unboundStatuses: ReadonlySet<number> = new Set([401, 403, 404]);
 export const isUnbound = (error: unknown): boolean =>
   error instanceof Problem && unboundStatuses.has(error.status);
 
+/** The code of a short address, with its hyphen. */
+const shortCodeLength = 9;
+
 /** Polls this screen's terminal. The first request redeems the token from the URL, if there is one. */
 export const bindingQuery = queryOptions({
   queryKey: derivedKey("GET /api/v1/kiosk"),
   queryFn: async (): Promise<KioskView> => {
     if (token === "") return callApi("GET /api/v1/kiosk");
-    const view = await callApi("POST /api/v1/kiosk", { body: { token } });
+    const view = await callApi("POST /api/v1/kiosk", { body: { token } }).catch((error: unknown) => {
+      // A refused code never becomes right, and each try counts. This screen may be the one that used it.
+      if (!isUnbound(error) || token.length > shortCodeLength) throw error;
+      return undefined;
+    });
     token = "";
-    return view;
+    return view ?? callApi("GET /api/v1/kiosk");
   },
   refetchInterval: ({ state }) => (isUnbound(state.error) ? unboundPollMs : refreshMs),
   refetchIntervalInBackground: true,

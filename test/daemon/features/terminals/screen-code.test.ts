@@ -13,14 +13,17 @@ async function drawCode({ web }: ServedBox): Promise<string> {
 const link = ({ api }: ServedBox, token: string) =>
   requestApi({ url: api.addresses.http }, "POST", "/api/v1/kiosk", { body: { token } });
 
-const listTerminals = ({ box }: ServedBox) => box.deps.accounting.query({ name: "terminals" }).map(({ name }) => name);
+const listTerminals = ({ box }: ServedBox) =>
+  box.deps.accounting.query({ name: "terminals" }).map(({ name }) => name);
 
 test("a screen's code makes the terminal when it is used, and links only one screen", async () => {
   await using it = await startFurnishedApi();
   const code = await drawCode(it);
   assert.equal(await drawCode(it), code, "it stays while somebody may be typing it");
   assert.deepEqual(listTerminals(it), ["hall"]);
-  const statuses = (await Promise.all([link(it, code), link(it, code.toUpperCase())])).map(({ status }) => status);
+  const statuses = (await Promise.all([link(it, code), link(it, code.toUpperCase())])).map(
+    ({ status }) => status,
+  );
   assert.deepEqual(statuses.toSorted(), [200, 401]);
   assert.deepEqual(listTerminals(it).toSorted(), ["door", "hall"]);
   assert.notEqual(await drawCode(it), code);
@@ -41,4 +44,10 @@ test("after twenty wrong codes, an address is refused the right one too", async 
   for (let attempt = 0; attempt < 20; attempt++) assert.equal((await link(it, "0000-0000")).status, 401);
   assert.equal((await link(it, code)).status, 429);
   assert.deepEqual(listTerminals(it), ["hall"]);
+});
+
+test("wrong codes lock nothing while no code is on offer", async () => {
+  await using it = await startFurnishedApi();
+  for (let attempt = 0; attempt < 21; attempt++) assert.equal((await link(it, "0000-0000")).status, 401);
+  assert.equal((await link(it, await drawCode(it))).status, 200);
 });
