@@ -165,7 +165,8 @@ export const maxLogins = 10;
 
 function changeUser(command: Command<"change-user">, view: View): User | Refusal {
   const before = view.get(keys.user(command.user));
-  if (!before) return notFound("user", command.user);
+  // An erased user has no login. A change that was sent before the erasure must not bring their data back.
+  if (!before || before.login === "") return notFound("user", command.user);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
   const renamed = changeLogin(view, before, command.change);
   if (isRefusal(renamed)) return renamed;

@@ -9,6 +9,7 @@ import { minuteMs } from "#domain/time-units.ts";
 import { keepRunAlive } from "#features/directories/sources/run-heartbeat.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { operator as by, createSchool } from "../school.ts";
@@ -30,6 +31,17 @@ const syncJean = (more: Partial<Command<"sync-person">>): Command<"sync-person">
   ...{ login: "jean", fields: {}, adopts: true, ...more },
 });
 const describe = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
+
+test("a change that arrives after a person's erasure leaves their record empty", () => {
+  const world = createWithRun();
+  world.must(syncJean({}));
+  world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+  world.must({ name: "erase-user", by, user, marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] });
+  const erased = world.get(keys.user(user));
+  const late = world.execute({ name: "change-user", by, user, change: { name: "Jean Roux" } });
+  assert.equal(describe(late), "no-such-thing");
+  assert.deepEqual(world.get(keys.user(user)), erased);
+});
 
 test("a directory can clear its own account expiry date, but not one set by an operator", () => {
   const world = createWithRun();
