@@ -84,7 +84,7 @@ test("an operator reads which role adds people, and a secretary imports a list a
 });
 
 test("a guest's slip has the box's address, although the browser uses a loopback one", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { page } = await consoleOn("/admin/visitors/guests");
