@@ -12,6 +12,9 @@ test("the search for a reader listens to a device that may be a keyboard only wh
   const heard: unknown[] = [];
   terminals.findReader = async (candidates) => void heard.push(candidates);
   for (const body of [{}, { unrecognised: true }])
-    assert.deepEqual((await requestApi(it.socket, "POST", "/api/v1/discovery/card-readings", { body })).json, {});
+    assert.deepEqual(
+      (await requestApi(it.socket, "POST", "/api/v1/discovery/card-readings", { body })).json,
+      {},
+    );
   assert.deepEqual(heard, [[reader], [keyboard, reader]]);
 });
