@@ -235,6 +235,8 @@ test(`an American office of 80 is set up in at most ${maxActs} acts, and reads n
   await page.waitForURL(/\/admin$/);
   t.diagnostic(`${acts.length} acts`);
   assert.ok(acts.length <= maxActs, acts.join("\n"));
+  await page.getByRole("link", { name: "Set up mail" }).waitFor();
+  assert.equal(await page.getByRole("link", { name: "Set up the terminal" }).count(), 0);
 
   assert.match(execFileSync("pdfinfo", [file], { encoding: "utf8" }), /612 x 792 pts/);
   const slips = readText(file);

@@ -79,7 +79,7 @@ async function reachTerminalStep(
     const address = (await page.locator("b", { hasText: /\/e\/\w{4}-\w{4}$/ }).textContent()) ?? "";
     const tablet = await openWindow(t, browser, { size: sizes.kiosk });
     await tablet.page.goto(address);
-    await page.getByText("Tablette reliée").waitFor();
+    await page.getByText("Tablette liée").waitFor();
     await tablet.page.getByRole("heading").first().waitFor();
     // A tablet that opens its used address again stays linked.
     await tablet.page.goto("about:blank");
@@ -109,6 +109,49 @@ async function skipMail(page: Page): Promise<void> {
   await press(page, "Continuer");
   await see(page, /mail/);
   await press(page, "Passer cette étape");
+}
+
+type Run = Awaited<ReturnType<typeof reachTerminalStep>>;
+
+const openPage = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
+
+/** Frees the printer that is kept for staff. Everybody's ban on colour and the pupils' ban on faxes must hold. */
+async function checkStaffPrinter({ box: { client }, page }: Run): Promise<void> {
+  const [{ name: printer } = assert.fail()] = (await client.call("GET /api/v1/printers", {})).printers;
+  const { users } = await client.call("GET /api/v1/users", {});
+  const { login } = users.find(({ roles }) => roles.length === 0) ?? assert.fail();
+  const listDenied = async () => {
+    const input = { params: { login }, query: { printer } };
+    const { rights } = await client.call("GET /api/v1/users/{login}/rights", input);
+    return rights.filter(({ allowed, group }) => !allowed && group).map((right) => right.function);
+  };
+  await client.call("PUT /api/v1/rights/{group}", {
+    params: { group: "*" },
+    body: { ticks: { "print-color": false } },
+  });
+  assert.deepEqual(await listDenied(), ["print", "print-color", "copy", "copy-color"]);
+  await client.call("PUT /api/v1/rights/{group}", {
+    params: { group: "Élèves" },
+    body: { ticks: { fax: "never" }, printer },
+  });
+  await openPage(page, "/admin/first-run/prices");
+  await press(page, /^à toutes les imprimantes sauf/);
+  await page.getByRole("dialog").getByText("Salle des profs").click();
+  await press(page, "Continuer");
+  await see(page, /mail/);
+  assert.deepEqual(await listDenied(), ["print-color", "fax"]);
+}
+
+/** Switches the counted copier off, and gets it back with its trial. */
+async function checkCopierRemoval({ box: { client }, page }: Run): Promise<void> {
+  await openPage(page, "/admin/first-run/terminal");
+  await page.getByText("3 copies sur 3").waitFor();
+  await page.getByRole("switch", { name: "Compter les photocopies" }).click();
+  await page.getByText("Copieur « Salle des profs » retiré.").waitFor();
+  await part(page, "Copieur").getByText("Non compté").waitFor();
+  assert.deepEqual((await client.call("GET /api/v1/copiers", {})).copiers, []);
+  await press(page, "Annuler");
+  await page.getByText("3 copies sur 3").waitFor();
 }
 
 test(`a school gets reader, screen, copier and till, and a card prints within ${maxActs} acts`, {
@@ -178,6 +221,8 @@ test(`a school gets reader, screen, copier and till, and a card prints within ${
   ]);
   const { readiness } = await box.client.call("GET /api/v1/first-run/school", { query: { readiness: true } });
   assert.partialDeepStrictEqual(readiness?.lines, [{ audience: "pupils", obstacle: "right", people: 2 }]);
+  await checkStaffPrinter(run);
+  await checkCopierRemoval(run);
 });
 
 test("with only a screen, the terminal follows the chosen printer, and a code prints", {

@@ -193,7 +193,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   const tablet = countActs(await openWindow(t, browser, { size: sizes.kiosk }));
   await tablet.page.addInitScript("localStorage.setItem('quoin-simulation', 'no')");
   await act(tablet.page.goto((await page.locator("b", { hasText: "/e/" }).textContent()) ?? ""));
-  await page.getByText("Tablette reliée").waitFor();
+  await page.getByText("Tablette liée").waitFor();
   await show("photocopy");
   await press("Continuer");
   await see("Imprimez un essai");

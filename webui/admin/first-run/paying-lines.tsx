@@ -89,6 +89,7 @@ export function PrintersSentence({ value, change }: Bound<string[]>) {
           ))}
         </Group>
       </Chip.Group>
+      <Hint>{say("first-run.printers.staff.hint")}</Hint>
     </WordFields>
   );
   return <Sentence text="first-run.line.printers" words={{ printers }} />;

@@ -17,7 +17,7 @@ import { useSession } from "#shared/sign-in/session.tsx";
 import { isWalkIn } from "#words/place-kinds.ts";
 import { firstStepsQuery } from "../diagnosis/queries.ts";
 import { NetworkPanel } from "../network/network-panel.tsx";
-import { stepUrl } from "../parts/first-steps.ts";
+import { isLeftToDo, stepUrl } from "../parts/first-steps.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { printersQuery, statusQuery } from "../parts/queries.ts";
@@ -65,7 +65,7 @@ export function ReadyStep({ run, card, setCard, next, back }: StepProps) {
     <WizardStep
       title={able > 0 ? say(ableKey, { n: able }) : say("first-run.ready")}
       back={back}
-      note={waiting.length > 0 && say("first-run.ready.waiting.hint")}
+      note={waiting.some(isLeftToDo) && say("first-run.ready.waiting.hint")}
       actions={
         <>
           <ActionButton action={openPortal}>{say("first-run.portal")}</ActionButton>

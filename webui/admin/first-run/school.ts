@@ -4,7 +4,6 @@ import { queryOptions } from "@tanstack/react-query";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { maxItemsOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
-import { printerFunctions } from "#words/choices.ts";
 import { includesGroup } from "#words/index.ts";
 import { defaultPriceName } from "#words/money/price-names.ts";
 import { fetchAllPages } from "../parts/lists/paging.ts";
@@ -12,6 +11,7 @@ import { saveUnit } from "../parts/unit-kinds.ts";
 import { ofDepartments, planAdmission, planWithdrawal } from "../who-may-what/cards/budget-plan.ts";
 import { type Budget, everybody } from "../who-may-what/cards/overview.ts";
 import { saveBudgets, saveGift } from "../who-may-what/cards/payer-requests.ts";
+import { type PrinterFunction, tickAt } from "../who-may-what/ticks.ts";
 import { keptFieldsOf } from "./quota-change.ts";
 
 type Payers = readonly { readonly kind: string; readonly name: string; readonly pays: string }[];
@@ -118,16 +118,25 @@ export const offersPages = (way: PayingPlan["pupils"]): boolean => way === "offe
 export const usesCredit = ({ pupils, staff }: PayingPlan, groups: PayingGroups): boolean =>
   staff === "credit" || (groups.pupils.length > 0 && (pupils === "prepaid" || pupils === "mixed"));
 
-/** Takes from a group of pupils all rights at the `kept` printers, and gives back those that are no longer kept. */
+/**
+ * Bans a group of pupils from printing and copying at the `kept` printers, and lifts the ban at those that are no
+ * longer kept. The ban is a `never`, because a yes or a no would exempt the group from the rights set for everybody.
+ */
 export async function saveStaffPrinters(school: School, group: string, kept: string[]): Promise<void> {
-  const freed = school.staffPrinters.filter((name) => !kept.includes(name));
-  for (const [printers, right] of [
-    [kept, false],
-    [freed, null],
-  ] as const) {
-    const ticks = Object.fromEntries(printerFunctions.map((each) => [each, right]));
-    if (printers.length > 0)
-      await callApi("PUT /api/v1/rights/{group}", { params: { group }, body: { ticks, printers } });
+  const { rights } = await callApi("GET /api/v1/rights");
+  const row = rights.find((each) => includesGroup([each.group], group));
+  for (const printer of new Set([...school.staffPrinters, ...kept])) {
+    const tickOf = (name: PrinterFunction) => row && tickAt(row, name, { printer });
+    const isClosed = tickOf("print") === "never" || tickOf("print") === false;
+    if (isClosed === kept.includes(printer)) continue;
+    const [from, to] = isClosed ? (["never", null] as const) : ([undefined, "never"] as const);
+    // A yes or a no for copies was set by hand, and stays.
+    const copies = (["copy", "copy-color"] as const).filter((name) => tickOf(name) === from);
+    const ticks = Object.fromEntries(["print", ...copies].map((name) => [name, to]));
+    await callApi("PUT /api/v1/rights/{group}", {
+      params: { group: row?.group ?? group },
+      body: { ticks, printer, liftsNever: true },
+    });
   }
 }
 

@@ -15,6 +15,8 @@ import { describeTrial } from "#words/printing/copier-trial.ts";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { slowPollMs } from "../parts/queries.ts";
+import { useReviewed } from "../parts/review.tsx";
+import { undoOf } from "../parts/undo.ts";
 import { PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
 import { ensureTerminal, type TerminalSpot, watchMs } from "./first-terminal.ts";
 import { TerminalPart } from "./terminal-part.tsx";
@@ -31,7 +33,9 @@ const hasOwnSettings = (copier: CopierView): boolean =>
   copier.interface !== "counters" || copier.panelSignIn === true;
 
 function useCounting({ copier, profile, ...spot }: Props) {
+  const { say } = useWords();
   const { name, title, uri } = spot.printer;
+  const subject = copier?.title ?? copier?.name ?? name;
   const params = { copier: copier?.name ?? name };
   const trial = useRef<AbortController>(undefined);
   const start = useAction(
@@ -53,13 +57,22 @@ function useCounting({ copier, profile, ...spot }: Props) {
     },
     { refetch: "awaited" },
   );
-  const stop = useAction(
-    async () => {
+  const removal = useAction(
+    () => {
       trial.current?.abort();
       start.reset();
-      await callApi("DELETE /api/v1/copiers/{copier}", { params });
+      return callApi("DELETE /api/v1/copiers/{copier}", { params });
     },
-    { refetch: "awaited" },
+    {
+      refetch: "awaited",
+      toast: (answer) => ({ sentence: say("admin.copier.removed", { name: subject }), undo: undoOf(answer) }),
+    },
+  );
+  const stop = useReviewed(
+    removal,
+    "DELETE /api/v1/copiers/{copier}",
+    { params },
+    { act: say("admin.remove"), subject },
   );
   useQuery({ ...copiersQuery, refetchInterval: start.isPending ? watchMs : slowPollMs });
   return { start, stop };

@@ -7,7 +7,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { firstStepsQuery } from "../diagnosis/queries.ts";
-import { type StepName, stepUrl } from "../parts/first-steps.ts";
+import { isLeftToDo, type StepName, stepUrl } from "../parts/first-steps.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -32,15 +32,19 @@ export function UnfinishedSetupNotice() {
       }),
     },
   );
-  const waiting = steps.filter(({ state }) => state === "waiting");
+  const waiting = steps.filter(isLeftToDo);
   if (waiting.length === 0 || isCutOff) return null;
   return (
     <section aria-label={say("first-run.title")}>
       <Section title={say("first-run.title")} beside={<Count value={waiting.length} />} isBare>
         <ul className={classes.steps}>
-          {waiting.map(({ step, copier }) => (
+          {waiting.map(({ step, copier = "" }) => (
             <li key={step}>
-              <p>{copier ? say("first-run.todo.copier", { copier }) : say(`first-run.todo.${step}`)}</p>
+              <p>
+                {step === "terminal"
+                  ? say("first-run.todo.copier", { copier })
+                  : say(`first-run.todo.${step}`)}
+              </p>
               <LinkButton href={stepUrl(step)} size="xs">
                 {say(`first-run.do.${step}`)}
               </LinkButton>
