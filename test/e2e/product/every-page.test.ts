@@ -188,6 +188,8 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
       }
       const unseen = folders.filter((folder) => ![...seen].some((path) => path.startsWith(folder)));
       assert.deepEqual(unseen, [], "a record of each kind was opened");
+      // Left open, the page would reconnect through the proxy to a box that is stopping, and log an error.
+      if (!leaveForRest()) await window.page.goto("about:blank");
     }
   });
 }
