@@ -191,12 +191,18 @@ function findLoadedMedia(
 ): Pick<QueueOffer, "usualMedia" | "ready"> {
   const selectMedia = (names: readonly (string | undefined)[]): readonly Media[] =>
     media.filter(({ name }) => names.includes(name));
-  const [ofPrinters = usualMedia()] = capabilities.flatMap(({ mediaDefault }) => selectMedia([mediaDefault]));
-  // A plotter or a label printer keeps its own paper.
+  const named = capabilities.flatMap(({ mediaDefault }) => selectMedia([mediaDefault]));
+  const isAnySilent = capabilities.some(({ mediaDefault }) => mediaDefault === undefined);
+  // A plotter or a label printer keeps its own paper, but not in a queue that also has an office printer.
+  const [ofPrinters = usualMedia()] = [
+    ...named.filter(({ name }) => usualPapers.includes(name)),
+    ...(isAnySilent ? selectMedia([usualMedia().name]) : []),
+    ...named,
+  ];
   const followsPlace = placeUsage().paper !== undefined && usualPapers.includes(ofPrinters.name);
   const defaultMedia = followsPlace ? usualMedia() : ofPrinters;
   const ready = selectMedia(
-    capabilities.flatMap(({ mediaReady, mediaDefault }) => [...(mediaReady ?? [mediaDefault])]),
+    capabilities.flatMap(({ mediaReady, mediaDefault = defaultMedia.name }) => mediaReady ?? [mediaDefault]),
   );
   return { usualMedia: defaultMedia, ready: ready.length > 0 ? ready : [defaultMedia] };
 }

@@ -75,6 +75,26 @@ test("a queue advertises its printers' loaded paper as ready, and their usual pa
   assert.deepEqual(await announced("silent", {}), [a4, a4]);
 });
 
+test("a plotter's roll is the default paper of its own queue, and not of one with an office printer", async (context) => {
+  const [a4, a1] = ["iso_a4_210x297mm", "iso_a1_594x841mm"] as const;
+  const { service, port } = await startServer(context);
+  const addPrinter = (name: string, more: Partial<Capabilities>) =>
+    service.addQueue(name, {}, { ...fullCapabilities, ...more }).printers;
+  const plotter = addPrinter("plotter", { media: [a4, a1], mediaDefault: a1 });
+  const copier = addPrinter("copier", { media: [a4], mediaDefault: a4 });
+  const silent = addPrinter("silent", { media: [a4] });
+  service.addQueue("both", { printers: [...plotter, ...copier] });
+  service.addQueue("untold", { printers: [...silent, ...plotter] });
+  const announced = async (name: string) => {
+    const request = { code: operations.getPrinterAttributes, printer: `/ipp/print/${name}` };
+    const attributes = groupOf((await sendIpp(port, request)).message, tags.printer);
+    return [textOf(attributes, "media-default"), ...textsOf(attributes, "media-ready")];
+  };
+  assert.deepEqual(await announced("plotter"), [a1, a1]);
+  assert.deepEqual(await announced("both"), [a4, a4, a1]);
+  assert.deepEqual(await announced("untold"), [a4, a4, a1]);
+});
+
 test("paper sizes are recognised by common names as well as PWG names", async (context) => {
   const { service, port } = await startServer(context);
   const papers = ["iso_a3_297x420mm", "A3", "iso-a3", "Letter", "na-letter", "A9"].map(async (name) => {
