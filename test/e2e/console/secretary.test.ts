@@ -132,3 +132,22 @@ test("a printer whose title is in another script is asked for a name", { skip, t
   await picture("printer-other-script");
   assert.equal(await name.inputValue(), "Bibliotheque");
 });
+
+test("a group that is picked with the mouse leaves its small form open, and is saved", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async () => {
+  const { client } = (await shared()).box;
+  await client.call("PUT /api/v1/groups/{name}", { params: { name: "freelancers" }, body: {} });
+  await client.call("PUT /api/v1/activities/{name}", { params: { name: "P-1" }, body: {} });
+  const { page } = await consoleOn("/admin/activities");
+  await page.getByRole("button", { name: say("fr", "activities.offer.members") }).click();
+  const form = page.getByRole("dialog");
+  await form.getByRole("radio", { name: say("fr", "activities.offer.groups") }).check();
+  await form.locator("input[aria-haspopup=listbox]").click();
+  await page.getByRole("option", { name: "freelancers" }).click();
+  await form.locator("button[type=submit]").click();
+  await page.getByRole("button", { name: "freelancers" }).waitFor();
+  const { activityGroups } = await client.call("GET /api/v1/activities", { query: {} });
+  assert.deepEqual(activityGroups, ["freelancers"]);
+});

@@ -5,6 +5,7 @@ import {
   Fragment,
   isValidElement,
   type ReactNode,
+  type SyntheticEvent,
   useContext,
   useEffect,
   useId,
@@ -69,6 +70,11 @@ interface OpenerProps {
   readonly isIcon?: boolean;
 }
 
+/** A field's list of options is drawn outside the form, where a press would otherwise close that form. */
+function keepOpenForOwnList(event: SyntheticEvent): void {
+  if (event.target instanceof Node && !event.currentTarget.contains(event.target)) event.stopPropagation();
+}
+
 /** A button that opens a form beside it. */
 export function Opener({ label, title, children, className = classes.mend, tone, isIcon }: OpenerProps) {
   const [isOpen, setOpen] = useState(false);
@@ -106,7 +112,12 @@ export function Opener({ label, title, children, className = classes.mend, tone,
           {label}
         </button>
       </Popover.Target>
-      <Popover.Dropdown className={classes.form} aria-labelledby={heading}>
+      <Popover.Dropdown
+        className={classes.form}
+        aria-labelledby={heading}
+        onMouseDown={keepOpenForOwnList}
+        onTouchStart={keepOpenForOwnList}
+      >
         <Text id={heading} fw={600} mb="xs">
           {title}
         </Text>
