@@ -14,8 +14,9 @@ import { findActionRows, listJobCharges } from "../queries.ts";
 import { buildFactsSql, buildFilter, readLastSeq, toRowRange } from "./report-queries.ts";
 
 /**
- * The refund with which a charge changed its payer belongs to the job, and cancels against the new charge. A print
- * that only its charge tells of is an entry of its own. Its pages and its money are two facts of one row.
+ * The refund with which a charge changed its payer belongs to the job, and cancels against the new charge. In a later
+ * month than the job's, only the change in own money is left of the two. A print that only its charge tells of is an
+ * entry of its own. Its pages and its money are two facts of one row.
  */
 const buildEntriesSql = (facts: string, where: string): string => `
   SELECT activity, kind = 'refund' AND json ->> 'movedTo' IS NULL AS isRefund,
@@ -24,7 +25,7 @@ const buildEntriesSql = (facts: string, where: string): string => `
       sum(charged + unpaid + establishment) AS amount, sum(charged - budgets) AS ownMoney
     FROM ${facts} ${where} GROUP BY seq, activity HAVING activity IS NOT NULL) AS own CROSS JOIN row USING (seq)
   GROUP BY activity, coalesce(json ->> 'job', seq), isRefund, iif(kind = 'charge' AND own.pages <> 0, seq, 0)
-  HAVING sum(pages) <> 0 OR sum(amount) <> 0
+  HAVING sum(pages) <> 0 OR sum(amount) <> 0 OR sum(ownMoney) <> 0
   ORDER BY activity, min(own.at), min(seq)`;
 
 const emptyEntriesSql = `CREATE TEMP TABLE IF NOT EXISTS activity_entry (activity, isRefund, at, seq, user, pages, amount, ownMoney);

@@ -7,8 +7,22 @@ import type { JobRow, Service } from "../money/ledger.ts";
 import { sumBy, totalAmount } from "../sum.ts";
 import type { SumsQuery } from "./report.ts";
 
-/** In the order of a statement. `factor` is a discount or a surcharge, and `other` what the ledger does not itemise. */
-const itemKinds = ["paper", "scan", "fax", "sheets", "finishing", "factor", "other", "refund"] as const;
+/**
+ * In the order of a statement. `factor` is a discount or a surcharge, and `other` what the ledger does not itemise.
+ * The last two have only `ownMoney`: they correct who paid a job of an earlier statement.
+ */
+const itemKinds = [
+  "paper",
+  "scan",
+  "fax",
+  "sheets",
+  "finishing",
+  "factor",
+  "other",
+  "refund",
+  "to-credit",
+  "from-credit",
+] as const;
 
 export interface StatementItem {
   readonly kind: (typeof itemKinds)[number];
@@ -54,10 +68,21 @@ export const sumItems = (items: readonly StatementItem[]): Pick<StatementItem, "
 export const sumOwnMoney = (items: readonly StatementItem[]): number =>
   sumBy(items, ({ ownMoney = 0 }) => ownMoney);
 
-/** Divides what a job's owner paid among its items, in proportion to their amounts and without a remainder. */
+export const isPayerCorrection = ({ kind }: StatementItem): boolean =>
+  kind === "to-credit" || kind === "from-credit";
+
+/**
+ * Divides what a job's owner paid among its items, in proportion to their amounts and without a remainder. If they have
+ * no amount, only the job's payer has changed, which is an item of its own.
+ */
 export function withOwnMoney(items: readonly StatementItem[], paid: number): readonly StatementItem[] {
   const total = totalAmount(items);
-  if (paid === 0 || total === 0) return items;
+  if (paid === 0) return items;
+  if (total === 0)
+    return [
+      ...items.filter(({ pages, amount }) => pages !== 0 || amount !== 0),
+      { kind: paid > 0 ? "to-credit" : "from-credit", pages: 0, amount: 0, ownMoney: paid },
+    ];
   const shareOfFirst = (n: number): number => Math.round((paid / total) * totalAmount(items.slice(0, n)));
   return items.map((item, i) => ({ ...item, ownMoney: shareOfFirst(i + 1) - shareOfFirst(i) }));
 }

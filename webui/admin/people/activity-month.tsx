@@ -96,12 +96,14 @@ interface EntryProps {
 }
 
 function JobRow({ name, entry }: EntryProps) {
-  const { job, at, document, person, movedFrom, items, ownMoney = 0 } = entry;
+  const { job, isRefund, at, document, person, movedFrom, items, ownMoney = 0 } = entry;
   const { say, count, money, language } = useWords();
   const { addressOf } = useAside();
   const day = dateFormat(language, { day: "numeric", month: "short" }, useZone()).format(at);
   const origin = movedFrom && say("billing.entry.moved-from", { code: movedFrom });
   const paid = ownMoney > 0 && say("billing.entry.own-money", { amount: money(ownMoney) });
+  const paidLess =
+    ownMoney < 0 && !isRefund && say("billing.entry.less-own-money", { amount: money(-ownMoney) });
   const renderItems = (show: (item: (typeof items)[number]) => ReactNode) =>
     items.map((item) => <div key={`${item.label} ${item.price}`}>{show(item)}</div>);
   return (
@@ -111,7 +113,7 @@ function JobRow({ name, entry }: EntryProps) {
         <div className={classes.document}>
           <div dir="auto">
             {job === undefined ? document : <RowLink to={addressOf(job)}>{document}</RowLink>}
-            <Hint>{[person, paid, origin].filter(Boolean).join(" · ")}</Hint>
+            <Hint>{[person, paid, paidLess, origin].filter(Boolean).join(" · ")}</Hint>
           </div>
           <Allowed to="money.refund">
             <MoveButton name={name} entry={entry} />
@@ -125,13 +127,17 @@ function JobRow({ name, entry }: EntryProps) {
   );
 }
 
-/** A refund moves with its job, and a line that takes a job away stands for one that has already left. */
+/**
+ * A refund or a change of payer moves with its job, and a line that takes a job away stands for one that has already
+ * left.
+ */
 function MoveButton({ name, entry: { job: id, isRefund, document, items } }: EntryProps) {
   const { say } = useWords();
   const [isOpen, { toggle, close }] = useDisclosure();
   const impressions = items.reduce((sum, { pages }) => sum + pages, 0);
   const amount = items.reduce((sum, item) => sum + item.amount, 0);
-  if (id === undefined || isRefund || impressions < 0 || amount < 0) return null;
+  const isPayerChange = impressions === 0 && amount === 0;
+  if (id === undefined || isRefund || isPayerChange || impressions < 0 || amount < 0) return null;
   return (
     <Popover opened={isOpen} onDismiss={close} trapFocus returnFocus position="bottom" shadow="md">
       <Popover.Target>
@@ -150,7 +156,7 @@ function MoveButton({ name, entry: { job: id, isRefund, document, items } }: Ent
 const hasAmount = ({ price, amount }: ActivityStatementView["lines"][number]): boolean =>
   price !== undefined || amount !== 0;
 
-function StatementCard({ name, statement: { month, lines, total, ownMoney = 0, jobs, vatNotes } }: Props) {
+function StatementCard({ name, statement: { month, lines, total, jobs, ownMoneyNotes, vatNotes } }: Props) {
   const { say, count, money, language } = useWords();
   const { linkTo, error, pendingUrl } = useFileLinks();
   const title = say("billing.statement.of", { month: formatMonth(language, month) });
@@ -189,11 +195,11 @@ function StatementCard({ name, statement: { month, lines, total, ownMoney = 0, j
           </tr>
         </tfoot>
       </Table>
-      {ownMoney > 0 && (
-        <Text size="sm" fw={600}>
-          {say("report.note.own-money", { amount: money(ownMoney) })}
+      {ownMoneyNotes.map((note) => (
+        <Text key={note} size="sm" fw={600}>
+          {note}
         </Text>
-      )}
+      ))}
       {vatNotes.map((note) => (
         <Hint key={note}>{note}</Hint>
       ))}

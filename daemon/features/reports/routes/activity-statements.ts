@@ -47,6 +47,7 @@ const statementView = z
       .object({ n: z.int(), ...sums })
       .exactOptional()
       .describe("Sums up the entries that are left out."),
+    ownMoneyNotes: z.array(z.string()),
     vatNotes: z.array(z.string()),
     notes: z.array(z.string()),
   })

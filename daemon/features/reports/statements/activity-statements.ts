@@ -9,6 +9,7 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type ActivityEntry,
   compareItems,
+  isPayerCorrection,
   type StatementItem,
   sumItems,
   sumOwnMoney,
@@ -44,7 +45,7 @@ export interface StatementReading {
 export interface ActivityStatement {
   readonly activity: ActivityDescription;
   readonly lines: readonly StatementItem[];
-  /** The latest entries, oldest first. `count` counts all of them, and `jobs` those that are no refund. */
+  /** The latest entries, oldest first. `count` counts all of them, and `jobs` those that are no refund or correction. */
   readonly entries: readonly ActivityEntry[];
   readonly count: number;
   readonly jobs: number;
@@ -110,7 +111,8 @@ export async function sumStatements(
   const latest: ActivityEntry[] = [];
   for await (const entry of readEntries(core, reading)) {
     const { lines = new Map<string, StatementItem>(), count = 0, jobs = 0 } = sums.get(entry.activity) ?? {};
-    sums.set(entry.activity, { lines, count: count + 1, jobs: jobs + Number(!entry.isRefund) });
+    const isJob = !entry.isRefund && !entry.items.every(isPayerCorrection);
+    sums.set(entry.activity, { lines, count: count + 1, jobs: jobs + Number(isJob) });
     for (const item of entry.items) {
       const key = `${labelItem(reading.language, item)} ${item.price} ${item.vatRate}`;
       const before = lines.get(key);
@@ -127,7 +129,7 @@ export async function sumStatements(
     .map(([name, { lines, ...counts }]) => ({
       activity: findActivity(core, name),
       lines: [...lines.values()]
-        .filter(({ pages, amount }) => pages !== 0 || amount !== 0)
+        .filter(({ pages, amount, ownMoney = 0 }) => pages !== 0 || amount !== 0 || ownMoney !== 0)
         .sort(compareItems),
       entries: entries.get(name) ?? [],
       ...counts,
@@ -183,16 +185,27 @@ export function explainVat(
   });
 }
 
-/** Says what people have already paid of these lines, so that nobody bills it again unknowingly. */
+/**
+ * Says what people have already paid of these lines, so that nobody bills it again unknowingly, and by how much that
+ * figure of earlier statements has changed.
+ */
 export function explainOwnMoney(
   { currency }: Core,
   language: Language,
   lines: readonly StatementItem[],
 ): string[] {
-  const paid = money(sumOwnMoney(lines));
-  return paid > 0
-    ? [say(language, "report.note.own-money", { amount: formatMoney(language, paid, currency) })]
-    : [];
+  const sumOfKind = (kind: StatementItem["kind"]): number =>
+    sumOwnMoney(lines.filter((line) => line.kind === kind));
+  // This is negative if refunds and jobs that left outweigh what people paid in the month.
+  const paid = sumOwnMoney(lines.filter((line) => !isPayerCorrection(line)));
+  const notes = [
+    ["report.note.own-money", paid],
+    ["billing.note.to-credit", sumOfKind("to-credit")],
+    ["billing.note.from-credit", Math.max(0, -paid) - sumOfKind("from-credit")],
+  ] as const;
+  return notes
+    .filter(([, amount]) => amount > 0)
+    .map(([key, amount]) => say(language, key, { amount: formatMoney(language, money(amount), currency) }));
 }
 
 /** Says why titles are gone among these entries. */
@@ -247,6 +260,7 @@ export async function showActivityStatement(
       items: entry.items.map(toItemView),
     })),
     ...(earlier.n > 0 ? { earlier } : {}),
+    ownMoneyNotes: explainOwnMoney(context, language, lines),
     vatNotes: explainVat(context, language, lines),
     notes: [...(await explainMissingJobs(context, reading)), ...explainEntries(context, language, entries)],
   };

@@ -59,6 +59,8 @@ export const statements = {
   "billing.item.factor": "Discount or surcharge",
   "billing.item.other": "No details",
   "billing.item.refund": "Refunds",
+  "billing.item.to-credit": "Now paid from own credit",
+  "billing.item.from-credit": "No longer paid from own credit",
   "billing.entry.print": "Print",
   "billing.entry.copy": "Photocopies",
   "billing.entry.scan": "Scan",
@@ -75,6 +77,10 @@ export const statements = {
   "billing.vat": "Prices include VAT at {percent}%: {net} without VAT, {vat} of VAT, {gross} with VAT.",
   "billing.vat.none": "No VAT is counted in {amount}: the prices had no VAT rate.",
   "billing.vat.unknown": "The VAT rate in {amount} was not recorded.",
+  "billing.note.to-credit":
+    "People have since paid {amount} for earlier jobs from their own credit. That is to be deducted from the total.",
+  "billing.note.from-credit":
+    "For earlier jobs, {amount} no longer counts as paid from people's own credit. That is to be added to the total.",
   "billing.note.limited": "Only the jobs of some sites or departments are counted here.",
   "billing.note.unfinished": "Provisional statement, issued on {day}. The month is not over.",
   "billing.note.too-many-jobs": "The jobs are too many for a PDF. They can be exported to Excel.",
@@ -83,6 +89,7 @@ export const statements = {
   "billing.statement.pdf": { one: "A PDF, with its job.", other: "A PDF, with its {n} jobs." },
   "billing.statement.none": "No jobs in {month}.",
   "billing.entry.own-money": "paid {amount} from their own credit",
+  "billing.entry.less-own-money": "{amount} less from their own credit",
   "billing.entry.moved-from": "moved from {code}",
   "billing.entry.earlier": { one: "{n} earlier line", other: "{n} earlier lines" },
   "billing.export.statements": "All statements",

@@ -60,6 +60,8 @@ export const statements = {
   "billing.item.factor": "Remise ou majoration",
   "billing.item.other": "Sans détail",
   "billing.item.refund": "Remboursements",
+  "billing.item.to-credit": "Désormais payé par la personne",
+  "billing.item.from-credit": "N'est plus payé par la personne",
   "billing.entry.print": "Impression",
   "billing.entry.copy": "Photocopies",
   "billing.entry.scan": "Numérisation",
@@ -76,6 +78,10 @@ export const statements = {
   "billing.vat": "Les prix comprennent la TVA à {percent} % : {net} HT, {vat} de TVA, {gross} TTC.",
   "billing.vat.none": "Aucune TVA n'est comptée dans {amount} : le tarif n'avait pas de taux de TVA.",
   "billing.vat.unknown": "Le taux de TVA compris dans {amount} n'a pas été enregistré.",
+  "billing.note.to-credit":
+    "Des personnes ont depuis payé {amount} d'impressions antérieures avec leur propre crédit. Ce montant est à déduire du total.",
+  "billing.note.from-credit":
+    "Pour des impressions antérieures, la somme de {amount} ne compte plus comme payée par les personnes. Elle est à ajouter au total.",
   "billing.note.limited": "Seules les impressions de certains sites ou départements sont comptées ici.",
   "billing.note.unfinished": "Relevé provisoire, établi le {day}. Le mois n'est pas terminé.",
   "billing.note.too-many-jobs":
@@ -88,6 +94,7 @@ export const statements = {
   },
   "billing.statement.none": "Aucune impression en {month}.",
   "billing.entry.own-money": "a payé {amount} avec son propre crédit",
+  "billing.entry.less-own-money": "{amount} de moins sur son propre crédit",
   "billing.entry.moved-from": "déplacée depuis {code}",
   "billing.entry.earlier": { one: "{n} ligne plus ancienne", other: "{n} lignes plus anciennes" },
   "billing.export.statements": "Tous les relevés",

@@ -257,6 +257,43 @@ test("a statement and its files mark what people paid from their own credit", as
   assert.match((await readCsv(it.socket, "of=statements")).join(), /,4,0.05,0.20,0%,0.10$/);
 });
 
+test("a change of payer after the month's end is a correction on the next statement", async () => {
+  await using it = await startFirm();
+  const { world } = it.box;
+  const today = world.now;
+  world.now -= 40 * dayMs;
+  const readMonth = () => dayAt(world.now, it.box.deps.zone).slice(0, 7);
+  const first = readMonth();
+  const own = [await printPages(it, "ann", "Private", "mill"), await printPages(it, "ann", "Notes", "mill")];
+  await must(it.socket, "PUT /payers/user/ann", { pays: "establishment" });
+  const plans = await printPages(it, "ann", "Plans", "mill");
+  world.now = today;
+  await must(it.socket, `PUT /jobs/${plans}/payer`, { purse: "credit", reason: "private" });
+  for (const job of own)
+    for (const activity of ["gym", "mill"]) await must(it.socket, `PUT /jobs/${job}/payer`, { activity });
+
+  const read = (month: string): Promise<ActivityStatementView> =>
+    must(it.socket, `GET /activities/mill/statement?month=${month}`);
+  const [before, after] = [await read(first), await read(readMonth())];
+  assert.deepEqual([before.total.amount, before.ownMoney], [3_000, 2_000]);
+  assert.deepEqual([after.total.amount, after.ownMoney, after.jobs], [0, -1_000, 0]);
+  assert.deepEqual(after.entries.map(({ ownMoney }) => ownMoney).toSorted(), [-1_000, -1_000, 1_000]);
+  assert.deepEqual(after.ownMoneyNotes, [
+    "People have since paid €0.10 for earlier jobs from their own credit. That is to be deducted from the total.",
+    "For earlier jobs, €0.20 no longer counts as paid from people's own credit. That is to be added to the total.",
+  ]);
+  assert.deepEqual(await readCsv(it.socket, "of=statements"), [
+    "2417,Mill Lane,'=Habitat,Now paid from own credit,,,,0.00,0%,0.10",
+    "2417,Mill Lane,'=Habitat,No longer paid from own credit,,,,0.00,0%,-0.20",
+  ]);
+  assert.match(
+    (await readCsv(it.socket, "of=jobs")).join("\n"),
+    / · late, for .*,Now paid from own credit,,,,0.00,0%,0.10$/m,
+  );
+  assert.match((await ask(it.socket, "GET /activity-statements/file?as=pdf")).text, /^%PDF/);
+  assert.deepEqual((await must(it.socket, "GET /activities/gym/statement")).entries, []);
+});
+
 test("a list's preview says that a new client also gets the earlier statements", async () => {
   await using it = await startFirm();
   const list = "Code,Name,Client\n2417,Mill Lane,Port";
