@@ -80,10 +80,10 @@ const buildOfferedSql = (table: string, path: string): string =>
   `coalesce(json_extract(${table}.json, '$.${path}.amount'), 0)`;
 /** SQL for the list price of the pages that came back of a job which was offered, or which the establishment paid. */
 const unchargedRefundSql = `iif(json_extract(refund.json, '$.purse') = 'establishment',
-  coalesce(establishment * json_extract(refund.json, '$.pages') / (mono + color), establishment), ${buildOfferedSql("refund", "offered")})`;
+  coalesce(refund.json ->> 'price', establishment * json_extract(refund.json, '$.pages') / (mono + color), establishment), ${buildOfferedSql("refund", "offered")})`;
 
 /** SQL for the part that the refund `row` gives back of a `charge` that was moved to the establishment. */
-const refundedPriceSql = `coalesce((charge.json ->> 'price') * (row.json ->> 'pages') / (charge.json ->> 'pages'), charge.json ->> 'price', 0)`;
+const refundedPriceSql = `coalesce(row.json ->> 'price', (charge.json ->> 'price') * (row.json ->> 'pages') / (charge.json ->> 'pages'), charge.json ->> 'price', 0)`;
 
 const jobSumsSql = buildSumsSql({
   jobs: "mono + color > 0",

@@ -93,7 +93,10 @@ export interface MoneyRow extends RowBase {
   /** On the refund and on the charge with which a charge changed its payer: the other payer. */
   readonly movedTo?: Purse;
   readonly movedFrom?: Purse;
-  /** On a charge that was moved to the establishment, and so takes no money: what its pages cost. */
+  /**
+   * On a charge that was moved to the establishment, and so takes no money: what its pages cost. On a refund to the
+   * establishment that counted its colour pages, from level 6: what the refunded pages cost. Otherwise the average holds.
+   */
   readonly price?: Money;
   readonly reservation?: ReservationId;
   readonly job?: JobId;

@@ -104,7 +104,7 @@ function measureCost(found: JobCharge): number {
   if (!refund) return listed;
   if (payerOfCharge(found) !== "establishment")
     return listed - (refund.legs[0]?.amount ?? 0) - (refund.offered?.amount ?? 0);
-  return listed - Math.trunc((listed * (refund.pages ?? 0)) / Math.max(1, whole.pages));
+  return listed - (refund.price ?? Math.trunc((listed * (refund.pages ?? 0)) / Math.max(1, whole.pages)));
 }
 
 /** Returns who takes a charge over under an activity, unless its payer stays. Once refunded, it leaves only a budget. */

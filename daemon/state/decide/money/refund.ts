@@ -36,12 +36,20 @@ import {
 } from "#domain/money/grant.ts";
 import { type AuditRow, type JobRow, type MoneyRow, type Row, withActivity } from "#domain/money/ledger.ts";
 import { type Money, zero } from "#domain/money/money.ts";
-import { activityMoveId } from "#domain/money/moved-charge.ts";
+import {
+  activityMoveId,
+  listedLinesOf,
+  listMovedCharges,
+  listPriceOfCharge,
+  payerOfCharge,
+} from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   chargeIdOf,
   checkRefundSize,
   orderOfCharge,
+  priceOfPages,
+  type Refundable,
   refundableOf,
   refundedOffer,
   refundedPages,
@@ -49,6 +57,7 @@ import {
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
 import { mayPrintFor } from "#state/money/activities.ts";
@@ -134,15 +143,42 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
     quotas: counted?.quotas ?? [],
   });
   const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
-  const fields = { ...pages, ...toOfferedField(offered), ...(quotas.length > 0 ? { quotas } : {}) };
+  const fields = {
+    ...pages,
+    ...toOfferedField(offered),
+    ...(quotas.length > 0 ? { quotas } : {}),
+    ...defined({
+      price: priceUnchargedRefund(view, command, rows, { ...refundable, refunded: pages.pages }),
+    }),
+  };
   return bookRefund({ ...command, user: payer }, view, { rows, paid: refundable.paid, fields });
+}
+
+/** Prices the colour and black pages that come back of a job which the establishment paid, as if a person had. */
+function priceUnchargedRefund(
+  view: View,
+  { reservation, colorPages }: Command<"refund">,
+  rows: ChargeRows,
+  { refunded, ...whole }: Refundable & { readonly refunded: number },
+): Money | undefined {
+  if (colorPages === undefined || payerOfCharge(rows) !== "establishment" || !isEveryBoxUpdated(view))
+    return undefined;
+  // A charge that was moved to the establishment has no lines, but one before it may.
+  const lines =
+    listMovedCharges(rows.charge, (row) => findMoneyRow(view, row))
+      .map((charge) => listedLinesOf({ charge }))
+      .find((each) => each.length > 0) ??
+    findJobEndRow(view, jobOfCharge(reservation))?.lines ??
+    [];
+  const paid = listPriceOfCharge(rows, whole);
+  return priceOfPages({ charge: { lines } }, { ...whole, paid }, refunded, colorPages);
 }
 
 interface Refund {
   readonly rows: ChargeRows;
   /** What the charge took from its payer. */
   readonly paid: Money;
-  readonly fields: Pick<MoneyRow, "pages" | "colorPages" | "offered" | "quotas" | "movedTo">;
+  readonly fields: Pick<MoneyRow, "pages" | "colorPages" | "offered" | "quotas" | "movedTo" | "price">;
 }
 
 /** Gives money back to the account that paid a charge, with its VAT and to its grants, and writes the row. */

@@ -9,8 +9,13 @@ import { jobOfCharge, type PriceName, type ReservationId, refundCommandId } from
 import type { DocumentFacts } from "#domain/jobs/document.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
+import { movedChargeId } from "#domain/money/moved-charge.ts";
+import type { RefundedPages } from "#domain/money/refund-amount.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { sumItems } from "#domain/reports/activity-statement.ts";
 import { costOf, pagesOf } from "#domain/reports/report.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
 import { allocate, closingOf, setBudget, setPayer } from "#test/daemon/state/limits/budget-fixtures.ts";
 import { changeAmelie, print, refund } from "#test/daemon/state/limits/counted-jobs.ts";
 import { amelie, createSchool, jobOf, operator } from "#test/daemon/state/school.ts";
@@ -159,4 +164,42 @@ test("a job that moves to a budget is one entry there, without a refund, and its
     [[], ["print a1 1 0", "print a3 0 1", "print a4 2 0"]],
   );
   books.close();
+});
+
+/** Formats the refund's item, after so many of the folder's pages were refunded. */
+function refundFolder(world: World, reservation: ReservationId, size: Partial<RefundedPages>): string[] {
+  assert.equal(isRefusal(refund(world, reservation, 0, size)), false);
+  return readItems(world.rows).filter((item) => item.includes("refund"));
+}
+
+test("the establishment is credited the colour and black pages of a refund as a person would be", () => {
+  for (const [size, amount] of [
+    [{ pages: 1, colorPages: 1 }, 4_064],
+    [{ pages: 1, colorPages: 0 }, 7_112],
+    [{ pages: 4, colorPages: 1 }, 25_400],
+    [{ pages: 1 }, 6_350],
+  ] as const) {
+    const world = createFirm("establishment");
+    assert.deepEqual(refundFolder(world, printFolder(world), size), [`mill refund 0 ? -${amount}`]);
+  }
+});
+
+test("a job that was moved to the establishment is refunded by the prices of its first charge", () => {
+  const world = createFirm("credit");
+  const reservation = printFolder(world);
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
+  const move = { id: refundCommandId(reservation), user: amelie, reservation, reason: "moved" };
+  world.must({ name: "move-charge", by: operator, ...move, purse: "establishment", activity: "gym" });
+  assert.deepEqual(refundFolder(world, movedChargeId(reservation), { pages: 1, colorPages: 1 }), [
+    "gym refund 0 ? -4064",
+  ]);
+});
+
+test("until every box is updated, a refund stores no price and counts at the average", () => {
+  const world = createFirm("establishment");
+  const reservation = printFolder(world);
+  const meta = world.get(keys.meta);
+  assert.ok(meta);
+  world.apply(new Map([[keys.meta, { ...meta, level: ownFeatureLevel - 1 }]]));
+  assert.deepEqual(refundFolder(world, reservation, { pages: 1, colorPages: 1 }), ["mill refund 0 ? -6350"]);
 });
