@@ -3,8 +3,7 @@
 import type { RouteName } from "#contract.ts";
 import type { ApiDocument, Method, Operation, Schema } from "#http/openapi-document.ts";
 import type { Subject } from "#http/schemas/subjects.ts";
-import { containsAllWords } from "#words/index.ts";
-import { foldForSearch } from "../../../../daemon/words/index.ts";
+import { containsAllWords, foldForSearch } from "../../../../daemon/words/index.ts";
 
 export interface Call extends Operation {
   /** HTTP method, in capitals. */
