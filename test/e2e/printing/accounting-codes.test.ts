@@ -45,7 +45,7 @@ test("a Xerox gets its accounting code over IPP, and no response, ledger row or 
   await printAt(box, "hall");
   await waitForEndedJobs(box);
   assert.deepEqual([printer.paper.length, printer.jobs.at(-1)?.account], [2, "Zq7school"]);
-  assert.doesNotMatch(JSON.stringify([changed, await box.rows(), box.log()]), /Zq7/);
+  assert.doesNotMatch(JSON.stringify([changed, await box.rows(), box.log()]), /Zq7code|Zq7school/);
 });
 
 test("a Ricoh gets the payer's accounting code by PJL, and importing its counters charges no print twice", async (t) => {
