@@ -111,7 +111,7 @@ export async function enrolMembers({
     };
     const named = { by: operator, user, login, displayName };
     if (login === operator.name) {
-      // Nobody has a language in their profile, which would win over that of the viewer's browser.
+      // No language is stored in the profile, so that the pages follow the viewer's browser.
       past.must(at, { name: "claim-box", ...named, password: hash });
       // The secretary also runs the print room, and so sees the pages of orders.
       const roles = ["administrator", "print-room"] as const;

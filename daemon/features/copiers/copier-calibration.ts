@@ -25,7 +25,7 @@ export interface TrialRequest {
   readonly made: number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Is told after each reading how many copies have been counted. */
+  /** Called after each reading of the counters, with the number of copies so far. */
   readonly onCount?: (copies: number) => void;
 }
 

@@ -45,7 +45,7 @@ async function addPrinter(printer: typeof noPrinter, newQueue: string, needsTerm
 }
 
 export function PrinterStep({ run, choice, isDone, next, back }: StepProps) {
-  // Elsewhere, the next step makes the terminal.
+  // A library, or a box with a reader, gets its terminal here. Otherwise the Terminal step makes it.
   const needsTerminal = run.reader !== undefined || choice.kind === "library";
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
