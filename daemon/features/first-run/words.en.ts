@@ -85,6 +85,10 @@ export const firstRun = {
   "first-run.copier.switch": "Count photocopies",
   "first-run.copier.off": "Not counted",
   "first-run.copier.off.hint": "This printer also copies. For now, [[nobody pays|nothing is counted]].",
+  "first-run.copier.asking": "Looking for a copy counter: {names}…",
+  "first-run.copier.silent":
+    "No answer from {names}: photocopies there aren't counted. If it's a copier, turn on its SNMP.",
+  "first-run.copier.ask": "Look again",
   "first-run.copier.testing": "Testing",
   "first-run.copier.make": "Make {made} black copies on {paper}.",
   "first-run.copier.so-far": "Counted: {counted} of {made}",

@@ -87,6 +87,10 @@ export const firstRun: Translation<typeof english> = {
   "first-run.copier.off": "Non compté",
   "first-run.copier.off.hint":
     "Cette imprimante photocopie aussi. Pour l'instant, [[personne ne paie|rien n'est compté]].",
+  "first-run.copier.asking": "Recherche d'un compteur de copies : {names}…",
+  "first-run.copier.silent":
+    "Pas de réponse de {names} : les photocopies n'y sont pas comptées. Sur un copieur, activez SNMP.",
+  "first-run.copier.ask": "Chercher à nouveau",
   "first-run.copier.testing": "Essai en cours",
   "first-run.copier.make": "Faites {made} copies en noir, sur {paper}.",
   "first-run.copier.so-far": "Comptées : {counted} sur {made}",

@@ -244,7 +244,9 @@ test("with only a screen, the terminal follows the chosen printer, and a code pr
     .getByText(/Atelier/)
     .first()
     .waitFor();
+  await page.getByText(/^Pas de réponse de Accueil, Atelier/).waitFor();
   assert.equal(await part(page, "Copieur").count(), 0);
+  await show(window, "silent-copier");
   await press(page, "Continuer");
   await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
   await skipMail(page);

@@ -3,7 +3,7 @@ import { Anchor, Button, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useWords } from "#shared/languages/words.tsx";
-import { Pending } from "#shared/layout/states.tsx";
+import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { placePresets } from "#words/place-kinds.ts";
 import { sourcesQuery } from "../directories/queries.ts";
@@ -123,10 +123,11 @@ function ListsStep({ run, isStaffOnly, isDone, connect, next, back }: ListsProps
   );
 }
 
-function ImportOutcome({ imported, slips }: ListOutcome) {
+function ImportOutcome({ imported, slips, slipsError }: ListOutcome) {
   return (
     <Stack maw={640}>
       <RefusedRows rows={imported.refused} />
+      <ProblemNotice error={slipsError} />
       {slips ? (
         <SlipsGiven {...slips} />
       ) : (

@@ -41,9 +41,11 @@ export function PhotocopyStep({ isDone, next, back }: StepProps) {
 function Equipment() {
   const { say } = useWords();
   const { data, error } = useQuery(copiersQuery);
-  const terminals = useQuery(placesQuery).data?.flatMap(({ terminal }) => terminal ?? []);
-  const { data: printers } = useQuery(printersQuery);
-  if (!data || !terminals || !printers) return <Pending error={error} height={320} />;
+  const { data: places, error: placesError } = useQuery(placesQuery);
+  const terminals = places?.flatMap(({ terminal }) => terminal ?? []);
+  const { data: printers, error: printersError } = useQuery(printersQuery);
+  if (!data || !terminals || !printers)
+    return <Pending error={error ?? placesError ?? printersError} height={320} />;
   const copier = data.copiers.find((each) => each.interface === "coin-box");
   const terminal = terminals.find(({ name }) => name === copier?.terminal) ?? terminals[0];
   const printer = printers.find(({ name }) => name === terminal?.printers[0]) ?? printers[0];

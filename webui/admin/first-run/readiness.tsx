@@ -9,7 +9,7 @@ import { callApi } from "#shared/api.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint } from "#shared/layout/states.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { stepUrl } from "../parts/first-steps.ts";
@@ -160,7 +160,7 @@ function BlockedLine({ line, school }: { readonly line: Line; readonly school: S
 
 function BudgetChoice({ users, done }: { readonly users: Line["users"]; readonly done: () => void }) {
   const { say } = useWords();
-  const { data: budgets = [] } = useApi("GET /api/v1/budgets", { select: (answer) => answer.budgets });
+  const { data: budgets = [], error } = useApi("GET /api/v1/budgets", { select: (answer) => answer.budgets });
   const [pays, setPays] = useState<PayerView["pays"] | "">("");
   const save = useAction(async () => {
     for (const { login } of users)
@@ -183,6 +183,7 @@ function BudgetChoice({ users, done }: { readonly users: Line["users"]; readonly
         value={pays}
         change={setPays}
       />
+      <ProblemNotice error={error} />
       <FormFoot label={say("page.save")} />
     </Form>
   );

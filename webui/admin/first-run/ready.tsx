@@ -37,12 +37,12 @@ export function ReadyStep({ run, card, setCard, next, back }: StepProps) {
   const way = useTerminalWay(terminal, { run, card, setCard });
   const { say, charges } = useWords();
   const { login } = useSession();
-  const { data: status } = useQuery(statusQuery);
-  const { data: queues } = useQuery(queuesQuery);
-  const { data: printers } = useQuery(printersQuery);
+  const { data: status, error: statusError } = useQuery(statusQuery);
+  const { data: queues, error: queuesError } = useQuery(queuesQuery);
+  const { data: printers, error: printersError } = useQuery(printersQuery);
   const { data: steps = [] } = useQuery(firstStepsQuery);
-  const { data: school } = useQuery(schoolQuery);
-  const { data: counted, error } = useApi("GET /api/v1/first-run/school", {
+  const { data: school, error: schoolError } = useQuery(schoolQuery);
+  const { data: counted, error: countError } = useApi("GET /api/v1/first-run/school", {
     query: { readiness: true },
     meta: { isCostly: () => true },
     gcTime: 0,
@@ -53,6 +53,7 @@ export function ReadyStep({ run, card, setCard, next, back }: StepProps) {
     { onSuccess: () => location.assign("/"), refetch: false },
   );
   const readiness = counted?.readiness;
+  const error = countError ?? statusError ?? queuesError ?? printersError ?? schoolError;
   if (!status || !queues || !printers || !school || !readiness) return <Pending error={error} height={320} />;
   const able = countPeople(readiness.lines.filter(({ obstacle }) => !obstacle));
   const ableKey = readiness.canCallerPrint ? "first-run.ready.you-too" : "first-run.ready.able";

@@ -24,7 +24,8 @@ export interface ListOutcome {
    * Undefined if the administrator wanted no slips or the box could not make them. The page then offers to
    * make them.
    */
-  readonly slips: SlipResult | undefined;
+  readonly slips?: SlipResult;
+  readonly slipsError?: unknown;
 }
 
 interface Props {
@@ -57,8 +58,12 @@ export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Pr
       imported.current ??= await importing.run();
       const { logins } = imported.current;
       await saveUnit("group", group, { audience: kind });
-      const slips = withSlips ? await giveSlips(logins).catch(() => undefined) : undefined;
-      return { imported: imported.current, slips };
+      const outcome = { imported: imported.current };
+      if (!withSlips) return outcome;
+      return giveSlips(logins).then(
+        (slips) => ({ ...outcome, slips }),
+        (slipsError: unknown) => ({ ...outcome, slipsError }),
+      );
     },
     finish,
   );

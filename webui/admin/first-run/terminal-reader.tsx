@@ -24,7 +24,10 @@ type Props = TerminalSpot & Pick<StepProps, "card" | "setCard">;
  */
 function useReaderSearch({ setCard, ...spot }: Props) {
   const isWanted = findReader(spot.terminal) === undefined;
-  const { data } = useApi("GET /api/v1/discovery/devices", { ...ofAllBoxes, enabled: isWanted });
+  const { data, error: searchError } = useApi("GET /api/v1/discovery/devices", {
+    ...ofAllBoxes,
+    enabled: isWanted,
+  });
   const readers = data?.devices.filter(({ kind }) => kind === "reader") ?? [];
   const [unrecognised, setUnrecognised] = useState(false);
   const [error, setError] = useState<unknown>();
@@ -65,7 +68,7 @@ function useReaderSearch({ setCard, ...spot }: Props) {
   return {
     isPlugged: isPlugged || install.isPending,
     tryUnknown: canTry ? () => setUnrecognised(true) : undefined,
-    error: install.error ?? error,
+    error: install.error ?? error ?? searchError,
   };
 }
 

@@ -1,14 +1,14 @@
 // Setup wizard step for the first terminal: a card installs its reader, a scan links its screen, and a switch
 // counts its copier.
-import { Button, Text } from "@mantine/core";
+import { Button, Stack, Text } from "@mantine/core";
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "#features/copiers/routes.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { callApi, Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { Hint, Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { printersQuery } from "../parts/queries.ts";
@@ -24,30 +24,49 @@ import { ScreenPart } from "./terminal-screen.tsx";
 
 const maxAskedPrinters = 4;
 
-/** Asks the first printers and the chosen one for a copy counter. Returns the profiles of those that have one. */
-function useCopierProfiles(
-  printers: readonly PrinterView[],
-  chosen: string | undefined,
-): Map<string, string> {
+/** Asks the first printers and the chosen one for a copy counter. */
+function useCopyCounters(printers: readonly PrinterView[], chosen: string | undefined) {
   const asked = printers.filter(
     ({ name, uri }, index) => (index < maxAskedPrinters || name === chosen) && hostOf(uri) !== "",
   );
   const answers = useQueries({
     queries: asked.map(({ name, uri }) => ({
       queryKey: ["copy counter", name, uri],
-      // A printer that does not answer by SNMP has no counter that the box could read.
-      queryFn: () =>
-        callApi("POST /api/v1/copiers/proposal", { body: { address: hostOf(uri) } }).catch(() => null),
+      queryFn: () => callApi("POST /api/v1/copiers/proposal", { body: { address: hostOf(uri) } }),
       staleTime: "static" as const,
       gcTime: 0,
       meta: { isCostly: () => true },
     })),
   });
-  return new Map(
-    asked.flatMap(({ name }, index) => {
-      const answer = answers[index]?.data;
-      return answer?.countsCopies ? [[name, answer.profile] as const] : [];
-    }),
+  return answers.map((answer, index) => ({ printer: asked[index]?.name ?? "", answer }));
+}
+
+type CopyCounters = ReturnType<typeof useCopyCounters>;
+
+/** Names the printers that have not said whether they copy. Only the administrator knows if that matters. */
+function UnknownCounters({ counters }: { readonly counters: CopyCounters }) {
+  const { say, printerName } = useWords();
+  const unknown = counters.filter(({ answer }) => !answer.data);
+  if (unknown.length === 0) return null;
+  const names = unknown.map(({ printer }) => printerName(printer)).join(", ");
+  if (unknown.some(({ answer }) => answer.isPending))
+    return (
+      <Hint role="status" mt="md">
+        {say("first-run.copier.asking", { names })}
+      </Hint>
+    );
+  const errors = unknown.map(({ answer }) => answer.error);
+  const askAgain = () => Promise.all(unknown.map(({ answer }) => answer.refetch()));
+  return (
+    <Stack gap="xs" align="flex-start" mt="md">
+      <Text role="status">{say("first-run.copier.silent", { names })}</Text>
+      <ProblemNotice
+        error={errors.find((error) => !(error instanceof Problem && error.code === "copier-silent"))}
+      />
+      <Button variant="default" onClick={askAgain}>
+        {say("first-run.copier.ask")}
+      </Button>
+    </Stack>
   );
 }
 
@@ -71,19 +90,26 @@ async function moveTerminal({ printer, terminal }: TerminalSpot, to: string, cop
 
 export function TerminalStep({ card, setCard, next, back }: StepProps) {
   const { say, printerName } = useWords();
-  const { data: printers } = useQuery(printersQuery);
-  const copiers = useQuery(copiersQuery).data?.copiers;
+  const { data: printers, error: printersError } = useQuery(printersQuery);
+  const { data: copierList, error: copiersError } = useQuery(copiersQuery);
+  const copiers = copierList?.copiers;
   const { terminal, isKnown, error } = useFirstTerminal();
   const [chosen, choose] = useState<string>();
   const wanted = terminal?.printers[0] ?? chosen;
-  const profiles = useCopierProfiles(printers ?? [], wanted);
+  const counters = useCopyCounters(printers ?? [], wanted);
+  const profiles = new Map(
+    counters.flatMap(({ printer, answer: { data } }) =>
+      data?.countsCopies ? [[printer, data.profile] as const] : [],
+    ),
+  );
   const printer =
     printers?.find(({ name }) => (wanted ? name === wanted : profiles.has(name))) ?? printers?.[0];
   const move = useAction(async (to: string) => {
     choose(to);
     if (printer) await moveTerminal({ printer, terminal }, to, copiers ?? []);
   });
-  if (!printers || !copiers || !isKnown) return <Pending error={error} height={320} />;
+  if (!printers || !copiers || !isKnown)
+    return <Pending error={error ?? printersError ?? copiersError} height={320} />;
   const copier = copiers.find((each) => each.printer === printer?.name);
   const reader = findReader(terminal);
   const hasScreen = (terminal?.screens ?? 0) > 0;
@@ -133,6 +159,9 @@ export function TerminalStep({ card, setCard, next, back }: StepProps) {
           )}
         </div>
       )}
+      <UnknownCounters
+        counters={counters.filter((each) => !copiers.some((own) => own.printer === each.printer))}
+      />
     </WizardStep>
   );
 }

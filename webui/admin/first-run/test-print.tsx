@@ -35,7 +35,7 @@ export function TestPrint({ person, printer, title, way }: Props) {
     return callApi("POST /api/v1/first-run/test-print", { body });
   });
   const job = print.data && String(print.data.job);
-  const { data: currentJob } = useApi("GET /api/v1/jobs/{job}", {
+  const { data: currentJob, error: jobError } = useApi("GET /api/v1/jobs/{job}", {
     params: { job: job ?? "" },
     query: { printer },
     enabled: job !== undefined,
@@ -98,7 +98,7 @@ export function TestPrint({ person, printer, title, way }: Props) {
       {problem !== undefined && (
         <ErrorAlert role="status">{say("first-run.test.not", { why: problem })}</ErrorAlert>
       )}
-      <ProblemNotice error={print.error} />
+      <ProblemNotice error={print.error ?? jobError} />
     </Stack>
   );
 }
