@@ -1,7 +1,8 @@
 // The declaration of an API route: who may call it, its input and its response. The server, the clients'
 // types and the OpenAPI description are derived from these declarations.
 import type { z } from "zod";
-import type { Permission } from "#domain/access/role-permissions.ts";
+import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import type { User } from "#domain/people/user.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import type { FullLanguage } from "#words/index.ts";
 import type { Subject } from "./schemas/subjects.ts";
@@ -111,12 +112,15 @@ interface RouteDescription {
   readonly sealed?: true;
   /** What the print room needs instead of `permission`, if the path's `job` is the id of an order's job. */
   readonly ifOrdered?: Permission;
+  /** Admits a person who lacks `permission`, but no API key. Each command still checks its own permission. */
+  readonly orPermission?: Permission;
 }
 
 /** Returns the permission that an operator needs for a route. Routes for other callers have none. */
-export function requiredPermission(route: Route, params: PathParams): Permission | undefined {
+export function requiredPermission(route: Route, params: PathParams, user?: User): Permission | undefined {
   if (route.who !== "operator") return undefined;
-  return typeof route.permission === "function" ? route.permission(params) : route.permission;
+  const usual = typeof route.permission === "function" ? route.permission(params) : route.permission;
+  return route.orPermission && user && !hasPermission(user, usual) ? route.orPermission : usual;
 }
 
 /**

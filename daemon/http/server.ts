@@ -262,10 +262,10 @@ function choosePermission(
   params: PathParams,
   principal: Principal,
 ): Permission | undefined {
+  const user = principal.kind === "person" ? principal.user : undefined;
   const isOrdered =
     route.ifOrdered !== undefined &&
-    principal.kind === "person" &&
-    principal.user.roles?.includes("print-room") &&
+    user?.roles?.includes("print-room") &&
     accounting
       .query({ name: "orders" })
       .some(
@@ -274,7 +274,7 @@ function choosePermission(
           state !== "canceled" &&
           firstPartOf(job) === firstPartOf(params["job"] as JobId),
       );
-  return isOrdered ? route.ifOrdered : requiredPermission(route, params);
+  return isOrdered ? route.ifOrdered : requiredPermission(route, params, user);
 }
 
 /** Returns the API key or session token that the caller presented. */

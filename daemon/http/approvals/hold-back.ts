@@ -10,6 +10,7 @@ import { type Actor, isSameActor } from "#domain/access/actor.ts";
 import { approvalTimeoutMs, type LargeAct, requesterOf } from "#domain/access/approval.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
 import { uuidv7 } from "#runtime/random.ts";
@@ -103,11 +104,12 @@ async function measureOtherRequests(core: Core, act: string): Promise<number> {
 export async function holdRequest(core: Core, request: HeldRequest, size: ActSize): Promise<Refusal> {
   const { name, route, call, list } = request;
   const { by, id: key, language, params, query, body } = call as Call<Route> & { readonly id?: string };
+  const { me } = call as { readonly me?: User };
   const id = chooseActId(core, request);
   const command = route.repeat === "by-key" ? key : undefined;
   const stored = {
     name,
-    permission: requiredPermission(route, params ?? {}),
+    permission: requiredPermission(route, params ?? {}, me),
     call: { by, language, ...defined({ id: command, params, query, body }) },
   };
   // The file is encrypted, because uploaded lists contain PINs and card numbers.

@@ -58,12 +58,12 @@ test("an operator reads which role adds people, and a secretary imports a list a
   await page.getByRole("heading", { name: "Petit" }).waitFor();
   assert.deepEqual([...forbidden], []);
 
-  // Bulk actions other than slips need the role Cashier too.
+  // Alone, the role changes many people at once, but takes no payment.
   await giveRoles("secretary");
   await page.goto(new URL("/admin/accounts", page.url()).href);
   await page.getByRole("checkbox", { name: say("fr", "acts.users.choose", { name: "Léa Brunel" }) }).check();
-  await page.getByRole("button", { name: say("fr", "slips.title") }).waitFor();
-  assert.equal(await page.getByRole("button", { name: say("fr", "acts.users.add-to-group") }).count(), 0);
+  await page.getByRole("button", { name: say("fr", "acts.users.add-to-group") }).waitFor();
+  assert.equal(await page.getByRole("button", { name: say("fr", "origin.taken") }).count(), 0);
 
   // With a quota, the list has all of its columns.
   await giveRoles("administrator");

@@ -11,7 +11,7 @@ import { maxItemsOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { describeOutcome } from "./lists/bulk-result.ts";
 import { fetchAllPages } from "./lists/paging.ts";
-import { useMayChangeInBulk } from "./permissions.tsx";
+import { Allowed } from "./permissions.tsx";
 
 const maxPerAct = maxItemsOf("POST /api/v1/users/acts", "users");
 
@@ -24,7 +24,6 @@ interface Props {
 export function ActivityOffer({ user, ...unit }: Props) {
   const words = useWords();
   const { say } = words;
-  const mayAsk = useMayChangeInBulk();
   const query = { ...unit, activityUnasked: true };
   const { data } = useApi("GET /api/v1/users", { query: { ...query, limit: 1 }, enabled: !user });
   const fetchPage = (after?: string) =>
@@ -50,11 +49,11 @@ export function ActivityOffer({ user, ...unit }: Props) {
     <Alert color="gray" role="note" mb="sm" py="xs">
       <Group justify="space-between" gap="xs">
         {say("activity.unasked", { name: first.name, n: user ? 1 : (data?.total ?? 1) })}
-        {mayAsk && (
+        <Allowed to="people.change">
           <ActionButton action={ask} size="xs">
             {say("activity.ask")}
           </ActionButton>
-        )}
+        </Allowed>
       </Group>
       <ProblemNotice error={ask.error} />
     </Alert>

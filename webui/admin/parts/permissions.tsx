@@ -50,12 +50,6 @@ export function usePermissions(): (permission: Permission) => boolean {
     !(hasNoPrinters && permission === "printers.change");
 }
 
-/** The route of bulk actions admits only those who may add credit, even at a place that shows no money. */
-export function useMayChangeInBulk(): boolean {
-  const { permissions } = useSession();
-  return usePermissions()("people.change") && permissions.includes("money.add");
-}
-
 /** Renders its children only if the signed-in user has the permission `to`. */
 export function Allowed({ to, children }: { readonly to: Permission; readonly children: ReactNode }) {
   return usePermissions()(to) ? children : null;

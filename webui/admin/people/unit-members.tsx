@@ -15,7 +15,7 @@ import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { describeOutcome } from "../parts/lists/bulk-result.ts";
-import { useMayChangeInBulk } from "../parts/permissions.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { usePersonName } from "../parts/person-name.ts";
 import { undoOf } from "../parts/undo.ts";
 import { unitTitle } from "../parts/unit-kinds.ts";
@@ -26,19 +26,24 @@ type MembershipAction = "join" | "leave";
 
 export function UnitMembers({ unit }: { readonly unit: UnitView }) {
   const { say } = useWords();
-  const mayChange = useMayChangeInBulk();
   return (
     <>
-      {!unit.closed && mayChange && <AddMemberForm unit={unit} />}
+      {!unit.closed && (
+        <Allowed to="people.change">
+          <AddMemberForm unit={unit} />
+        </Allowed>
+      )}
       {unit.kind === "activity" && <ActivityOffer activity={unit.name} />}
       <PeopleList
         name={say("unit.members")}
         narrow={{ [unit.kind]: unit.name }}
         seldom={["reserved", "cards", "role", unit.kind === "department" ? "department" : "groups"]}
         empty="unit.members.none"
-        actions={(chosen, done) =>
-          mayChange && <RemoveMembersButton unit={unit} chosen={chosen} done={done} />
-        }
+        actions={(chosen, done) => (
+          <Allowed to="people.change">
+            <RemoveMembersButton unit={unit} chosen={chosen} done={done} />
+          </Allowed>
+        )}
       />
     </>
   );

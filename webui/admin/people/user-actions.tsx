@@ -16,7 +16,7 @@ import { EndingKeys } from "../parts/inputs/ending-keys.tsx";
 import { GroupInput, UnitInput } from "../parts/inputs/unit-input.tsx";
 import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
 import { AtMainBox } from "../parts/main-box.tsx";
-import { useMayChangeInBulk, usePermissions } from "../parts/permissions.tsx";
+import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
 import { undoOf } from "../parts/undo.ts";
@@ -30,6 +30,9 @@ type ActionKind = (typeof actionKinds)[number];
 /** The console adds and removes groups. It never replaces all groups of a person. */
 type ListAct = Exclude<UserAct, { act: "groups" | "ask-activity" }>;
 
+const permissionFor = (form: ActionKind): Permission =>
+  form === "adjust" ? "money.correct" : "people.change";
+
 interface Props {
   readonly chosen: readonly UserView[];
   readonly done: () => void;
@@ -40,14 +43,13 @@ interface Props {
 export function UserActions({ chosen, done, children }: Props) {
   const { say } = useWords();
   const may = usePermissions();
-  const mayChange = useMayChangeInBulk();
   const [form, setForm] = useState<ActionKind>();
   const n = chosen.length;
   const rareActions = actionKinds.filter(
     (each) =>
       each !== "top-up" &&
       each !== "groups" &&
-      (each === "adjust" ? may("money.correct") : mayChange) &&
+      may(permissionFor(each)) &&
       (each !== "limit" || may("money.shown")),
   );
   const run = useUserAction(chosen, () => {
@@ -66,13 +68,13 @@ export function UserActions({ chosen, done, children }: Props) {
         </Button>
       )}
       <GiftButton to={{ users: chosen.map(({ id }) => id) }} done={done} />
-      {mayChange && (
-        <Button variant="default" onClick={() => setForm("groups")}>
-          {say("acts.users.add-to-group")}
-        </Button>
-      )}
       {may("people.change") && (
-        <SlipsButton label={say("slips.title")} logins={chosen.map(({ login }) => login)} />
+        <>
+          <Button variant="default" onClick={() => setForm("groups")}>
+            {say("acts.users.add-to-group")}
+          </Button>
+          <SlipsButton label={say("slips.title")} logins={chosen.map(({ login }) => login)} />
+        </>
       )}
       {children}
       {rareActions.length > 0 && (

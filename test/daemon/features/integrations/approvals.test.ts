@@ -321,3 +321,17 @@ test("credit in a nightly synced list needs approval only once", async () => {
   assert.equal(await send("credit"), undefined);
   await ended();
 });
+
+test("a secretary's bulk action is carried out once it is approved", async () => {
+  const { it, other, judge } = await startWithApprovalRule();
+  await using _it = it;
+  const secretary = await signInBrowser(it, "sue", ["secretary"]);
+  const closing = actOn(pupilsOf(it), { act: "close" }, "close");
+  assert.equal(
+    (await requestApi(secretary, "POST", "/api/v1/users/acts", closing)).json.code,
+    "approval-needed",
+  );
+  await judge(other, true);
+  await carryOutApprovedActs(it.box.deps);
+  assert.equal((await requestApi(other, "GET", "/api/v1/users?left=true")).json.total, 3);
+});

@@ -3,7 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "#domain/ids.ts";
-import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
 
 const post = (it: ServedBox, body: unknown, key = "a-key-of-its-own") =>
   requestApi(it.socket, "POST", "/api/v1/users/acts", { body, headers: { "idempotency-key": key } });
@@ -71,4 +76,28 @@ test("an edit based on a stale version is refused with 412 and a message", async
     409,
     "the name is taken",
   );
+});
+
+test("a secretary changes many people at once, but not their money, nor anybody with a role or of another site", async () => {
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", site: "north" } });
+  await signInBrowser(it, "boss", ["administrator"]);
+  await requestApi(it.socket, "PATCH", "/api/v1/users/boss", { body: { site: "north" } });
+  const secretary = await signInBrowser(it, "sue", ["secretary"], { sites: ["north"] });
+  const users = await Promise.all(["bob", "boss", "ann"].map((login) => idOf(it, login)));
+  const act = async (what: { act: string; [field: string]: unknown }) => {
+    const headers = { "idempotency-key": `key-of-${what.act}` };
+    const answer = await requestApi(secretary, "POST", "/api/v1/users/acts", {
+      body: { users, what },
+      headers,
+    });
+    assert.equal(answer.status, 200);
+    assert.doesNotMatch(answer.text, /Ann Martin/);
+    return answer.json.done;
+  };
+  assert.deepEqual(await act({ act: "join", kind: "group", unit: "choir" }), users.slice(0, 1));
+  for (const name of ["top-up", "adjust"])
+    assert.deepEqual(await act({ act: name, amount: 10_000, reason: "gift" }), []);
+  const { groups, balance } = (await requestApi(it.socket, "GET", "/api/v1/users/bob")).json;
+  assert.deepEqual([groups, balance], [["choir"], 0]);
 });

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { contract } from "#contract.ts";
 import { hasPermission, type Permission, scopesGrantPermission } from "#domain/access/role-permissions.ts";
 import type { User } from "#domain/people/user.ts";
-import type { Route } from "#http/route.ts";
+import { type Route, requiredPermission } from "#http/route.ts";
 import { testStart } from "#test/fakes/clock.ts";
 import type { LesserCaller } from "./callers.ts";
 import { logins, type School } from "./school.ts";
@@ -31,15 +31,14 @@ const leftOut =
 
 /** Lists the routes that let this caller in. */
 export function listOpenRoutes({ key, roles, scope }: LesserCaller): string[] {
+  const user = { login: "actor", roles, scope } as User;
   const may = (permission: Permission, reads: boolean): boolean =>
-    key
-      ? scopesGrantPermission([key], permission, reads)
-      : hasPermission({ login: "actor", roles, scope } as User, permission);
+    key ? scopesGrantPermission([key], permission, reads) : hasPermission(user, permission);
   return Object.entries(routes).flatMap(([name, route]) => {
     if (leftOut.test(name)) return [];
     if (route.who !== "operator") return route.who === "person" ? [name] : [];
-    const permission = typeof route.permission === "function" ? route.permission({}) : route.permission;
-    return may(permission, name.startsWith("GET")) ? [name] : [];
+    const permission = requiredPermission(route, {}, key ? undefined : user);
+    return permission && may(permission, name.startsWith("GET")) ? [name] : [];
   });
 }
 
