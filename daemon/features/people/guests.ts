@@ -17,12 +17,13 @@ import type { Call } from "#http/handler.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { uuidv7 } from "#runtime/random.ts";
+import type { Command } from "#state/commands.ts";
 import { type Language, say } from "#words/index.ts";
 import type { guestRoutes } from "./routes/guests.ts";
 import { assignUserCode, randomDigits } from "./sign-in-code-generator.ts";
 
 interface GuestParts extends Pick<Core, "zone" | "random" | "scope"> {
-  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly accounting: Pick<Accounting, "query" | "execute" | "rehearse">;
   readonly secrets: Pick<Secrets, "codeIndex" | "hashSecret">;
   readonly clock: Pick<Clock, "now">;
   readonly config: { readonly language: Language };
@@ -62,12 +63,12 @@ export async function addGuest(
   by: Actor,
 ): Promise<Guest | Refusal> {
   const { accounting, secrets, clock, random, config } = parts;
-  const { name, credit, creditAs: _creditAs, ...profile } = request;
+  const { name, credit = money(0), creditAs: _creditAs, ...profile } = request;
   if (request.endsAt <= clock.now()) return badInput("endsAt", "past");
-  if (credit !== undefined && credit < 0) return badInput("credit", "too-small", { n: 0 });
+  if (credit < 0) return badInput("credit", "too-small", { n: 0 });
   const id = uuidv7(clock.now(), random) as UserId;
   const login = generateFreeLogin(parts, say(config.language, "guest.login"));
-  const created = await accounting.execute({
+  const addition: Command<"add-user"> = {
     name: "add-user",
     by,
     user: id,
@@ -77,24 +78,31 @@ export async function addGuest(
     kind: "guest",
     ...defaultPlaceOf(parts.scope?.reach),
     ...profile,
-  });
-  if (isRefusal(created)) return created;
-  const code = await assignUserCode(parts, id, by, minCodeDigits);
-  if (isRefusal(code)) return code;
-  const password = await secrets.hashSecret(code);
-  const user = await accounting.execute({ name: "change-user", by, user: id, change: { password } });
-  if (isRefusal(user)) return user;
-  if (credit !== undefined && credit > 0) {
-    const paid = await bookCredit(accounting, creditTermsOf(parts, request), {
+  };
+  const addCredit = (target: GuestParts["accounting"]) =>
+    bookCredit(target, creditTermsOf(parts, request), {
       by,
       id: `guest.${id}` as CommandId,
       user: id,
       amount: credit,
       reason: say(config.language, "guest.credit.reason"),
     });
-    if (isRefusal(paid)) return paid;
+  if (credit > 0) {
+    // The credit comes last, and its refusal would leave a guest whose code nobody has seen.
+    const rehearsal = accounting.rehearse();
+    const added = await rehearsal.execute(addition);
+    const tried = isRefusal(added) ? added : await addCredit(rehearsal);
+    if (isRefusal(tried)) return tried;
   }
-  return { user, code };
+  const created = await accounting.execute(addition);
+  if (isRefusal(created)) return created;
+  const code = await assignUserCode(parts, id, by, minCodeDigits);
+  if (isRefusal(code)) return code;
+  const password = await secrets.hashSecret(code);
+  const user = await accounting.execute({ name: "change-user", by, user: id, change: { password } });
+  if (isRefusal(user)) return user;
+  const paid = credit > 0 ? await addCredit(accounting) : undefined;
+  return isRefusal(paid) ? paid : { user, code };
 }
 
 /**

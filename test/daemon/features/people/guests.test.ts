@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "#domain/defined.ts";
 import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
-import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { requestApi, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 
@@ -82,4 +82,17 @@ test("a loaned card works until it expires, and can then be given to somebody el
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/ann")).json.cards, 0);
   const own = (await requestApi(it.socket, "GET", "/api/v1/users/bob/cards")).json.cards[0].id;
   assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/users/bob/cards/${own}`)).json.cards, 0);
+});
+
+test("no guest is made if their credit is refused", async () => {
+  await using it = await startTestApi();
+  const secretary = await signInBrowser(it, "sue", ["secretary"]);
+  const endsAt = it.box.deps.clock.now() + hour;
+  const add = async (terms: object) =>
+    (await requestApi(secretary, "POST", "/api/v1/guests", { body: { endsAt, ...terms } })).status;
+  const countGuests = async () =>
+    (await requestApi(it.socket, "GET", "/api/v1/users?guests=true")).json.total;
+  for (const creditAs of ["taken", "offered"]) assert.equal(await add({ credit: 20_000, creditAs }), 403);
+  assert.equal(await countGuests(), 0);
+  assert.deepEqual([await add({}), await countGuests()], [200, 1]);
 });
