@@ -11,7 +11,8 @@ import { maxLengthOf } from "./limits.ts";
 
 interface Props {
   readonly delegations: DelegationsView | undefined;
-  readonly give: (to: string, body: { readonly until?: string }) => Promise<unknown>;
+  /** Without it there is no form, and delegations can only be ended. */
+  readonly give: ((to: string, body: { readonly until?: string }) => Promise<unknown>) | undefined;
   readonly end: (to: string) => Promise<unknown>;
 }
 
@@ -26,7 +27,7 @@ export function Delegations({ delegations, give, end }: Props) {
   const [to, setTo] = useState("");
   const [until, setUntil] = useState("");
   const add = useAction(
-    () => give(to.trim(), until === "" ? {} : { until }),
+    async () => give?.(to.trim(), until === "" ? {} : { until }),
     () => setTo(""),
   );
   const revoke = useAction((login: string) => end(login));
@@ -47,20 +48,22 @@ export function Delegations({ delegations, give, end }: Props) {
           </Button>
         </Group>
       ))}
-      <Form action={add} isReady={isReady}>
-        <Group align="flex-end" gap="sm">
-          <TextField
-            flex="1 1 160px"
-            label={say("delegation.login")}
-            value={to}
-            change={setTo}
-            maxLength={maxLengthOf("PUT /api/v1/me/delegations/{to}", "to")}
-            isVerbatim
-          />
-          <TextField type="date" label={say("delegation.until.optional")} value={until} change={setUntil} />
-          <SubmitButton variant="default">{say("delegation.give")}</SubmitButton>
-        </Group>
-      </Form>
+      {give && (
+        <Form action={add} isReady={isReady}>
+          <Group align="flex-end" gap="sm">
+            <TextField
+              flex="1 1 160px"
+              label={say("delegation.login")}
+              value={to}
+              change={setTo}
+              maxLength={maxLengthOf("PUT /api/v1/me/delegations/{to}", "to")}
+              isVerbatim
+            />
+            <TextField type="date" label={say("delegation.until.optional")} value={until} change={setUntil} />
+            <SubmitButton variant="default">{say("delegation.give")}</SubmitButton>
+          </Group>
+        </Form>
+      )}
       <ProblemNotice error={add.error ?? revoke.error} />
       {delegations?.received.map(({ login, name, until: at, endless }) => (
         <Text key={login} size="sm">

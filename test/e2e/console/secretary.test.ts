@@ -65,6 +65,12 @@ test("an operator reads which role adds people, and a secretary imports a list a
   await page.getByRole("button", { name: say("fr", "acts.users.add-to-group") }).waitFor();
   assert.equal(await page.getByRole("button", { name: say("fr", "origin.taken") }).count(), 0);
 
+  // A delegation needs the right to release documents.
+  await page.goto(new URL("/admin/accounts/hugo?tab=settings", page.url()).href);
+  const name = say("fr", "delegation.title");
+  await page.getByText(name, { exact: true }).waitFor();
+  assert.equal(await page.getByRole("button", { name: say("fr", "page.edit.named", { name }) }).count(), 0);
+
   // With a quota, the list has all of its columns.
   await giveRoles("administrator");
   await client.call("PUT /api/v1/quotas/{kind}/{name}", {

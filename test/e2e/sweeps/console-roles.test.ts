@@ -1,5 +1,5 @@
-// Signs in to the console with each lesser role, follows its links and uses its search. The console must ask
-// for nothing that the role may not see.
+// Signs in to the console with each lesser role, follows its links, opens its forms and uses its search. The console
+// must ask for nothing that the role may not see.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
@@ -7,7 +7,7 @@ import { openSchool } from "#test/manual/school.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { openBrowser, openWindow, password, signInDirectly } from "../support/browser/browser.ts";
-import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
+import { pressButtons, refuseChanges, walkPages, watchRequests } from "../support/browser/page-walk.ts";
 
 const scope = { sites: ["north"] };
 const staff = {
@@ -28,6 +28,8 @@ const staff = {
 const commands = (["top-up", "grant", "release", "delete", "why"] as const).map((act) =>
   say("fr", `admin.find.${act}.example`),
 );
+/** Every table has these buttons, which open no form. */
+const tableTools = [say("fr", "table.columns"), say("fr", "table.csv")];
 
 test("the console makes no request that the signed-in role may not make", {
   skip: needs("chromium-headless-shell"),
@@ -41,28 +43,43 @@ test("the console makes no request that the signed-in role may not make", {
   for (const { name, uri } of (await call("GET printers")).printers)
     await call(`PUT printers/${name}`, { uri, site: "north" });
   for (const [login, rights] of Object.entries(staff))
-    await t.test(`the console makes no forbidden request for ${login}`, async (visit) => {
-      await call("POST users", { login });
-      await call(`PUT users/${login}/password`, { password });
-      await call(`PATCH users/${login}`, rights);
-      const window = await openWindow(visit, browser);
-      const { page } = window;
-      const { forbidden, settle } = watchRequests(page);
-      await signInDirectly(window, box, login);
-      await page.goto(`${box.ready.http}/admin`);
-      for (const text of ["hall", "badge amelie", ...commands, ""]) {
-        await page.getByLabel(say("fr", "admin.find"), { exact: true }).first().fill(text);
+    await t.test(
+      `the console makes no forbidden request for ${login}`,
+      { timeout: 900_000 },
+      async (visit) => {
+        await call("POST users", { login });
+        await call(`PUT users/${login}/password`, { password });
+        await call(`PATCH users/${login}`, rights);
+        const window = await openWindow(visit, browser);
+        const { page } = window;
+        const { forbidden, settle } = watchRequests(page);
+        await signInDirectly(window, box, login);
+        await page.goto(`${box.ready.http}/admin`);
+        for (const text of ["hall", "badge amelie", ...commands, ""]) {
+          await page.getByLabel(say("fr", "admin.find"), { exact: true }).first().fill(text);
+          await settle();
+        }
+        await page.keyboard.press("Escape");
+        const addresses: string[] = [];
+        // The tabs of a record share most of their buttons.
+        const pressedByPath = new Map<string, string[]>();
+        await refuseChanges(page);
+        for await (const address of walkPages(page, ["/admin"], settle)) {
+          addresses.push(address);
+          const { pathname } = new URL(page.url());
+          const pressed = pressedByPath.get(pathname) ?? [...tableTools];
+          pressedByPath.set(pathname, pressed);
+          await pressButtons(page, address, settle, pressed);
+        }
+        const labels = new Set([...pressedByPath.values()].flat());
+        visit.diagnostic(`${addresses.length} pages, ${labels.size} buttons`);
+        assert.ok(labels.size > tableTools.length, "the pages have buttons");
+        assert.ok(addresses.length > 1, "the menu leads to other pages");
+        assert.deepEqual([...forbidden], []);
+        await page.evaluate('fetch("/api/v1/settings").then(({ status }) => status)');
         await settle();
-      }
-      await page.keyboard.press("Escape");
-      const addresses: string[] = [];
-      for await (const address of walkPages(page, ["/admin"], settle)) addresses.push(address);
-      visit.diagnostic(`${addresses.length} pages`);
-      assert.ok(addresses.length > 1, "the menu leads to other pages");
-      assert.deepEqual([...forbidden], []);
-      await page.evaluate('fetch("/api/v1/settings").then(({ status }) => status)');
-      await settle();
-      assert.equal(forbidden.size, 1, "a forbidden request is noticed");
-      await page.close();
-    });
+        assert.equal(forbidden.size, 1, "a forbidden request is noticed");
+        await page.close();
+      },
+    );
 });

@@ -14,6 +14,7 @@ import { useSession } from "#shared/sign-in/session.tsx";
 import { dayMs } from "#shared/time-units.ts";
 import { formatDay } from "#words/format.ts";
 import { Section } from "../parts/frame/section.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { privacyQuery } from "./privacy.tsx";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {
@@ -44,7 +45,7 @@ function ErasureForm({ user }: { readonly user: UserView }) {
   const form = useFields({ typed: "" });
   const { typed } = form.values;
   const [now] = useState(() => Date.now());
-  const { data: retention } = useQuery(privacyQuery);
+  const { data: retention } = useQuery({ ...privacyQuery, enabled: usePermissions()("settings.change") });
   const params = { login: user.closed ? user.id : user.login };
   const { data: trial, isPending } = useApi("GET /api/v1/users/{login}", {
     params,

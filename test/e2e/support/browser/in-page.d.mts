@@ -7,6 +7,7 @@ export function isInSight(selector: string): boolean;
 export function widerThanWindow(): number;
 export function linkedPaths(): string[];
 export function linkedPages(): string[];
+export function pressNewButton(pressed: readonly string[]): string | undefined;
 export function listLookFaults(maxFilled: number): string[];
 export function cutLabels(): string[];
 export function hasWorker(): boolean;

@@ -31,6 +31,23 @@ export const linkedPaths = () => [...document.querySelectorAll("a[href]")].map((
 export const linkedPages = () =>
   [...document.querySelectorAll("a[href]")].map(({ pathname, search }) => pathname + search);
 /**
+ * Presses a button whose label is not among the `pressed`, and returns that label. The last comes first, so a form is
+ * gone through before what lies behind it. Of a table only the first row counts, which is also selected.
+ */
+export const pressNewButton = (pressed) => {
+  const labelOf = (button) => (button.ariaLabel ?? button.textContent).replace(/\d+/g, "0");
+  const button = [...document.querySelectorAll("button, tbody [type=checkbox]:not(:checked)")].findLast(
+    (each) =>
+      each.closest("main, [role=dialog], [role=menu]") &&
+      !each.matches(":disabled, form [type=submit], thead *, tr + tr *, .mantine-CloseButton-root") &&
+      each.checkVisibility() &&
+      !pressed.includes(labelOf(each)),
+  );
+  const label = button && labelOf(button);
+  button?.click();
+  return label;
+};
+/**
  * Lists the truncated labels of buttons, tabs, column headers and selected values. Titles of documents and
  * names of people are allowed to be cut off, and are not listed.
  */

@@ -1,7 +1,7 @@
 // Walks through the console or the portal by their own links.
 import type { Page } from "playwright-core";
 import { systemClock } from "#runtime/clock.ts";
-import { goTo, linkedPages } from "#test/e2e/support/browser/in-page.mjs";
+import { goTo, linkedPages, pressNewButton } from "#test/e2e/support/browser/in-page.mjs";
 import { until } from "../box-process.ts";
 
 /** Longer than the pages wait after a keystroke before they ask the box. */
@@ -69,5 +69,37 @@ export async function* walkPages(
       kinds.add(kindOf(link));
     }
     yield address;
+  }
+}
+
+/** Refuses every change in the box's place, so that any button can be pressed. Previews go through. */
+export const refuseChanges = (page: Page) =>
+  page.route("**/api/v1/**", (route) =>
+    route.request().method() === "GET" || /\/preview\b/.test(route.request().url())
+      ? route.continue()
+      : route.fulfill({ status: 409, json: { code: "conflict", status: 409, detail: "Not in this test." } }),
+  );
+
+/** Opens the forms of the page at `address`: presses each button whose label is not in `pressed`, and adds it there. */
+export async function pressButtons(
+  page: Page,
+  address: string,
+  settle: () => Promise<unknown>,
+  pressed: string[],
+): Promise<void> {
+  const { pathname } = new URL(page.url());
+  let menu: string | undefined;
+  for (;;) {
+    const label = await page.evaluate(pressNewButton, pressed);
+    if (label === undefined) return;
+    pressed.push(label);
+    await settle();
+    const isInMenu = await page.getByRole("menu").first().isVisible();
+    // A menu closes at each choice, and is opened again for the next.
+    if (!isInMenu && menu !== undefined) pressed.splice(pressed.indexOf(menu), 1);
+    menu = isInMenu ? (menu ?? label) : undefined;
+    if (new URL(page.url()).pathname === pathname) continue;
+    await page.evaluate(goTo, address);
+    await settle();
   }
 }

@@ -48,7 +48,7 @@ export function shareConsole(
       openWindow(ending, browser, look),
     ));
     const { page } = window;
-    await page.unrouteAll();
+    await page.unrouteAll({ behavior: "ignoreErrors" });
     await page.emulateMedia({ colorScheme: "light" });
     await page.setViewportSize(typeof size === "string" ? sizes[size] : size);
     if ((await page.context().cookies()).length === 0) await signInDirectly(window, box, params.login);
