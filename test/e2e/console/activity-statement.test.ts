@@ -102,4 +102,11 @@ test("an activity without a budget has a statement by paper, which follows a mov
   await waitForAmount(page.getByText(/ont payé 0,05/));
   assert.equal(await page.getByRole("row", { name: /a payé 0,05/ }).count(), 1);
   await picture("activity-own-money");
+
+  await call("PUT activities/gym", { client: "Habitat Valcreuse Nord" });
+  await page.goto(new URL("/admin/activities?q=valcreuse", box.ready.http).href);
+  await page.getByRole("row", { name: /^Total Habitat Valcreuse Nord \+ Habitat Valcreuse 8/ }).waitFor();
+  await picture("activities-two-clients");
+  await page.setViewportSize(sizes.phone);
+  await picture("activities-two-clients-phone", true);
 });

@@ -15,7 +15,8 @@ import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
-import { collatorOf } from "#shared/tables/table-view.ts";
+import { collatorOf, useTableView } from "#shared/tables/table-view.ts";
+import { defined } from "#words/defined.ts";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
@@ -54,8 +55,10 @@ export function ActivitiesPage() {
     () => buildColumns(words, month, report && rows?.[0]?.amount),
     [words, month, report, rows],
   );
+  const isSearching = useTableView().filter.trim() !== "";
   const sumUp = (found: readonly Row[]) => ({
     code: say("activities.total"),
+    ...defined({ client: isSearching ? describeClients(words, found) : undefined }),
     pages: words.count(found.reduce((sum, { pages }) => sum + pages, 0)),
     amount: words.money(found.reduce((sum, { amount }) => sum + amount, 0)),
   });
@@ -104,6 +107,15 @@ export function ActivitiesPage() {
       </Aside>
     </>
   );
+}
+
+const maxNamedClients = 3;
+
+/** A search for one client also finds those with a like name, whose rows may be out of sight. */
+function describeClients({ say }: Words, found: readonly Row[]): string | undefined {
+  const clients = [...new Set(found.map(({ client }) => client ?? say("activities.no-client")))];
+  if (clients.length > maxNamedClients) return say("activities.clients", { n: clients.length });
+  return clients.length > 1 ? clients.join(" + ") : undefined;
 }
 
 /** Lists the largest amounts first. An activity that has prints and no record is listed too, so that the total is whole. */

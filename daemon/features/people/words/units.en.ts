@@ -45,6 +45,8 @@ export const units = {
   "activities.amount": "Amount",
   "activities.share": "Share",
   "activities.total": "Total",
+  "activities.clients": "{n} clients",
+  "activities.no-client": "no client",
   "activity.client.hint": "Earlier prints go to the new client too. To keep them apart, add an activity.",
   "activity.code.hint": "People type it in a print dialog. Lists follow it.",
   "cli.option.activity.code": "The code that people type",

@@ -49,6 +49,8 @@ export const units: Translation<typeof english> = {
   "activities.amount": "Montant",
   "activities.share": "Part",
   "activities.total": "Total",
+  "activities.clients": "{n} clients",
+  "activities.no-client": "sans client",
   "activity.client.hint":
     "Les impressions passées suivent le nouveau client. Pour les séparer, ajoutez une activité.",
   "activity.code.hint": "On le tape dans la fenêtre d'impression. Les listes le suivent.",
