@@ -287,6 +287,8 @@ export const toUnitName = (text: string): string => text.replace(/[,=]+/g, " ").
 const openWords = /^(encours|inprogress|ongoing|live|current)$/;
 const closedWords =
   /^(terminee?|archivee?|achevee?|soldee?|annulee?|completed?|finished|done|archived|ended|cancell?ed)$/;
+/** A project on hold has not ended, and the list does not say whether it may print. It stays as it is. */
+const pausedWords = /^(onhold|paused|suspended|enattente|enpause|ensuspens|suspendue?)$/;
 
 /** Parses whether an account or a project is open. */
 function parseStatusCell(cell: string): boolean | undefined {
@@ -361,7 +363,8 @@ function parseAccountRow(
   )
     return { row, why: "unclear-column", what: "2" };
   const isOpen = parseStatusCell(cell("enabled"));
-  if (isOpen === undefined && cell("enabled") !== "")
+  const isPaused = naming.needsCode && pausedWords.test(normalizeHeader(cell("enabled")));
+  if (isOpen === undefined && cell("enabled") !== "" && !isPaused)
     return { row, why: "bad-status", what: `${names.code ?? names.name} (${cell("enabled")})` };
   const limited = cell("limited");
   if (limited !== "" && parseYesNoCell(limited) === undefined)

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { User } from "#domain/people/user.ts";
 import { dayMs } from "#domain/time-units.ts";
+import type { UnitView } from "#features/people/routes/units.ts";
 import type { ActivityStatementView } from "#features/reports/routes/activity-statements.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
 import { dayAt } from "#runtime/days.ts";
@@ -152,7 +153,7 @@ test("a list's preview adds a closed project once, and names the project whose s
     "Code,Name,Client,Status",
     "2401,Mill,Habitat,Active",
     "2402,Gym,Habitat,Closed",
-    "2403,Quay,Port,On hold",
+    "2403,Quay,Port,Tender",
     "2404,Hall,Port,Actif",
   ];
   const preview = await must(it.socket, "POST /imports/accounts/preview?kind=activity", rows.join("\n"));
@@ -161,7 +162,7 @@ test("a list's preview adds a closed project once, and names the project whose s
   assert.deepEqual(preview.refused, [
     {
       row: 4,
-      why: "2403 (On hold): unknown status. Add or change it by hand, or write Active, Open or Closed.",
+      why: "2403 (Tender): unknown status. Add or change it by hand, or write Active, Open or Closed.",
     },
   ]);
 });
@@ -317,4 +318,23 @@ test("a search finds a name with either apostrophe, whichever is typed", async (
       assert.match((await ask(it.socket, `GET /${list}?${query}`)).text, /St Mary/, list);
     assert.equal((await readCsv(it.socket, query)).length, 1);
   }
+});
+
+test("a project on hold is imported, and stays as open or closed as it was", async () => {
+  await using it = await startFurnishedApi();
+  const send = (...rows: string[]) =>
+    must(it.socket, "POST /imports/accounts?kind=activity", ["Code,Name,Client,Status", ...rows].join("\n"));
+  await send("2401,Mill,Habitat,Active", "2402,Gym,Habitat,Closed");
+  const { refused } = await send(
+    "2401,Mill,Port,On Hold",
+    "2402,Gym,Port,En attente",
+    "2403,Quay,Port,Paused",
+  );
+  assert.deepEqual(refused, []);
+  const units: UnitView[] = (await must(it.socket, "GET /activities")).units;
+  assert.deepEqual(units.map(({ code, client, closed }) => `${code} ${client} ${closed === true}`).sort(), [
+    "2401 Port false",
+    "2402 Port true",
+    "2403 Port false",
+  ]);
 });
