@@ -98,11 +98,12 @@ function listNotes(
   isMixed: boolean,
 ): string[] {
   const own = total.charged - total.budgets;
+  const amount = formatCents(language, Math.abs(own), currency);
   return [
     ...missing,
     ...(by === "department" && total.budgets !== 0 ? [say(language, "report.note.by-payer")] : []),
-    ...(isMixed && own > 0
-      ? [say(language, "report.note.own-money", { amount: formatCents(language, own, currency) })]
+    ...(isMixed && own !== 0
+      ? [say(language, own > 0 ? "report.note.own-money" : "report.note.own-money.back", { amount })]
       : []),
     say(language, "report.note.cost"),
   ];

@@ -19,6 +19,7 @@ export const reports = {
   "report.column.sheets-two-sided": "Sheets saved two-sided",
   "report.note.by-payer": "What a budget paid stands under that budget, whoever printed.",
   "report.note.own-money": "People paid {amount} of this from their own credit.",
+  "report.note.own-money.back": "People got back {amount} more than they paid from their own credit.",
   "report.note.cost": "Free pages count at list price.[[ Refunds are taken off.]]",
   "report.without.user": "Unknown person",
   "report.without.printer": "No printer",

@@ -201,3 +201,16 @@ test("the cost summary PDF fits sixty departments on one page, from the CLI and 
   await quoin("report", "send", json.id);
   assert.match((await server.mail()).text, /cost-of-printing-2027-02-01-2027-02-28\.pdf/);
 });
+
+test("the cost report says what people paid, or that they got back more than that", async () => {
+  await using it = await startFurnishedApi();
+  const readNote = async (charged: number) => {
+    const total = { ...noSums, charged, establishment: 5 * euro };
+    Object.assign(it.box.deps.books, {
+      report: async () => ({ lines: [], total, unknown: noSums, upTo: 0 }),
+    });
+    return (await must(it.socket, "GET /reports/costs")).notes[0];
+  };
+  assert.equal(await readNote(euro), "People paid €1.00 of this from their own credit.");
+  assert.equal(await readNote(-euro), "People got back €1.00 more than they paid from their own credit.");
+});
