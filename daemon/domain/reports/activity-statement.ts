@@ -87,6 +87,25 @@ export function withOwnMoney(items: readonly StatementItem[], paid: number): rea
   return items.map((item, i) => ({ ...item, ownMoney: shareOfFirst(i + 1) - shareOfFirst(i) }));
 }
 
+/**
+ * Rounds a statement's lines to whole coins. Each line carries its remainder on to the next of its VAT rate, so that
+ * they add up to that rate's rounded total.
+ */
+export function roundLines(lines: readonly StatementItem[], coin: number): StatementItem[] {
+  const round = (amount: number): number => Math.round(amount / coin) * coin;
+  const sums = new Map<number | undefined, { amount: number; ownMoney: number }>();
+  return lines.map((line) => {
+    const before = sums.get(line.vatRate) ?? { amount: 0, ownMoney: 0 };
+    const after = { amount: before.amount + line.amount, ownMoney: before.ownMoney + (line.ownMoney ?? 0) };
+    sums.set(line.vatRate, after);
+    return {
+      ...line,
+      amount: round(after.amount) - round(before.amount) || 0,
+      ownMoney: round(after.ownMoney) - round(before.ownMoney) || 0,
+    };
+  });
+}
+
 const toPaperItem = ({ pages, ...paper }: PrintedPaper, amount?: number): StatementItem => ({
   kind: "paper",
   paper,

@@ -1,4 +1,4 @@
-// An activity's month: its jobs, and beside them its statement by paper and colour. Both have the same total.
+// An activity's month: its jobs, and beside them its statement by paper and colour. The statement is in whole coins.
 import { Button, Popover, Table, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import type { ReactNode } from "react";
@@ -160,10 +160,11 @@ function StatementCard({ name, statement: { month, lines, total, jobs, ownMoneyN
   const { say, count, money, language } = useWords();
   const { linkTo, error, pendingUrl } = useFileLinks();
   const title = say("billing.statement.of", { month: formatMonth(language, month) });
+  const amount = lines.reduce((sum, line) => sum + line.amount, 0);
   return (
     <section className={classes.card}>
       <h2>{title}</h2>
-      <Headline value={money(total.amount)} />
+      <Headline value={money(amount)} />
       <Table className={classes.table} aria-label={title}>
         <thead>
           <tr>
@@ -190,7 +191,7 @@ function StatementCard({ name, statement: { month, lines, total, jobs, ownMoneyN
             <th scope="row">{say("report.total")}</th>
             <td data-figure>{count(total.pages)}</td>
             <td data-figure colSpan={2}>
-              {money(total.amount)}
+              {money(amount)}
             </td>
           </tr>
         </tfoot>

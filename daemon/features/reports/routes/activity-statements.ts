@@ -38,7 +38,9 @@ const statementView = z
     month: z.string(),
     lines: z
       .array(item)
-      .describe("One for each paper, colour and price. Empty if the activity was not used."),
+      .describe(
+        "One for each paper, colour and price, rounded to whole coins. Empty if the activity was not used.",
+      ),
     total: z.object(sums).describe("What the report of costs shows for the activity."),
     ownMoney,
     jobs: z.int(),

@@ -205,10 +205,12 @@ function layOutTotals(
 function layOutStatement(
   core: Core,
   reading: StatementReading,
-  { activity: { code, title, client }, lines, entries, jobs }: ActivityStatement,
+  statement: ActivityStatement,
   { hasJobs, notes }: { readonly hasJobs: boolean; readonly notes: readonly string[] },
 ): PrintedStatement {
   const { language, month } = reading;
+  const { activity, lines, exactLines, entries, jobs } = statement;
+  const { code, title, client } = activity;
   const { pages, amount } = sumItems(lines);
   const name = say(language, "report.total");
   const summary = {
@@ -219,6 +221,7 @@ function layOutStatement(
     notes: [...explainOwnMoney(core, language, lines), ...explainVat(core, language, lines), ...notes],
   };
   const ofPeople = entries.some(({ items }) => sumOwnMoney(items) !== 0) ? (["ownMoney"] as const) : [];
+  const exactSums = [sumItems(exactLines).amount, ...ofPeople.map(() => sumOwnMoney(exactLines))];
   const list = () => ({
     heading: say(language, "billing.jobs", { n: jobs }),
     columns: listColumns(
@@ -244,8 +247,8 @@ function layOutStatement(
         ],
       }));
     }),
-    total: { name, values: [null, "", "", pages, null, amount, ...ofPeople.map(() => sumOwnMoney(lines))] },
-    notes: explainEntries(core, language, entries),
+    total: { name, values: [null, "", "", pages, null, ...exactSums] },
+    notes: explainEntries(core, language, statement),
   });
   return {
     title: [say(language, "billing.file.one"), code === title ? title : `${code} ${title}`].join(" · "),

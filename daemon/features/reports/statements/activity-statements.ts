@@ -3,13 +3,14 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import { lastDayOfMonth } from "#domain/money/closed-month.ts";
-import { money } from "#domain/money/money.ts";
+import { money, smallestCoin } from "#domain/money/money.ts";
 import { type ActivityDescription, describeActivity } from "#domain/people/activity.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type ActivityEntry,
   compareItems,
   isPayerCorrection,
+  roundLines,
   type StatementItem,
   sumItems,
   sumOwnMoney,
@@ -44,7 +45,9 @@ export interface StatementReading {
 
 export interface ActivityStatement {
   readonly activity: ActivityDescription;
+  /** In whole coins, as an invoice needs them. `exactLines` are the same before rounding, and add up to the entries. */
   readonly lines: readonly StatementItem[];
+  readonly exactLines: readonly StatementItem[];
   /** The latest entries, oldest first. `count` counts all of them, and `jobs` those that are no refund or correction. */
   readonly entries: readonly ActivityEntry[];
   readonly count: number;
@@ -126,14 +129,18 @@ export async function sumStatements(
   const entries = Map.groupBy(latest, ({ activity }) => activity);
   const { compare } = new Intl.Collator(reading.language, { numeric: true });
   return [...sums]
-    .map(([name, { lines, ...counts }]) => ({
-      activity: findActivity(core, name),
-      lines: [...lines.values()]
+    .map(([name, { lines, ...counts }]) => {
+      const exactLines = [...lines.values()]
         .filter(({ pages, amount, ownMoney = 0 }) => pages !== 0 || amount !== 0 || ownMoney !== 0)
-        .sort(compareItems),
-      entries: entries.get(name) ?? [],
-      ...counts,
-    }))
+        .sort(compareItems);
+      return {
+        activity: findActivity(core, name),
+        lines: roundLines(exactLines, smallestCoin(core.currency)),
+        exactLines,
+        entries: entries.get(name) ?? [],
+        ...counts,
+      };
+    })
     .sort((a, b) => compare(a.activity.code, b.activity.code));
 }
 
@@ -208,14 +215,19 @@ export function explainOwnMoney(
     .map(([key, amount]) => say(language, key, { amount: formatMoney(language, money(amount), currency) }));
 }
 
-/** Says why titles are gone among these entries. */
+/** Says why the entries' total differs from the statement's, and why titles are gone among them. */
 export const explainEntries = (
   core: Core,
   language: Language,
-  entries: readonly ActivityEntry[],
+  { lines, exactLines, entries }: ActivityStatement,
 ): string[] => {
+  const rounded = sumItems(lines).amount;
+  const amount = formatMoney(language, money(rounded), core.currency);
   const untitled = entries.filter(({ title, service }) => title === "" && service === "print");
-  return explainDeletedTitles(core, language, Math.min(...untitled.map(({ endedAt }) => endedAt)));
+  return [
+    ...(rounded === sumItems(exactLines).amount ? [] : [say(language, "billing.note.rounded", { amount })]),
+    ...explainDeletedTitles(core, language, Math.min(...untitled.map(({ endedAt }) => endedAt))),
+  ];
 };
 
 export async function showActivityStatement(
@@ -228,14 +240,14 @@ export async function showActivityStatement(
   const [statement] = await sumStatements(context, reading, maxShownEntries);
   if (!statement && !context.accounting.query({ name: "unit", kind: "activity", unit: query.activity }))
     return notFound("activity", query.activity);
-  const { lines = [], entries = [], count = 0, jobs = 0 } = statement ?? {};
+  const { lines = [], exactLines = [], entries = [], count = 0, jobs = 0 } = statement ?? {};
   const toItemView = (item: StatementItem): StatementItemView => ({
     label: labelItem(language, item),
     pages: item.pages,
     amount: item.amount,
     ...defined({ price: item.price }),
   });
-  const total = sumItems(lines);
+  const total = sumItems(exactLines);
   const shown = sumItems(entries.flatMap(({ items }) => items));
   const earlier = {
     n: count - entries.length,
@@ -246,7 +258,7 @@ export async function showActivityStatement(
     month: reading.month,
     lines: lines.map(toItemView),
     total,
-    ...defined({ ownMoney: sumOwnMoney(lines) || undefined }),
+    ...defined({ ownMoney: sumOwnMoney(exactLines) || undefined }),
     jobs,
     entries: entries.toReversed().map((entry) => ({
       isRefund: entry.isRefund,
@@ -262,6 +274,9 @@ export async function showActivityStatement(
     ...(earlier.n > 0 ? { earlier } : {}),
     ownMoneyNotes: explainOwnMoney(context, language, lines),
     vatNotes: explainVat(context, language, lines),
-    notes: [...(await explainMissingJobs(context, reading)), ...explainEntries(context, language, entries)],
+    notes: [
+      ...(await explainMissingJobs(context, reading)),
+      ...(statement ? explainEntries(context, language, statement) : []),
+    ],
   };
 }

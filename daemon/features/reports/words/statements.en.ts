@@ -81,6 +81,7 @@ export const statements = {
     "People have since paid {amount} for earlier jobs from their own credit. That is to be deducted from the total.",
   "billing.note.from-credit":
     "For earlier jobs, {amount} no longer counts as paid from people's own credit. That is to be added to the total.",
+  "billing.note.rounded": "The statement rounds this total to {amount}.",
   "billing.note.limited": "Only the jobs of some sites or departments are counted here.",
   "billing.note.unfinished": "Provisional statement, issued on {day}. The month is not over.",
   "billing.note.too-many-jobs": "The jobs are too many for a PDF. They can be exported to Excel.",

@@ -82,6 +82,7 @@ export const statements = {
     "Des personnes ont depuis payé {amount} d'impressions antérieures avec leur propre crédit. Ce montant est à déduire du total.",
   "billing.note.from-credit":
     "Pour des impressions antérieures, la somme de {amount} ne compte plus comme payée par les personnes. Elle est à ajouter au total.",
+  "billing.note.rounded": "Le relevé arrondit ce total à {amount}.",
   "billing.note.limited": "Seules les impressions de certains sites ou départements sont comptées ici.",
   "billing.note.unfinished": "Relevé provisoire, établi le {day}. Le mois n'est pas terminé.",
   "billing.note.too-many-jobs":

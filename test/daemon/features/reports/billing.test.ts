@@ -338,3 +338,22 @@ test("a project on hold is imported, and stays as open or closed as it was", asy
     "2403 Port false",
   ]);
 });
+
+test("a statement's lines are whole cents that add up to its rounded total, and its jobs stay exact", async () => {
+  await using it = await startFirm();
+  for (const mono of [122, 222, 322]) {
+    await must(it.socket, "PUT /prices/default", { mono, color: 2_000 });
+    await printPages(it, "ann", "Plans", "mill");
+  }
+  const { lines, total, ownMoneyNotes, notes }: ActivityStatementView = await must(
+    it.socket,
+    "GET /activities/mill/statement",
+  );
+  assert.deepEqual([lines.map(({ amount }) => amount), total.amount], [[200, 500, 600], 1_332]);
+  assert.deepEqual(ownMoneyNotes, ["People paid €0.13 of this from their own credit."]);
+  assert.deepEqual(notes, ["The statement rounds this total to €0.13."]);
+  const readAmounts = async (of: string) =>
+    (await readCsv(it.socket, `of=${of}`)).map((row) => row.split(",").at(-3)).sort();
+  assert.deepEqual(await readAmounts("statements"), ["0.02", "0.05", "0.06"]);
+  assert.deepEqual(await readAmounts("jobs"), ["0.0244", "0.0444", "0.0644"]);
+});
