@@ -130,10 +130,12 @@ export const firstRun = {
   "first-run.way.class": "from a shared budget",
   "first-run.way.department": "on their department's budget",
   "first-run.way.establishment": "at the establishment's cost",
-  "first-run.way.projects": "for a project of their choice",
-  "first-run.projects": "Projects",
-  "first-run.projects.none": "Bring their list now, or later under People › Activities.",
-  "first-run.projects.some": { one: "{n} project is known.", other: "{n} projects are known." },
+  "first-run.way.projects": "for an activity of their choice",
+  "first-run.projects.none": "Bring your list of projects now, or later under People › Activities.",
+  "first-run.projects.some": {
+    one: "{n} activity is under People › Activities.",
+    other: "{n} activities are under People › Activities.",
+  },
   "first-run.way.credit": "on their own credit",
   "first-run.offer": {
     one: "with {n} page {each}, {color} in colour",

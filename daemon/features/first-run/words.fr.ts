@@ -134,10 +134,12 @@ export const firstRun: Translation<typeof english> = {
   "first-run.way.class": "sur un budget commun",
   "first-run.way.department": "sur le budget de son département",
   "first-run.way.establishment": "aux frais de l'établissement",
-  "first-run.way.projects": "pour le projet de son choix",
-  "first-run.projects": "Projets",
-  "first-run.projects.none": "Apportez leur liste maintenant, ou plus tard sous Personnes › Activités.",
-  "first-run.projects.some": { one: "{n} projet est connu.", other: "{n} projets sont connus." },
+  "first-run.way.projects": "pour l'activité de son choix",
+  "first-run.projects.none": "Apportez vos projets maintenant, ou plus tard sous Personnes › Activités.",
+  "first-run.projects.some": {
+    one: "{n} activité figure sous Personnes › Activités.",
+    other: "{n} activités figurent sous Personnes › Activités.",
+  },
   "first-run.way.credit": "sur son crédit",
   "first-run.offer": {
     one: "avec {n} page {each}, dont {color} en couleur",

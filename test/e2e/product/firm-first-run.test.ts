@@ -76,10 +76,10 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   ]);
   await Promise.all([page.waitForEvent("download"), press(page, /^Créer 2 comptes/)]);
   await press(page, "Continuer");
-  await page.getByRole("radio", { name: /^Les projets/ }).click();
+  await page.getByRole("radio", { name: /^Les activités/ }).click();
   await bringProjects(page, projects);
   await press(page, "Importer 300 changements");
-  await page.getByText("300 projets sont connus.").waitFor();
+  await page.getByText("300 activités figurent sous Personnes › Activités.").waitFor();
   await show(window, "who-pays");
   await press(page, "Continuer");
   await see(page, /mail|courri|messagerie/i);

@@ -216,7 +216,7 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
 function ProjectsLine({ n }: { readonly n: number }) {
   const { say } = useWords();
   return (
-    <PresetLine Icon={IconFolders} title={say("first-run.projects")}>
+    <PresetLine Icon={IconFolders} title={say("admin.page.activities")}>
       {n > 0 ? say("first-run.projects.some", { n }) : say("first-run.projects.none")}{" "}
       <AsideButton label={say("import.activities")} width={560} size="xs">
         {(close) => <SharedAccountsImport kind="activity" close={close} />}
