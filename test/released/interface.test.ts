@@ -9,13 +9,16 @@ import type { Operation, Schema } from "#http/openapi-document.ts";
 import { findBreakingChanges } from "./breaking-changes.ts";
 import { currentInterface, type Interface } from "./interface.ts";
 
+/** Reading the help of every command takes seconds. */
+let current: Promise<Interface> | undefined;
+
 for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname }))
   test(`${file}: every released route, field, command, option and setting still exists`, async () => {
     const released = JSON.parse(
       gunzipSync(readFileSync(join(import.meta.dirname, file))).toString(),
     ) as Interface;
     assert.ok(Object.keys(released.api.paths).length > 100 && Object.keys(released.commands).length > 50);
-    assert.deepEqual(findBreakingChanges(released, await currentInterface()), []);
+    assert.deepEqual(findBreakingChanges(released, await (current ??= currentInterface())), []);
   });
 
 const user: Schema = {

@@ -1,7 +1,9 @@
 // Selects the program that test boxes run. A full test run uses a bundle, as the Debian package does; other
 // runs use the source files.
 import { writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { dirname, join } from "node:path";
+import threads, { type WorkerOptions } from "node:worker_threads";
 import { bundleProgram } from "#image/joined-program.ts";
 
 const variable = "QUOIN_TEST_BOX";
@@ -22,6 +24,27 @@ export const answerPipeOption = (): string => `--import=${chooseBundled("answer-
 function chooseBundled(name: string, source: string): string {
   const program = process.env[variable];
   return program === undefined ? join(import.meta.dirname, "../..", source) : join(dirname(program), name);
+}
+
+/**
+ * In a run with a bundle, makes the sources that this process has loaded start their threads from it. A thread
+ * is started for each uploaded list or exported file, and would spend half of its time loading its modules.
+ */
+export function startThreadsFromBundle(): void {
+  const program = process.env[variable];
+  if (program === undefined) return;
+  const daemon = new URL("../../daemon/", import.meta.url).href;
+  const toBundled = (script: string | URL): string | URL => {
+    const name = String(script).startsWith(daemon) && /([\w-]+-thread)\.ts$/.exec(String(script))?.[1];
+    return name ? join(dirname(program), `${name}.js`) : script;
+  };
+  class BundledWorker extends threads.Worker {
+    constructor(script: string | URL, options?: WorkerOptions) {
+      super(toBundled(script), options);
+    }
+  }
+  Object.assign(threads, { Worker: BundledWorker });
+  syncBuiltinESMExports();
 }
 
 /** Returns the environment that makes test processes start their boxes from `program`. */

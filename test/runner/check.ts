@@ -22,6 +22,10 @@ export interface CheckResult {
  */
 const programs: Readonly<Record<string, string>> = { tsc: "node_modules/typescript-7/bin/tsc" };
 
+/** The compiler is written in Go. It spends a quarter of its time collecting garbage, unless it may take 5 GB. */
+const rareCollections: Readonly<Record<string, string>> =
+  process.availableMemory() > 12 * 2 ** 30 ? { GOGC: "400", GOMEMLIMIT: "5GiB" } : {};
+
 /** The checks of `npm test`. The others guard order and form, and are left to `npm run test:rest`. */
 export const quickChecks: ReadonlySet<string> = new Set(["types", "lint", "budgets"]);
 
@@ -33,7 +37,7 @@ export async function runChecks(
     const { code, output } = await runProgram(
       join(root, programs[program] ?? `node_modules/.bin/${program}`),
       args,
-      { cwd: root },
+      { cwd: root, env: rareCollections },
     );
     return code === 0 ? "" : output.trim() || `${program} ended with code ${code}`;
   };

@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { type ProcessEnd, type StartedProcess, startProgram } from "./child.ts";
 import type { TestRecord } from "./record.ts";
+import { roomyHeap } from "./roomy-heap.ts";
 
 export interface FileRun {
   readonly file: string;
@@ -21,13 +22,6 @@ const testTimeoutMs = 180_000;
 
 /** Time limit for a process to exit after its tests have ended. */
 const endMs = 60_000;
-
-/** V8 flags for a larger heap. With the default size, garbage collection takes a tenth of the test time. */
-export const roomyHeap = [
-  "--min-semi-space-size=32",
-  "--max-semi-space-size=32",
-  "--initial-old-space-size=400",
-] as const;
 
 export class TestProcess {
   readonly #running: StartedProcess;

@@ -7,8 +7,8 @@ import { hourMs } from "#domain/time-units.ts";
 import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
-import { stopForcedCollections } from "#runtime/memory.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
+import { keepHeapRoomy } from "#test/runner/roomy-heap.ts";
 import { type Fence, raiseFence } from "./fence.ts";
 
 export interface Ground {
@@ -27,7 +27,7 @@ export function prepareGround(): Ground {
   // A drawn word may be taken for a file's name.
   process.chdir(folder);
   process.umask(0o077);
-  stopForcedCollections();
+  keepHeapRoomy();
   const settings = { inspectors: 1, idleMs: hourMs };
   const inspection = createInspection({ clock: systemClock, log: createLog({ level: "warn" }), settings });
   return { folder, fence: raiseFence(folder), inspection: { ...inspection, pause: () => () => undefined } };

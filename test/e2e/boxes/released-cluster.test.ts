@@ -49,7 +49,7 @@ for (const archive of isSweep ? archives : archives.slice(0, 1)) {
     skip: needs("etcd", "faketime", "tar"),
     timeout: 600_000,
   }, async () => {
-    await using today = await copyWorkingTree();
+    await using today = await copyWorkingTree({ isBundled: true });
     await using old = isSweep && isOlderData(held) ? await checkOutRelease(held.level) : undefined;
     const links = proxyLinks();
     const isExposed = isOlderData(held);

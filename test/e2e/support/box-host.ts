@@ -3,8 +3,8 @@
 import process from "node:process";
 import { type Box, type BoxOptions, startBox } from "#box.ts";
 import { thisMachine } from "#runtime/clock-watch.ts";
-import { stopForcedCollections } from "#runtime/memory.ts";
 import { MovedClock } from "#test/fakes/moved-clock.ts";
+import { keepHeapRoomy } from "#test/runner/roomy-heap.ts";
 import { waitForRest } from "./box-rest.ts";
 
 /** Request to start a box with these options, or to stop the box with this data directory or skip its clock ahead. */
@@ -18,7 +18,7 @@ export type HostAnswer = { readonly id: number } & (
 );
 
 process.umask(0o077);
-stopForcedCollections();
+keepHeapRoomy();
 /** The boxes by data directory. A promise is pending while its box starts or restarts. */
 const boxes = new Map<string, Promise<Box>>();
 const clocks = new Map<string, MovedClock>();

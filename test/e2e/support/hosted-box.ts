@@ -9,7 +9,7 @@ import { freePort } from "#test/fakes/free-port.ts";
 import { checkAnswersOf } from "#test/runner/answer-check.ts";
 import { answerPipeOption, hostProgram } from "#test/runner/box-program.ts";
 import { checkLog } from "#test/runner/log-check.ts";
-import { roomyHeap } from "#test/runner/test-process.ts";
+import { roomyHeap } from "#test/runner/roomy-heap.ts";
 import type { HostAnswer, HostRequest } from "./box-host.ts";
 import { endPair, startPair, wantsPair } from "./box-pair.ts";
 import { connectToBox, hallConfig, killAfterTests, newDirectory, type TestBox } from "./box-process.ts";

@@ -1,5 +1,7 @@
 // Builds the version that an upgrade goes to, as a separate checkout: the working tree, or a simulated version
 // with the next higher feature level. Both get one more command, which must wait until every box is updated.
+import { dirname, join } from "node:path";
+import { bundleProgram } from "#image/joined-program.ts";
 import about from "#package.json" with { type: "json" };
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
@@ -86,14 +88,21 @@ export const createNextVersion = async (): Promise<NextVersion> => ({
   ...(await createWarmCheckout(nextVersionChanges)),
 });
 
-export const copyWorkingTree = async (): Promise<NextVersion> => ({
+/** A bundle starts several times faster than the sources, but making it needs the pages' tools. */
+export const copyWorkingTree = async ({ isBundled = false } = {}): Promise<NextVersion> => ({
   version: about.version,
   level: ownFeatureLevel,
-  ...(await createWarmCheckout([...newCommand, ...shortRollbackWindow])),
+  ...(await createWarmCheckout([...newCommand, ...shortRollbackWindow], isBundled)),
 });
 
-async function createWarmCheckout(changes: readonly Replacement[]): Promise<Checkout> {
-  const checkout = await createPatchedCheckout(changes);
+async function bundleCheckout(checkout: Checkout): Promise<Checkout> {
+  const root = dirname(dirname(checkout.program));
+  return { ...checkout, program: await bundleProgram(root, "daemon/main.ts", join(root, "joined")) };
+}
+
+async function createWarmCheckout(changes: readonly Replacement[], isBundled = false): Promise<Checkout> {
+  const sources = await createPatchedCheckout(changes);
+  const checkout = isBundled ? await bundleCheckout(sources) : sources;
   // Start it once, so that Node's compile cache is warm before the test waits for it.
   const box = await startBoxProcess({ program: checkout.program });
   await box.stop();
