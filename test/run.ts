@@ -32,7 +32,7 @@ import { etcdBinary, installEtcd } from "./setup/etcd.ts";
  * Number of simulator runs, each with its own random seed: `quick` in `npm test`, `whole` in the longer runs,
  * and `alone` in `npm run seeds`. The last is large enough that a simulated crash hits every kind of step.
  */
-const seeds = { quick: 50, whole: 200, alone: 2000 };
+const seeds = { quick: 20, whole: 200, alone: 2000 };
 /** Maximum number of files per process, because each file leaks some memory. */
 const unitFilesPerProcess = 80;
 const e2eFilesPerProcess = 40;
@@ -47,8 +47,11 @@ const concurrency = { unit: 4, e2e: 5 };
  */
 const sideBySide = { unit: 3, e2e: 3 };
 const wholeE2e = { filesTogether: e2eFilesPerProcess, concurrency: concurrency.e2e };
-/** Quick tests seldom wait, and each further process loads and compiles the product again. */
-const sideBySideWhenQuick = { unit: 2, e2e: 2 };
+/**
+ * Each further process loads and compiles the product again. But the unit tests end last, and two processes would
+ * leave a core idle whenever one of them waits.
+ */
+const sideBySideWhenQuick = { unit: 3, e2e: 1 };
 
 /** Maximum length of a check's problem text when it is repeated at the end. */
 const maxProblemLength = 2_000;

@@ -20,6 +20,7 @@ import { createPicker } from "#test/daemon/state/picker.ts";
 import { fakeBookedCredit } from "#test/fakes/booked-credit.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
 import { testHttpClient } from "#test/fakes/http-client.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
@@ -197,7 +198,7 @@ test("if half the users vanish from a synced directory, closing their accounts n
 test("the preview of a random list has the counts and the refused rows of the sync that follows it", async (t) => {
   const { read, accounting, runs, folder } = await setUp(t);
   await read(rows(0, 4));
-  for (let seed = 1; seed <= 15; seed++) {
+  for (let seed = 1; seed <= (isSweep ? 15 : 5); seed++) {
     const pick = createPicker(seed);
     const login = `local${seed}`;
     await accounting.execute({
