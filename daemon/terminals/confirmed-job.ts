@@ -9,6 +9,8 @@ import type { Money } from "#domain/money/money.ts";
 export interface ConfirmedJob {
   readonly job: JobId;
   readonly title: string;
+  /** Set if the document is somebody else's. */
+  readonly owner?: UserId;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
   /** The price that the user saw and accepted; absent for an automatic release, which shows none. */

@@ -329,11 +329,11 @@ export class EffectRunner {
     });
   }
 
-  async #reserveAhead(order: ConfirmedJob, person: Person): Promise<TerminalRelease | undefined> {
-    const reserved = await this.#requestRelease(order, person, true).catch((error: unknown) =>
-      this.#parts.log.warn("a job is reserved only at its turn", { error, job: order.job }),
+  /** Reserves a run's jobs up to the first that is refused, and returns that one. */
+  #reserveAll(orders: readonly ConfirmedJob[], person: Person): ReturnType<ReservedJobs["add"]> {
+    return this.reserved.add(person.id, orders, (order) =>
+      this.#requestRelease(order, person, true).catch((error: unknown) => this.#toProblem(error)),
     );
-    return reserved && !isRefusal(reserved) ? reserved : undefined;
   }
 
   #enqueueMessage(effect: Extract<Effect, { name: "tell" }>): void {
@@ -357,13 +357,16 @@ export class EffectRunner {
 
   async #release({ id, order, following, person }: Extract<Effect, { name: "release" }>): Promise<void> {
     try {
+      const refused = following.length > 0 && (await this.#reserveAll([order, ...following], person));
+      if (refused) return this.#dispatch({ name: "failed", id, ...refused });
       const reserving = this.reserved.take(order.job);
+      // A terminal that was closed meanwhile has freed the job.
+      if (!reserving && following.length > 0) await this.reserved.whenFreed(person.id);
       const reserved = reserving && (await reserving);
       const begun = reserved && (await reserved.begin());
       if (begun === "stopped") return this.#dispatch({ name: "ended", id });
       const running = isRefusal(begun) ? begun : (reserved ?? (await this.#requestRelease(order, person)));
       if (isRefusal(running)) return this.#dispatch({ name: "failed", id, problem: running });
-      this.reserved.add(person.id, following, (later) => this.#reserveAhead(later, person));
       const before = this.#releases.get(id);
       this.#releases.set(id, running);
       if (typeof before === "string") running[before]();
@@ -407,6 +410,7 @@ function listForUser(service: TerminalService, terminal: Terminal, user: UserId,
     jobs: service.jobs(user, terminal),
     automatic: service.automaticQueues(),
     messages: service.messages(user, terminal.name),
+    ...(service.isLoneReader?.(terminal.name) ? { isLoneReader: true } : {}),
     ...(service.takesCards?.(terminal.name) ? { cards: true } : {}),
     ...(hasCopier ? { hasCopier } : {}),
     ...(hasCopier && service.keepsCopierShut?.(user, terminal) ? { keepsCopierShut: true } : {}),

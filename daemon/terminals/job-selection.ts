@@ -132,6 +132,8 @@ export interface UserSession {
   readonly userCredit?: CreditView;
   /** Set if this terminal takes bank card payments. */
   readonly cards?: true;
+  /** Set if the terminal has neither a screen nor a keypad. */
+  readonly isLoneReader?: true;
   /** Coins inserted in this session and not returned. */
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
   /**

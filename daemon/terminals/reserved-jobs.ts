@@ -1,11 +1,12 @@
-// Reserves the later jobs of a confirmed selection while the first prints, so that nothing else can spend their
-// credit or offered pages. Each is still sent only at its turn, because a jam or a stop must keep it waiting.
+// Reserves all jobs of a confirmed selection before the first prints, so that every refusal is known by then, and
+// nothing else can spend their credit. Each is sent only at its turn, because a jam or a stop must keep it waiting.
 import type { JobId, UserId } from "#domain/ids.ts";
+import type { Problem } from "./states-and-timeouts.ts";
 import type { TerminalRelease } from "./terminal-service-interface.ts";
 
 interface Entry {
   readonly user: UserId;
-  /** Resolves with undefined if the job could not be reserved. It is then tried again at its turn. */
+  /** Resolves with undefined if the job could not be reserved. */
   readonly release: Promise<TerminalRelease | undefined>;
   isReserved?: boolean;
   isTaken?: true;
@@ -23,31 +24,36 @@ export class ReservedJobs {
     this.#stopped = stopped;
   }
 
-  /** Reserves jobs in the order in which they were priced. `reserve` must not reject. */
-  add<Order extends { readonly job: JobId }>(
+  /**
+   * Reserves jobs in the order in which they were priced, and stops at the first that is refused. Skips those that
+   * are reserved already. `reserve` must not reject.
+   */
+  async add<Order extends { readonly job: JobId }>(
     user: UserId,
     orders: readonly Order[],
-    reserve: (order: Order) => Entry["release"],
-  ): void {
-    let previous: Promise<unknown> = Promise.resolve();
+    reserve: (order: Order) => Promise<TerminalRelease | Problem>,
+  ): Promise<{ readonly job: JobId; readonly problem: Problem } | undefined> {
     for (const order of orders) {
-      if (this.#entries.has(order.job) || !this.#wanted.has(order.job)) continue;
-      const release = previous.then(async () => {
-        const reserved = this.#wanted.has(order.job) ? await reserve(order) : undefined;
-        entry.isReserved = reserved !== undefined;
-        const noteEnd = (): void => {
-          if (this.#entries.get(order.job) !== entry || entry.isTaken) return;
-          entry.isStopped = true;
-          this.#stopped(order.job);
-        };
-        // A reservation that was lost is reported at the job's turn.
-        reserved?.done.then(noteEnd, () => undefined);
-        return reserved;
-      });
-      const entry: Entry = { user, release };
-      this.#entries.set(order.job, entry);
-      previous = release;
+      const { job } = order;
+      if (this.#entries.has(job) || !this.#wanted.has(job)) continue;
+      const answer = reserve(order);
+      const entry: Entry = { user, release: answer.then((each) => ("done" in each ? each : undefined)) };
+      this.#entries.set(job, entry);
+      const reserved = await answer;
+      if (!("done" in reserved)) {
+        if (this.#entries.get(job) === entry) this.#entries.delete(job);
+        return { job, problem: reserved };
+      }
+      entry.isReserved = true;
+      const noteEnd = (): void => {
+        if (this.#entries.get(job) !== entry || entry.isTaken) return;
+        entry.isStopped = true;
+        this.#stopped(job);
+      };
+      // A reservation that was lost is reported at the job's turn.
+      reserved.done.then(noteEnd, () => undefined);
     }
+    return undefined;
   }
 
   has(job: JobId): boolean {

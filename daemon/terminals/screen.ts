@@ -361,7 +361,12 @@ export type Screen =
   | ({ readonly state: "paying"; readonly amount: Money; readonly forCopies?: true } & Header)
   | ({ readonly state: "deleting"; readonly titles: readonly string[]; readonly busy: boolean } & Header)
   | ({ readonly state: "notice"; readonly problem: Problem; readonly jobs: number } & Header)
-  | ({ readonly state: "releasing" } & ProgressView & Header)
+  | ({
+      readonly state: "releasing";
+      /** The first of the confirmed documents that was refused. */
+      readonly refused?: { readonly title: string; readonly problem: Problem };
+    } & ProgressView &
+      Header)
   | ({
       readonly state: "stopped";
       readonly mayStop: boolean;
@@ -398,6 +403,8 @@ export type Screen =
       /** The activity code that was typed in the print dialog, and why it cannot be used. */
       readonly doubt?: { readonly account: string; readonly why: "unknown" | "ambiguous" | "closed" };
       readonly choices?: readonly string[];
+      /** The choice for an earlier document, which the # key takes for this one and all that follow. */
+      readonly same?: string;
       readonly total?: number;
       readonly search?: string;
     } & Header)

@@ -51,6 +51,7 @@ import {
 import { pageCountOf } from "./transitions/print-option-transitions.ts";
 import { mayStop, resultEndOf } from "./transitions/printing-transitions.ts";
 import { resumeQuestionOf } from "./transitions/rest-transitions.ts";
+import { findEarlierChoice } from "./transitions/run-questions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { buildWalkUpScreen } from "./walk-up/walk-up-screen.ts";
 
@@ -200,20 +201,13 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
     case "notice":
       return { state: "notice", problem: state.problem, jobs: visit.rows.length, ...header };
     case "releasing":
-      return { state: "releasing", ...progressView(state.run), ...header };
+      return { state: "releasing", ...progressView(state.run), ...refusedView(state.run), ...header };
     case "stopped":
       return stoppedView(state, header);
     case "price-changed":
       return { state: "price-changed", ...priceChangeView(state), ...header };
     case "question":
-      return {
-        state: "question",
-        title: titleFor(visit.person, state.order.title),
-        text: state.text,
-        ...defined({ price: state.order.shown, doubt: state.doubt }),
-        ...choicesIn(state),
-        ...header,
-      };
+      return { state: "question", ...questionView(state), ...header };
     case "result":
       return { state: "result", ...resultView(state, now), ...header };
   }
@@ -288,6 +282,17 @@ function priceChangeView({ visit, order, total, effect, cutOff }: StateNamed<"pr
     ...defined({ cutOff, paidBy }),
     total,
     ...rules,
+  };
+}
+
+function questionView(state: StateNamed<"question">) {
+  const { visit, order, text, doubt } = state;
+  const earlier = findEarlierChoice(state);
+  return {
+    title: titleFor(visit.person, order.title),
+    text,
+    ...defined({ price: order.shown, doubt, same: earlier && labelActivity(earlier.choice) }),
+    ...choicesIn(state),
   };
 }
 
@@ -406,12 +411,13 @@ function headerOf(visit: UserSession, rows: readonly Row[], ordered: readonly Ro
 function progressView(run: PrintRun): ProgressView {
   const { current } = run;
   const order = current?.order;
-  const place = run.ended.filter((ended) => !("kept" in ended)).length + 1;
+  const counted = run.ended.filter((ended) => !("problem" in ended));
+  const place = counted.filter((ended) => "settled" in ended).length + 1;
   return {
     title: titleFor(run.person, order?.title ?? ""),
     printer: order?.printer ?? ("" as PrinterName),
     place,
-    of: Math.max(place, run.ended.length + run.left.length + (order ? 1 : 0)),
+    of: Math.max(place, counted.length + run.left.length + (order ? 1 : 0)),
     expected: order?.impressions ?? 0,
     reasons: current?.progress?.reasons ?? [],
     stopping: current?.stopping ?? false,
@@ -420,6 +426,11 @@ function progressView(run: PrintRun): ProgressView {
     ...defined({ ahead: current?.progress?.ahead, resumable: current?.progress?.resumable }),
     ...(current?.progress?.keeps ? { keeps: true } : {}),
   };
+}
+
+function refusedView({ person, ended }: PrintRun): Pick<ScreenOf<"releasing">, "refused"> {
+  const first = ended.find((each) => "problem" in each);
+  return first ? { refused: { title: titleFor(person, first.order.title), problem: first.problem } } : {};
 }
 
 function resultView(

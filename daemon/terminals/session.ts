@@ -16,10 +16,10 @@
 //                  6, or 9 in job if there is no other payer: question, to print for another activity
 //   paying         after # without enough credit, if bank cards pay here; then releasing
 //   copying        from idle by #, a coin or a phone, without an account: 1-3 bank card · * receipt
-//   releasing      result, or first one of the next three
+//   releasing      price-changed or question for each job that needs it, before any prints; stopped; result
 //   stopped        1 wait · 2 stop and refund
 //   price-changed  # accept · * leave the job waiting
-//   question       # yes, or a digit for an activity · * leave the job waiting
+//   question       # yes, or a digit for an activity, or # for the earlier one from here on · * leave the job waiting
 //   result         # list, or the copier if nothing waits · 9 copier · * sign out; ends by itself
 //   countdown      # stay · * sign out
 //

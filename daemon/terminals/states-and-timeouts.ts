@@ -53,6 +53,18 @@ export interface PrintRun {
   readonly byCard?: true;
   /** The printer at which the user wants to finish this run, which has stopped. */
   readonly finishAt?: PrinterName;
+  /** The latest choice for each kind of question. With `isForAll`, further jobs get it without being asked about. */
+  readonly choices?: Readonly<Record<string, { readonly choice: ActivityChoice; readonly isForAll?: true }>>;
+}
+
+/** A job that is taken out of its run while the screen asks about it. */
+export interface AskedJob {
+  readonly run: PrintRun;
+  readonly order: ConfirmedJob;
+  /** Where it returns to in the run's `left`. */
+  readonly place: number;
+  /** Why the job waits if nobody answers. */
+  readonly refusal: Refusal;
 }
 
 export interface CurrentRelease {
@@ -225,33 +237,27 @@ export type SignedInState =
   | { readonly name: "notice"; readonly visit: UserSession; readonly problem: Problem }
   | { readonly name: "releasing"; readonly visit: UserSession; readonly run: PrintRun }
   | { readonly name: "stopped"; readonly visit: UserSession; readonly run: PrintRun; readonly since: number }
-  | {
+  | (AskedJob & {
       readonly name: "price-changed";
       readonly visit: UserSession;
-      readonly run: PrintRun;
-      readonly order: ConfirmedJob;
       readonly total: Money;
       /** Present if the print rules' effect or the payer differs from what the user was shown. */
       readonly effect?: string;
       readonly cutOff?: true;
       readonly since: number;
-    }
+    })
   /**
-   * A question that must be answered before a job prints. If a print rule asks the question, `text` is the
-   * rule's message, and the # key agrees to it.
+   * A question that must be answered before a run prints. If a print rule asks the question, `text` is the
+   * rule's message, and the # key agrees to it. If a custom field is asked for, `text` is its title.
    */
-  | {
+  | (AskedJob & {
       readonly name: "question";
       readonly visit: UserSession;
-      readonly run: PrintRun;
-      readonly order: ConfirmedJob;
       readonly text: string;
       readonly activities?: ActivitySearch;
       readonly doubt?: { readonly account: string; readonly why: "unknown" | "ambiguous" | "closed" };
-      /** Name of the custom field that is asked for; `text` is then its title. */
-      readonly field?: string;
       readonly since: number;
-    }
+    })
   | {
       readonly name: "result";
       readonly visit: UserSession;
@@ -312,6 +318,7 @@ export type Input =
       readonly id: number;
       readonly jobs: readonly ListedJob[];
       readonly hasCopier?: true;
+      readonly isLoneReader?: true;
       /** Set if an empty list does not open the copier. */
       readonly keepsCopierShut?: true;
     } & Pick<
@@ -342,7 +349,8 @@ export type Input =
   | { readonly name: "stopped-elsewhere"; readonly job: JobId }
   /** `settled` is absent if the job was stopped from elsewhere before its turn. */
   | { readonly name: "ended"; readonly id: number; readonly settled?: SettlementAnswer }
-  | { readonly name: "failed"; readonly id: number; readonly problem: Problem };
+  /** `job` names the one of a release's jobs that could not be reserved. The release has then printed nothing. */
+  | { readonly name: "failed"; readonly id: number; readonly problem: Problem; readonly job?: JobId };
 
 export type InputName = Input["name"];
 export type InputNamed<N extends InputName> = Extract<Input, { readonly name: N }>;
@@ -388,7 +396,7 @@ export type Effect =
       /** If set, fetches the values of this custom field instead. */
       readonly field?: string;
     }
-  /** Prints `order`, and reserves the jobs that follow it in its run. */
+  /** Prints `order`, once it and the jobs that follow it in its run are all reserved. */
   | {
       readonly name: "release";
       readonly id: number;

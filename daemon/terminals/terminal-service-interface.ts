@@ -140,6 +140,8 @@ export interface TerminalService {
     terminalName: TerminalName,
     listener: { coin(amount: Money): void; backAsked(): void },
   ): CoinSlot | undefined;
+  /** Says whether the terminal has a reader, but neither a screen nor a keypad. */
+  isLoneReader?(terminalName: TerminalName): boolean;
   hasCopier?(terminalName: TerminalName): boolean;
   /** Says whether the adjacent copier is making copies that are charged to nobody. */
   isCopyingForNobody?(terminalName: TerminalName): boolean;

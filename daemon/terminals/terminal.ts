@@ -7,7 +7,7 @@ import type { QueueName, UserId } from "#domain/ids.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
-import type { Confirmation, ConfirmedJob } from "./confirmed-job.ts";
+import type { Confirmation } from "./confirmed-job.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
 import { isCopierOpen, takesCoins } from "./open-copier.ts";
@@ -15,6 +15,7 @@ import type { Screen, ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
 import {
+  type AskedJob,
   countdownMsFor,
   type Effect,
   type Input,
@@ -29,7 +30,7 @@ import { TerminalPayments } from "./terminal-payments.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 import type { Touch } from "./touch.ts";
 import { listRunsOf } from "./transitions/coin-change-transitions.ts";
-import { isLeftUnasked, listBusyJobs, toKept, toTellEffect } from "./transitions/transition.ts";
+import { isLeftUnasked, listBusyJobs, toKept, toTellEffect, toUnanswered } from "./transitions/transition.ts";
 import type { WalkUpService } from "./walk-up/walk-up-interface.ts";
 import { interpretKey, withWaysToPay } from "./walk-up/walk-up-screen.ts";
 import { isSigningIn } from "./walk-up/walk-up-transitions.ts";
@@ -134,18 +135,18 @@ function abandonScreen({ state }: TerminalSession): Effect[] {
   const shown = withoutCountdown(state);
   if (!("run" in shown)) return [];
   const { run } = shown;
-  const outcomes = [...run.ended.filter(isLeftUnasked), ...listAskedAbout(shown).map(toKept)];
+  const outcomes = [...run.ended.filter(isLeftUnasked), ...listAskedAbout(shown).map(toUnanswered)];
   return [...outcomes.map((outcome) => toTellEffect(run, outcome)), ...abandonRuns([run])];
 }
 
 /** A job is in no list of its run while the screen asks about it. */
-const listAskedAbout = (state: State): readonly ConfirmedJob[] =>
-  state.name === "price-changed" || state.name === "question" ? [state.order] : [];
+const listAskedAbout = (state: State): readonly AskedJob[] =>
+  state.name === "price-changed" || state.name === "question" ? [state] : [];
 
 function listConfirmations({ state, background }: TerminalSession): Confirmation[] {
   const shown = withoutCountdown(state);
-  const listOf = ({ person, ended, current, left }: PrintRun, askedAbout: readonly ConfirmedJob[] = []) =>
-    [...ended.map(({ order }) => order), ...(current ? [current.order] : []), ...askedAbout, ...left].map(
+  const listOf = ({ person, ended, current, left }: PrintRun, askedAbout: readonly AskedJob[] = []) =>
+    [...[...ended, ...(current ? [current] : []), ...askedAbout].map(({ order }) => order), ...left].map(
       ({ job }) => ({ job, user: person.id }),
     );
   const ofScreen = "run" in shown ? listOf(shown.run, listAskedAbout(shown)) : [];

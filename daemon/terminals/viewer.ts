@@ -20,7 +20,7 @@ import { standstillSentence } from "#words/printing/standstill.ts";
 import { faultSentence } from "#words/problems/faults.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reviewSentence } from "#words/reasons.ts";
-import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
+import type { BackgroundPrint, EndedView, RowView, ScreenOf } from "./screen.ts";
 import type { Problem } from "./states-and-timeouts.ts";
 import { sanitizeText } from "./text/cell-text.ts";
 
@@ -65,6 +65,19 @@ export function problemText({ language, currency, zone }: Viewer, problem: Probl
 /** Returns a document's sanitised title, or the word for an untitled one. */
 export const titleText = ({ language }: Viewer, title: string): string =>
   sanitizeText(title) || say(language, "screen.untitled");
+
+/** Names the confirmed document that will not print, and says why. Empty if all will. */
+export const refusedText = (viewer: Viewer, { refused }: Pick<ScreenOf<"releasing">, "refused">): string =>
+  refused
+    ? say(viewer.language, "message.refused", {
+        title: titleText(viewer, refused.title),
+        sentence: problemText(viewer, refused.problem),
+      })
+    : "";
+
+/** A print has progress only once every question about its run has been asked. */
+export const mayLeave = ({ progress, refused }: ScreenOf<"releasing">): boolean =>
+  progress !== undefined && !refused;
 
 /** Returns the sentence of a notification in the viewer's language. */
 export const messageText = (viewer: Viewer, message: Message): string =>

@@ -10,7 +10,7 @@ import {
   sumPrintable,
 } from "#domain/jobs/charges/joint-price.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
-import { afterOtherJobs, computeMissingCredit } from "#domain/jobs/release-step.ts";
+import { afterOtherJobs, computeMissingCredit, type Explanation } from "#domain/jobs/release-step.ts";
 import { toEffectField } from "#domain/limits/rule-effect.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { Language } from "#words/index.ts";
@@ -52,6 +52,21 @@ export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly Jo
     );
 }
 
+/** A job that waits for its owner's answer does not print with the others. An optional activity holds none up. */
+const withQuestionsRefused = (
+  { accounting }: Core,
+  jobs: readonly Job[],
+  printer: PrinterName,
+  explanations: readonly (readonly Explanation[])[],
+): (readonly Explanation[])[] =>
+  jobs.map(({ id: job }, n) =>
+    (explanations[n] ?? []).map((explanation) => {
+      const { question, ...rest } = explanation;
+      const waits = question && !accounting.query({ name: "optional-activity", job, printer });
+      return waits ? { ...rest, refusal: question } : explanation;
+    }),
+  );
+
 type PrinterQuote = ReturnType<typeof quoteAtPrinter> extends LongWork<infer Result> ? Result : never;
 
 /**
@@ -62,7 +77,7 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
   const asked = jobs.map(({ id }) => ({ job: id, printers: [printer] }));
   const explain = (isPaid: boolean) =>
     core.accounting.query({ name: "explain-many-releases", jobs: asked, depth: "verdict", isPaid });
-  const explanations = yield* explain(true);
+  const explanations = withQuestionsRefused(core, jobs, printer, yield* explain(true));
   const priced = listPricedJobs(jobs, explanations);
   const refused = priced.flatMap((each, n) => {
     if (!each.refusal || isPayable(each)) return [];

@@ -76,6 +76,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     clock,
     asksSecondFactor: () => config.people.secondFactor,
     canAsk: (place) => canAskAt(core, place),
+    isLoneReader: (place) => listLoneReaders(core).some(({ name }) => name === place),
     onCard: (user, place) => {
       const lone = listLoneReaders(core).find(({ name }) => name === place);
       if (lone)

@@ -58,6 +58,7 @@ interface TerminalServiceParts
   readonly asksSecondFactor: () => boolean;
   /** Whether a terminal can show a question and take its answer. */
   readonly canAsk: (place: TerminalName) => boolean;
+  readonly isLoneReader?: (place: TerminalName) => boolean;
   readonly onCard?: (user: UserId, place: TerminalName) => void;
 }
 
@@ -79,6 +80,7 @@ export function createTerminalService({
   clock,
   asksSecondFactor,
   canAsk,
+  isLoneReader = () => false,
   onCard,
 }: TerminalServiceParts): TerminalService {
   /**
@@ -250,6 +252,7 @@ export function createTerminalService({
     takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, onCoin: coin, backAsked }),
     ...createCopierService({ accounting, clock, copiers, canAsk }),
     ...createPayerService(accounting, copiers),
+    isLoneReader,
     takesCards: (place) => payments.takesCards(place),
     payByCard: (user, amount, place) => payments.payByCard(place, user, amount),
     cancelCard: (place) => payments.cancelCard(place),

@@ -173,6 +173,7 @@ export const limits = {
   "job.activity.none": "Nothing found.",
   "job.agree": "Yes, continue",
   "screen.activity": "What is “{title}” for?",
+  "screen.activity.same": "Same for the rest: {choice}",
   "keys.question": "# print   * leave it waiting",
   "keys.activity": "1–9 choose   * leave it waiting",
   "keys.activity.more": "1–9 choose   0 more   * leave it waiting",

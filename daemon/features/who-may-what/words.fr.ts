@@ -176,6 +176,7 @@ export const limits: Translation<typeof english> = {
   "job.activity.none": "Rien trouvé.",
   "job.agree": "Oui, continuer",
   "screen.activity": "Pour quelle activité est « {title} » ?",
+  "screen.activity.same": "Idem pour la suite : {choice}",
   "keys.question": "# imprimer   * laisser en attente",
   "keys.activity": "1–9 choisir   * laisser en attente",
   "keys.activity.more": "1–9 choisir   0 suite   * laisser en attente",

@@ -446,7 +446,12 @@ const plainScreens = [
   z.object({ ...stateField("paying"), ...person, amount: moneyOut, forCopies: optionalFlag }),
   z.object({ ...stateField("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
   z.object({ ...stateField("notice"), ...person, problem, jobs: z.int() }),
-  z.object({ ...stateField("releasing"), ...person, ...progress }),
+  z.object({
+    ...stateField("releasing"),
+    ...person,
+    ...progress,
+    refused: z.object({ title: z.string(), problem }).exactOptional(),
+  }),
   z.object({
     ...stateField("stopped"),
     ...person,
@@ -463,6 +468,7 @@ const plainScreens = [
     copies: optionalFlag,
     doubt: z.object({ account: z.string(), why: z.enum(["unknown", "ambiguous", "closed"]) }).exactOptional(),
     choices: z.array(z.string()).exactOptional(),
+    same: optionalString,
     total: optionalInt,
     search: optionalString,
   }),

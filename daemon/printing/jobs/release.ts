@@ -52,7 +52,7 @@ export interface ReleaseRequest {
   readonly opened?: true;
   /** The more expensive printer that the user passed up for this one. */
   readonly instead?: PrinterName;
-  /** Reserves the price now, but sends nothing until `begin` is called. A refusal is only returned, not recorded. */
+  /** Reserves the price now, but sends nothing until `begin` is called. */
   readonly ahead?: true;
   readonly by: Actor;
 }
@@ -278,7 +278,7 @@ export class Releases {
         engines: accounting.query({ name: "engines" }),
         ...request,
       }));
-    return isRefusal(reserved) && !request.ahead ? this.refused(request, reserved) : reserved;
+    return isRefusal(reserved) ? this.refused(request, reserved) : reserved;
   }
 
   /** Acts on a release that was refused before it got here. Never rejects. */

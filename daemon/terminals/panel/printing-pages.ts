@@ -4,7 +4,16 @@ import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import { outcomeText, resultSentences } from "../text/text-screen.ts";
-import { endCausesText, printerText, problemText, reasonsText, reviewText, titleText } from "../viewer.ts";
+import {
+  endCausesText,
+  mayLeave,
+  printerText,
+  problemText,
+  reasonsText,
+  refusedText,
+  reviewText,
+  titleText,
+} from "../viewer.ts";
 import { photocopyKey } from "./copier-pages.ts";
 import {
   keypadKey,
@@ -29,10 +38,11 @@ export function printingPage(screen: ScreenOf<"releasing">, viewer: PanelViewer)
       titleText(viewer, screen.title),
       of > 1 && say("kiosk.printing.place", { place, of }),
       delaySentence(language, { ...screen, state: progress }),
+      refusedText(viewer, screen),
     ],
     progress: { done: impressions ?? 0, of: expected },
     middle: { label: say("kiosk.printing.stop"), action: { on: "stop" } },
-    right: say("kiosk.help.printing.1"),
+    right: mayLeave(screen) && say("kiosk.help.printing.1"),
   };
 }
 

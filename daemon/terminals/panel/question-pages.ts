@@ -1,11 +1,11 @@
 // The pages of the terminal without scripts that ask a signed-in person something. Pure.
 import { asksAboutOldCards } from "#domain/reports/user-notification.ts";
 import { withPrice } from "#words/money/offered-pages.ts";
-import { activityLabel, payerLabel } from "#words/money/purses.ts";
+import { activityLabel, payerLabel, sameChoiceText } from "#words/money/purses.ts";
 import type { ScreenOf } from "../screen.ts";
 import { choiceSentences } from "../text/option-text.ts";
 import { questionText } from "../text/text-screen.ts";
-import { messageText, problemText, titleText } from "../viewer.ts";
+import { mayLeave, messageText, problemText, titleText } from "../viewer.ts";
 import {
   backKey,
   buildEntry,
@@ -88,7 +88,7 @@ export const confirmationPage = (
 
 export function questionPage(screen: ScreenOf<"question">, viewer: PanelViewer): PanelPage {
   const { say, language } = viewer;
-  const { choices, total = 0, search, text } = screen;
+  const { choices, total = 0, search, text, same } = screen;
   const heading = questionText(screen, viewer);
   if (!choices)
     return {
@@ -106,7 +106,11 @@ export function questionPage(screen: ScreenOf<"question">, viewer: PanelViewer):
       key: { label, action: { on: "search" } },
     },
     ...offerChoices(
-      [...answers, hasMore && choices.length > 0 && keypadKey(say("kiosk.activity.more"), "0")],
+      [
+        same !== undefined && keypadKey(sameChoiceText(language, same), "#"),
+        ...answers,
+        hasMore && choices.length > 0 && keypadKey(say("kiosk.activity.more"), "0"),
+      ],
       viewer,
     ),
     right: keypadKey(say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep"), "*"),
@@ -138,7 +142,7 @@ export const countdownPage = (
   heading: say("kiosk.countdown.there"),
   sentences: [
     say("screen.countdown", { n: seconds }),
-    under.state === "releasing" && say("kiosk.help.printing.1"),
+    under.state === "releasing" && mayLeave(under) && say("kiosk.help.printing.1"),
   ],
   right: { label: say("kiosk.on"), action: { on: "stay" } },
 });

@@ -77,7 +77,7 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
     case "deleting":
       return screen.busy ? "" : say(language, "keys.deleting");
     case "releasing":
-      return say(language, "keys.releasing");
+      return screen.progress ? say(language, "keys.releasing") : "";
     case "stopped":
       return stoppedKeys(screen, viewer);
     case "price-changed":

@@ -3,7 +3,7 @@
 
 import { unreachable } from "#domain/bug.ts";
 import { say } from "#words/index.ts";
-import { activityLabel } from "#words/money/purses.ts";
+import { activityLabel, sameChoiceText } from "#words/money/purses.ts";
 import { confirmationSentence, copyQuestionSentences } from "#words/printing/copy-question.ts";
 import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import { delaySentence } from "#words/printing/progress.ts";
@@ -23,6 +23,7 @@ import {
   priceText,
   printerText,
   problemText,
+  refusedText,
   reviewText,
   titleText,
   usableText,
@@ -270,6 +271,9 @@ function idleLines(
 
 const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] => [
   ...wrapToCells(questionText(screen, viewer), textColumns),
+  ...(screen.same === undefined
+    ? []
+    : [`  #  ${alignLeft(sameChoiceText(viewer.language, screen.same), textColumns - 5)}`]),
   ...(screen.choices ?? []).map(
     (choice, i) => `  ${i + 1}  ${alignLeft(activityLabel(viewer.language, choice), textColumns - 5)}`,
   ),
@@ -338,7 +342,9 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
     ...(state() === "" ? [] : wrapToCells(state(), textColumns)),
     ...(screen.state === "stopped"
       ? wrapToCells(say(language, screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint"), textColumns)
-      : []),
+      : screen.refused
+        ? wrapToCells(refusedText(viewer, screen), textColumns)
+        : []),
   ];
 }
 

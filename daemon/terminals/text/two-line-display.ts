@@ -12,7 +12,7 @@ import {
   priceOrOfferedText,
   sumOffered,
 } from "#words/money/offered-pages.ts";
-import { activityLabel, payerLabel } from "#words/money/purses.ts";
+import { activityLabel, payerLabel, sameChoiceText } from "#words/money/purses.ts";
 import { confirmationSentence, copyQuestionSentences } from "#words/printing/copy-question.ts";
 import { colorSentence, insertSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { restSentences } from "#words/printing/rest.ts";
@@ -227,7 +227,8 @@ function questionPages(screen: ScreenOf<"question">, viewer: Viewer): TwoLines[]
     ],
   );
   const yesOrNo: TwoLines = [say(language, "pad.price-changed.1"), say(language, "pad.price-changed.2")];
-  return [...sentencePages(questionText(screen, viewer)), ...(choices ?? [yesOrNo])];
+  const same = screen.same === undefined ? [] : sentencePages(`# ${sameChoiceText(language, screen.same)}`);
+  return [...sentencePages(questionText(screen, viewer)), ...same, ...(choices ?? [yesOrNo])];
 }
 
 const noticePages = (screen: ScreenOf<"notice">, viewer: Viewer): TwoLines[] => [

@@ -12,6 +12,7 @@ import {
   knownRefund,
   problemText,
   reasonsText,
+  refusedText,
   reviewText,
   titleText,
   type Viewer,
@@ -25,7 +26,12 @@ import {
   type TwoLines,
 } from "./two-line-pages.ts";
 
-export function printingPages(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): TwoLines[] {
+export const printingPages = (screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): TwoLines[] => [
+  ...progressPages(screen, viewer),
+  ...("refused" in screen ? sentencePages(refusedText(viewer, screen)) : []),
+];
+
+function progressPages(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const { place, of, impressions: out, expected: n } = screen;
   const first = say(language, "pad.releasing.1", { place, of });

@@ -1,10 +1,12 @@
 // Lets a user print one of their documents for another activity than the one that it has. Pure.
 import { lockOf } from "#domain/jobs/job.ts";
+import { refuse } from "#domain/refusal.ts";
 import type { Row, UserSession } from "../job-selection.ts";
 import { clearSelection } from "../list-keys.ts";
 import { closeCopier } from "../open-copier.ts";
 import { maxBackgroundRuns, type State } from "../states-and-timeouts.ts";
-import { orderOf, searchActivities } from "./printing-transitions.ts";
+import { orderOf } from "./printing-transitions.ts";
+import { searchActivities } from "./run-questions.ts";
 import type { Transition } from "./transition.ts";
 
 export const mayChangeActivity = (row: Row): boolean =>
@@ -23,6 +25,8 @@ export function toActivityQuestion(
     visit: closeCopier(clearSelection(visit)),
     run: { person: visit.person, left: [], ended: [] },
     order,
+    place: 0,
+    refusal: refuse("activity-needed"),
     text: "",
     activities: searchActivities(turn, order.job, { search: "", from: 0 }),
     since: turn.now,

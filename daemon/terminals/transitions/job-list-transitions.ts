@@ -55,11 +55,11 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
   opening: {
     listed: (turn, state, input) => {
       if (input.id !== state.visit.listing) return state;
-      const { messages = [], asksCopies, hasCopier } = input;
+      const { messages = [], asksCopies, hasCopier, isLoneReader } = input;
       const visit: UserSession = {
         ...state.visit,
         ...(hasCopier ? { copier: confirmsCopies(turn, state.visit) ? "asked" : "presumed" } : {}),
-        ...defined({ asksCopies }),
+        ...defined({ asksCopies, isLoneReader }),
         ...(messages.length === 0 ? {} : { messages }),
       };
       return { ...state, visit: applyListing(turn, visit, input) };

@@ -7,12 +7,9 @@ import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import { hasStrength } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
-import { budgetOwnerOf, isSameBudget } from "#domain/limits/purse.ts";
-import { encodeRuleEffect, isRuledAlike, purseOfEffect } from "#domain/limits/rule-effect.ts";
-import { isRefusal, isRefusedAs } from "#domain/refusal.ts";
-import { placeCharges } from "#words/place-usage.ts";
-import type { ActivitySearch } from "../activity-search.ts";
-import type { ConfirmedJob, JobAnswer } from "../confirmed-job.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { ConfirmedJob } from "../confirmed-job.ts";
 import { withFoundActivities } from "../found-activities.ts";
 import {
   atCheapestPrinter,
@@ -31,7 +28,6 @@ import { restartSelection } from "../list-keys.ts";
 import { closeCopier, copyKeyOf } from "../open-copier.ts";
 import { offerRest, requestRestPrices, withRestPrices } from "../print-order.ts";
 import {
-  choicesOnPage,
   countdownMsFor,
   type Input,
   inactivityMsFor,
@@ -42,12 +38,20 @@ import {
   type State,
   type StateNamed,
   stopGiveUpMs,
-  type TerminalKey,
 } from "../states-and-timeouts.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import { openCopier } from "./copier-transitions.ts";
 import { toWelcomeState } from "./message-transitions.ts";
 import { applyListing } from "./refresh-transitions.ts";
+import {
+  answerByItself,
+  answerByKey,
+  askAbout,
+  findRefusedJob,
+  turnChoices,
+  withSearch,
+  withTerms,
+} from "./run-questions.ts";
 import { yieldToCode } from "./sign-in-transitions.ts";
 import { isLeftUnasked, type Transition, type TransitionTable, toKept } from "./transition.ts";
 
@@ -79,7 +83,7 @@ export function orderOf(row: Row): ConfirmedJob[] {
     shown: quote.total,
     effect: encodeRuleEffect(quote),
   };
-  return [instead === undefined ? order : { ...order, instead }];
+  return [{ ...order, ...defined({ instead, owner: row.job.owner && row.job.sender.user }) }];
 }
 
 /**
@@ -140,88 +144,6 @@ const withOutcome = ({ current: _, ...run }: PrintRun, order: ConfirmedJob, outc
   ended: [...run.ended, { order, ...outcome }],
 });
 
-type Terms = Pick<StateNamed<"price-changed">, "total" | "effect" | "cutOff">;
-
-/** Returns the new price and rule effect, if a release was refused because one of them has changed. */
-function changedTermsOf(problem: Problem): Terms | undefined {
-  if (!isRefusedAs(problem, "price-changed")) return undefined;
-  const { total, effect, cutOff } = problem.with;
-  return { total, ...defined({ effect }), ...(cutOff ? { cutOff: true } : {}) };
-}
-
-/** Whether only the payer is new, and it is the activity that the user has just chosen, or nobody is charged. */
-function isAgreed(order: ConfirmedJob, { total, effect }: Terms): boolean {
-  if (effect === undefined || effect === order.effect || !isRuledAlike(effect, order.effect)) return false;
-  if (!placeCharges()) return true;
-  const budget = budgetOwnerOf(purseOfEffect(effect));
-  const name = order.jobAnswer?.activity ?? "";
-  return total === order.shown && budget !== undefined && isSameBudget(budget, { kind: "activity", name });
-}
-
-/** Puts a job back at the front of the run, with the new price and rule effect that its user has accepted. */
-const withTerms = (run: PrintRun, order: ConfirmedJob, { total, effect }: Terms): PrintRun => ({
-  ...run,
-  left: [{ ...order, shown: total, ...defined({ effect }) }, ...run.left],
-});
-
-/** Returns the question that the document's owner must answer, if that is why a release was refused. */
-function questionOf(
-  turn: Transition,
-  problem: Problem,
-  { job }: ConfirmedJob,
-): Pick<StateNamed<"question">, "text" | "activities" | "field" | "doubt"> | undefined {
-  if (!("refused" in problem)) return undefined;
-  if (isRefusedAs(problem, "rule-asks")) return { text: problem.with.message ?? "" };
-  if (isRefusedAs(problem, "job-field-needed")) {
-    const { name, field } = problem.with;
-    return {
-      text: name,
-      field,
-      activities: searchActivities(turn, job, { search: "", from: 0, field }),
-    };
-  }
-  if (!isRefusedAs(problem, "activity-needed")) return undefined;
-  const { account, isClosed, ambiguous } = problem.with ?? {};
-  const why = isClosed ? "closed" : ambiguous ? "ambiguous" : "unknown";
-  const activities = searchActivities(turn, job, { search: "", from: 0 });
-  return account === undefined ? { text: "", activities } : { text: "", activities, doubt: { account, why } };
-}
-
-export const searchActivities = (
-  turn: Transition,
-  job: ConfirmedJob["job"],
-  { search, from, field }: Pick<ActivitySearch, "search" | "from"> & { readonly field?: string | undefined },
-): ActivitySearch => ({
-  found: [],
-  total: 0,
-  search,
-  from,
-  id: turn.request({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
-});
-
-function answerForKey(
-  { activities, field, order }: StateNamed<"question">,
-  key: TerminalKey,
-): JobAnswer | undefined {
-  if (!activities) return key === "enter" ? { agreed: true } : undefined;
-  const activity = activities.found[Number(key) - 1]?.name;
-  if (activity === undefined) return undefined;
-  return field === undefined ? { activity } : { fields: { ...order.jobAnswer?.fields, [field]: activity } };
-}
-
-/** Requests the next page of activities, wrapping around to the first. */
-function nextActivities(
-  turn: Transition,
-  state: StateNamed<"question">,
-  { search, from, total }: ActivitySearch,
-): State {
-  const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
-  return {
-    ...state,
-    activities: searchActivities(turn, state.order.job, { search, from: next, field: state.field }),
-  };
-}
-
 type ReleaseInput = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
 
 /**
@@ -239,8 +161,15 @@ function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undef
       const following = run.left.map((order): RunJobOutcome => ({ order, kept: true, isAfterJam: true }));
       return input.settled.rest ? { ...ended, left: [], ended: [...ended.ended, ...following] } : ended;
     }
-    case "failed":
-      return withOutcome(run, current.order, { problem: input.problem });
+    case "failed": {
+      const refused = findRefusedJob(run, input);
+      // The run was stopped while its jobs were being reserved.
+      if (!refused) return withOutcome(run, current.order, { kept: true });
+      const { problem } = input;
+      const answered =
+        isRefusal(problem) && !current.stopping && answerByItself({ ...refused, refusal: problem });
+      return answered || withOutcome(refused.run, refused.order, { problem });
+    }
     case "progress":
       return { ...run, current: { ...current, progress: input.progress } };
     default:
@@ -257,38 +186,9 @@ function handleReleaseInput(
   const { visit } = state;
   const run = applyReleaseInput(state.run, input);
   if (!run) return state;
-  // If the user has walked away, ask no questions, because the next person would answer them; the document
-  // stays held.
+  const question = input.name === "failed" && askAbout(turn, state, input);
+  if (question) return question;
   const isAway = hasWalkedAway(turn, state);
-  if (input.name === "failed" && !isAway) {
-    const terms = changedTermsOf(input.problem);
-    const order = state.run.current?.order;
-    if (terms && order && isAgreed(order, terms))
-      return advanceRun(turn, visit, withTerms(withoutCurrent(state.run), order, terms));
-    if (terms && order && (order.shown !== undefined || terms.cutOff))
-      return {
-        name: "price-changed",
-        visit,
-        run: withoutCurrent(state.run),
-        order,
-        ...terms,
-        since: turn.now,
-      };
-  }
-  const currentOrder = state.run.current?.order;
-  const question =
-    input.name === "failed" && currentOrder && !isAway
-      ? questionOf(turn, input.problem, currentOrder)
-      : undefined;
-  if (question && currentOrder)
-    return {
-      name: "question",
-      visit,
-      run: withoutCurrent(state.run),
-      order: currentOrder,
-      ...question,
-      since: turn.now,
-    };
   // Nobody pressed a key here, so the owner may be at another printer. Their list must not stay open.
   const hasLeftRest = state.name === "stopped" && input.name === "ended" && input.settled?.rest !== undefined;
   if (hasLeftRest && !isAway) return advanceRun(turn, encryptSession(turn, visit), run);
@@ -425,34 +325,21 @@ export const releasingMoves: TransitionTable<
       if (again) return turn.fetch(again);
       if (key === "back") return advanceRun(turn, visit, skipped);
       if (key !== "enter" || turn.now < since + readingMs) return state;
-      return advanceRun(turn, visit, withTerms(run, order, state));
+      return advanceRun(turn, visit, withTerms(state, state));
     },
   },
   question: {
     key: (turn, state, { key }) => {
       const { visit, run, order, since } = state;
       if (key === "back") return advanceRun(turn, visit, withOutcome(run, order, { kept: true }));
-      if (key === "0" && state.activities && state.activities.total > choicesOnPage)
-        return nextActivities(turn, state, state.activities);
-      const jobAnswer = turn.now < since + readingMs ? undefined : answerForKey(state, key);
-      return jobAnswer
-        ? advanceRun(turn, visit, {
-            ...run,
-            left: [{ ...order, jobAnswer: { ...order.jobAnswer, ...jobAnswer } }, ...run.left],
-          })
-        : state;
+      if (key === "0") return turnChoices(turn, state);
+      // The further digits of a code that was typed at the question before must not answer this one.
+      if (turn.now < since + readingMs)
+        return run.choices && key !== "enter" ? { ...state, since: turn.now } : state;
+      const answered = answerByKey(state, key);
+      return answered ? advanceRun(turn, visit, answered) : state;
     },
-    search: (turn, state, { text }) =>
-      state.activities
-        ? {
-            ...state,
-            activities: searchActivities(turn, state.order.job, {
-              search: text,
-              from: 0,
-              field: state.field,
-            }),
-          }
-        : state,
+    search: (turn, state, { text }) => withSearch(turn, state, { search: text, from: 0 }),
     activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
   },
   result: {

@@ -9,6 +9,7 @@ import type { ConfirmedJob } from "../confirmed-job.ts";
 import type { CopyQuestion } from "../copy-question.ts";
 import { listPriceQueries, newUserSession, type Person, type UserSession } from "../job-selection.ts";
 import type {
+  AskedJob,
   CurrentRelease,
   Effect,
   InputName,
@@ -42,6 +43,8 @@ export const listBusyJobs = (runs: readonly PrintRun[]): ReadonlySet<JobId> =>
   );
 
 export const toKept = (order: ConfirmedJob): RunJobOutcome => ({ order, kept: true });
+
+export const toUnanswered = ({ order, refusal }: AskedJob): RunJobOutcome => ({ order, problem: refusal });
 
 /** Whether a job was tried and printed nothing, or was held back after a jam, although nobody stopped it. */
 export const isLeftUnasked = (outcome: RunJobOutcome): boolean =>
@@ -193,9 +196,8 @@ export class Transition {
       case "result":
         return state.visit.sealed ? ended.filter((each) => isLeftUnasked(each) || "kept" in each) : failed;
       case "price-changed":
-        return [...failed, { order: state.order, problem: refuse("price-changed", { total: state.total }) }];
       case "question":
-        return [...failed, toKept(state.order)];
+        return [...failed, toUnanswered(state)];
     }
   }
 

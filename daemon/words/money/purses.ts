@@ -69,3 +69,7 @@ export function payerLabel(language: Language, standing: Standing, money?: Forma
 /** Returns the label of an answer to the question of which activity a job is for. */
 export const activityLabel = (language: Language, choice: string): string =>
   choice === noActivity ? fill(language, "job.activity.no", {}) : choice;
+
+/** Labels the key that gives an earlier document's activity to all that follow. */
+export const sameChoiceText = (language: Language, choice: string): string =>
+  fill(language, "screen.activity.same", { choice: activityLabel(language, choice) });

@@ -352,6 +352,7 @@ export const screens: readonly Screen[] = [
     title: "Rapport",
     text: "",
     choices: ["Sorties", "Club photo", "Projet Alpes"],
+    same: "Club photo",
     total: 3,
     ...sampleHeader,
   },

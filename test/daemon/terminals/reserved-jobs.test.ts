@@ -4,9 +4,10 @@ import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
 import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { Fault } from "#runtime/faults.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import type { ConfirmedJob } from "#terminals/confirmed-job.ts";
 import { ReservedJobs } from "#terminals/reserved-jobs.ts";
 import { stopGiveUpMs } from "#terminals/states-and-timeouts.ts";
 import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
@@ -17,12 +18,26 @@ import { terminalName } from "./service-entries.ts";
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Hugo confirms the documents a, b and c, at 0.05 each. The box refuses to reserve `refused` until its turn. */
-async function confirmThree(refused?: string, endOfFirst?: Pick<SettlementAnswer, "rest">) {
+interface Circumstances {
+  readonly findRefusal?: (title: string | undefined, request: Request) => Refusal | undefined;
+  readonly endOfFirst?: Pick<SettlementAnswer, "rest">;
+  /** The card alone prints them, at a reader without screen or keypad. */
+  readonly atLoneReader?: true;
+}
+type Request = Pick<ConfirmedJob, "jobAnswer" | "shown">;
+
+/** Hugo confirms the documents a, b and c, at 0.05 each. `findRefusal` decides which the box refuses. */
+async function confirmThree({ findRefusal, endOfFirst, atLoneReader }: Circumstances = {}) {
   const clock = new ManualClock();
   const service = new MemoryService();
   service.price("hall", 500, 2_000);
-  const { id } = service.user({ login: "hugo", card: "H1", release: "manual", credit: money(1_500) });
+  Object.assign(service, { codes: ["2401", "2402"], isLoneReader: () => atLoneReader });
+  const { id } = service.user({
+    login: "hugo",
+    card: "H1",
+    release: atLoneReader ? "automatic" : "manual",
+    credit: money(1_500),
+  });
   const titles = new Map(
     ["a", "b", "c"].map((title) => [service.job({ owner: "hugo", title, pages: "a" }).id, title]),
   );
@@ -30,8 +45,7 @@ async function confirmThree(refused?: string, endOfFirst?: Pick<SettlementAnswer
   const releases = new Map<string | undefined, TerminalRelease>();
   service.release = async (request) => {
     const title = titles.get(request.job);
-    const released =
-      request.ahead && title === refused ? refuse("rule-asks", { total: money(0) }) : await release(request);
+    const released = findRefusal?.(title, request) ?? (await release(request));
     if (isRefusal(released)) return released;
     releases.set(title, released);
     if (title !== "a" || !endOfFirst) return released;
@@ -51,11 +65,12 @@ async function confirmThree(refused?: string, endOfFirst?: Pick<SettlementAnswer
   const keys = async (typed: string): Promise<void> => {
     for (const name of typed) {
       await terminal.key(toTerminalKey(name) ?? assert.fail(name));
+      await wait();
       await wait(1_000);
     }
   };
   await terminal.card("H1");
-  await keys("0##");
+  await (atLoneReader ? wait() : keys("0##"));
   const end = (sides: number): Promise<void> => {
     service.printing[0]?.end(sides);
     return wait();
@@ -146,30 +161,117 @@ test("the owner is told why a reserved document is refused at its turn", async (
   assert.deepEqual(look(), { printing: [], reserved: 0, told: ["b printer-closed", "c printer-closed"] });
 });
 
-test("a document that fails at its turn is told of, and the next one prints", async () => {
-  const { service, keys, end, look } = await confirmThree("b");
+const ofB =
+  (find: (request: Request) => Refusal | undefined): NonNullable<Circumstances["findRefusal"]> =>
+  (title, request) =>
+    title === "b" ? find(request) : undefined;
+
+const needsActivity = ({ jobAnswer }: Request): Refusal | undefined =>
+  jobAnswer?.activity ? undefined : refuse("activity-needed");
+
+const listAnswers = ({ asked }: MemoryService): unknown[] =>
+  asked.map((request) => (request as Request).jobAnswer?.activity);
+
+test("a document that cannot be reserved is named while the others print, and its owner is told", async () => {
+  const findRefusal = ofB(() => {
+    throw new Fault("store-unavailable", "no answer", { retry: "later" });
+  });
+  const { terminal, keys, end, look } = await confirmThree({ findRefusal });
+  assert.partialDeepStrictEqual(terminal.screen(), { place: 1, of: 2, refused: { title: "b" } });
   await keys("*");
-  assert.equal(look().reserved, 1_000);
-  service.failNext = new Fault("store-unavailable", "no answer", { retry: "later" });
   await end(1);
   assert.deepEqual(look(), { printing: ["c"], reserved: 500, told: late("b") });
 });
 
-for (const [how, keysBefore, keysAfter, told] of [
-  ["has left", "*", "", ["b price-changed"]],
-  ["does not answer", "", "", ["b price-changed"]],
-  ["declines it", "", "*", []],
-] as const)
-  test(`a new price is ${told.length > 0 ? "" : "not "}sent as a message if its owner ${how}`, async () => {
-    const { service, keys, wait, end, look } = await confirmThree("b");
-    await keys(keysBefore);
-    service.price("hall", 400, 2_000);
-    await end(1);
-    await keys(keysAfter);
-    await wait(30_000);
-    await wait(10_000);
-    assert.deepEqual(look(), { printing: ["c"], reserved: 500, told });
+const questions: readonly [string, string, (request: Request) => Refusal | undefined][] = [
+  ["activity-needed", "1", needsActivity],
+  [
+    "job-field-needed",
+    "1",
+    ({ jobAnswer }) =>
+      jobAnswer?.fields ? undefined : refuse("job-field-needed", { name: "Lot", field: "lot" }),
+  ],
+  [
+    "rule-asks",
+    "#",
+    ({ jobAnswer }) => (jobAnswer?.agreed ? undefined : refuse("rule-asks", { total: money(500) })),
+  ],
+  [
+    "price-changed",
+    "#",
+    ({ shown }) => (shown === 500 ? refuse("price-changed", { total: money(400) }) : undefined),
+  ],
+];
+
+for (const [code, answer, find] of questions) {
+  test(`${code} about the second document is asked before the first prints, and all then print in order`, async () => {
+    const { service, terminal, keys, end, look } = await confirmThree({ findRefusal: ofB(find) });
+    assert.partialDeepStrictEqual([terminal.screen(), look().printing.length], [{ title: "b" }, 0]);
+    if (code === "price-changed") service.price("hall", 400, 2_000, false);
+    await keys(code === "price-changed" ? `${answer}#*` : `${answer}*`);
+    for (const title of ["a", "b", "c"]) {
+      assert.deepEqual([look().printing, look().told], [[title], []]);
+      await end(1);
+    }
   });
+
+  for (const declines of [true, false])
+    test(`${code} that is ${declines ? "declined needs no message" : "not answered is the reason in the message"}`, async () => {
+      const { keys, wait, end, look } = await confirmThree({ findRefusal: ofB(find) });
+      await keys(declines ? "*" : "");
+      await wait(30_000);
+      await wait(10_000);
+      await end(1);
+      assert.deepEqual(look(), { printing: ["c"], reserved: 500, told: declines ? [] : [`b ${code}`] });
+    });
+}
+
+test("one key gives the first document's activity to all that follow", async () => {
+  const { service, terminal, keys, look } = await confirmThree({
+    findRefusal: (_, request) => needsActivity(request),
+  });
+  await keys("2");
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "question", title: "b", same: "2402" });
+  await keys("#");
+  assert.deepEqual([listAnswers(service), look().printing], [["2402", "2402", "2402"], ["a"]]);
+});
+
+test("a document that came with a code of its own is asked about, whatever the others were given", async () => {
+  const { terminal, keys } = await confirmThree({
+    findRefusal: (title, request) =>
+      needsActivity(request) &&
+      refuse("activity-needed", title === "c" ? { account: "2499", unknown: 1 } : {}),
+  });
+  await keys("2#");
+  assert.partialDeepStrictEqual(terminal.screen(), { title: "c", doubt: { account: "2499" } });
+});
+
+test("the further digits of a typed number do not answer for the next document", async () => {
+  const { service, terminal, wait } = await confirmThree({
+    findRefusal: (_, request) => needsActivity(request),
+  });
+  for (const digit of ["2", "4", "1", "2"] as const) {
+    await terminal.key(digit);
+    await wait();
+    await wait(400);
+  }
+  assert.deepEqual(listAnswers(service), ["2402"]);
+});
+
+test("a lone reader prints the others at once, and a message has the question", async () => {
+  const { wait, end, look } = await confirmThree({ findRefusal: ofB(needsActivity), atLoneReader: true });
+  assert.deepEqual(look().printing, ["a"]);
+  await end(1);
+  await end(1);
+  await wait(40_000);
+  assert.deepEqual(look().told, ["b activity-needed"]);
+});
+
+test("a terminal that is closed during a question frees the documents, and tells what was asked", async () => {
+  const { terminal, look } = await confirmThree({ findRefusal: ofB(needsActivity) });
+  await terminal.close();
+  assert.deepEqual(look(), { printing: [], reserved: 0, told: ["b activity-needed", ...late("a", "c")] });
+});
 
 test("a result that nobody reads is sent as a message", async () => {
   const { wait, end, look } = await confirmThree();
@@ -198,8 +300,8 @@ test("a terminal that is closed tells of a document that has failed", async () =
 });
 
 test("documents that wait behind a rest are told of if nobody reads the result", async () => {
-  const { wait, end, look } = await confirmThree(undefined, {
-    rest: { printer: "hall" as PrinterName, page: 2 },
+  const { wait, end, look } = await confirmThree({
+    endOfFirst: { rest: { printer: "hall" as PrinterName, page: 2 } },
   });
   await end(1);
   await wait(40_000);
@@ -211,7 +313,7 @@ test("a document counts as reserved while it begins, so that change does not kee
   const done = Promise.withResolvers().promise;
   const release = { done, stop: () => assert.fail("it is freed") } as unknown as TerminalRelease;
   reserved.keepOnly(new Set([job]));
-  reserved.add("hugo" as UserId, [{ job }], async () => release);
+  await reserved.add("hugo" as UserId, [{ job }], async () => release);
   assert.equal(await reserved.take(job), release);
   reserved.keepOnly(new Set());
   assert.deepEqual([reserved.has(job), reserved.whenFreed("hugo" as UserId)], [true, undefined]);

@@ -7,10 +7,11 @@ import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
-import { printJob } from "../support/box-process.ts";
+import { fetchEndedJobs, printJob } from "../support/box-process.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { addAdministrator, params } from "../support/browser/console.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { shareConsole, withPreparation } from "../support/browser/shared-console.ts";
 import {
   fetchHeldJobs,
@@ -148,4 +149,41 @@ test("a job changes its activity in the console and at a terminal, and moves to 
     () => page.getByRole("row", { name: /Coupes/ }).count(),
     1,
   );
+});
+
+test("a screen asks for every document's activity before any prints, and takes a typed number as a code", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await shared();
+  const before = (await fetchEndedJobs(box)).length;
+  for (const title of ["Plans", "Façades", "Détails"])
+    await printJob(box.ready.ipp, await pagesPdf([{ kind: "text" }]), "amelie", title);
+  await waitForPricedJobs(box, 3);
+  const { page, shows, resize, card, press } = await openKioskScreen(t, box, {
+    size: { width: 1280, height: 800 },
+  });
+  await card();
+  await waitForScreen(box, /Détails.*0\.05/);
+  await pressKeys(box, "0##");
+  await page.getByRole("heading", { name: /Plans/ }).waitFor();
+  await page.getByRole("button", { name: /2406/ }).waitFor();
+  await page.keyboard.type("2406\n");
+  await waitForScreen(box, /for\?\s+1 2406/);
+  await press(/2406/);
+  await shows(/Façades/, "same-activity");
+  await resize({ width: 390, height: 844 });
+  await shows(/Façades/, "same-activity-phone");
+  assert.equal((await fetchEndedJobs(box)).length, before);
+  await untilEqual(
+    "the end of the questions",
+    async () => {
+      await pressKeys(box, "#");
+      return (await fetchHeldJobs(box)).length;
+    },
+    0,
+  );
+  await waitForEndedJobs(box, before + 3);
+  const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { ended: "true", activity: "2406" } });
+  assert.equal(jobs.length, 3);
 });

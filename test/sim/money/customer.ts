@@ -16,6 +16,8 @@ export interface Errand {
   /** A guest has only a code. */
   readonly isGuest?: boolean;
   readonly isCareful?: boolean;
+  /** They answer every question, and go as soon as the screen says that they may. */
+  readonly leavesEarly?: boolean;
   /** They start a copier without a lock, instead of asking for it. */
   readonly copiesUnasked?: boolean;
   /** Called when the first print or copy begins. */
@@ -137,6 +139,7 @@ export class Customer {
         return this.#press(chance.pick<TerminalKey>(["1", "2", "back"]));
       case "question":
       case "price-changed":
+        if (this.#errand.leavesEarly) return this.#press("choices" in screen && !screen.same ? "1" : "enter");
         return this.#press(chance.pick<TerminalKey>(["1", "enter", "enter", "back"]));
       case "releasing":
       case "stopped":
@@ -212,7 +215,8 @@ export class Customer {
     if (!this.#hasBegun) events.count(screen.of > 1 ? "print of several documents" : "print at a terminal");
     this.#begin();
     if (screen.state === "stopped") events.count("jam on the screen");
-    if (this.#slips(screen.state === "stopped" ? 0.1 : 0.04)) {
+    const mayLeave = this.#errand.leavesEarly && screen.progress === "printing";
+    if (mayLeave || this.#slips(screen.state === "stopped" ? 0.1 : 0.04)) {
       events.count("print that goes on after its session");
       this.#isGone = true;
       if (chance.is(0.5)) this.#press("back");

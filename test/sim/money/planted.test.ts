@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { topUp } from "./actions/credit.ts";
+import { printForProjects } from "./actions/terminal.ts";
 import { rules } from "./audit/observations.ts";
 import { type MoneyBug, moneyBugs } from "./bugs.ts";
 import { EventCounts } from "./events.ts";
@@ -87,6 +88,13 @@ test("copies that people confirm after a print break no rule", async () => {
   const { violations, events } = await new MoneySimulation(life).run();
   assert.deepEqual(violations, []);
   assert.ok(!events.missing().includes("copies confirmed after a print"));
+});
+
+test("people who name their projects and leave at once are asked nothing afterwards", async () => {
+  const life = { seed: 1, days: 1, terminalDays: 1, hasPayers: false, favoured: [printForProjects] };
+  const { violations, events } = await new MoneySimulation(life).run();
+  assert.deepEqual(violations, []);
+  assert.ok(!events.missing().includes("print of several documents"));
 });
 
 test("the same seed replays the same simulation, row by row", async () => {

@@ -87,3 +87,18 @@ export function useKeyboard(press: Press): boolean {
   }, [press]);
   return wasUsed;
 }
+
+/** While there is a `take`, a digit of this screen's keyboard goes to it, and not to the box. */
+export function useTypedDigit(take: ((digit: string) => void) | undefined): void {
+  useLayoutEffect(() => {
+    if (!take) return;
+    const handleKey = (event: KeyboardEvent): void => {
+      if (event.ctrlKey || event.altKey || event.metaKey || !/^\d$/.test(event.key)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      take(event.key);
+    };
+    window.addEventListener("keydown", handleKey, true);
+    return () => window.removeEventListener("keydown", handleKey, true);
+  }, [take]);
+}

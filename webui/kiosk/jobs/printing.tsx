@@ -11,6 +11,7 @@ import type { ScreenOf } from "../screens.ts";
 import tiles from "../tiles.module.css";
 import { Mark, Tile, Tiles } from "../tiles.tsx";
 import { useWording, type Wording } from "../wording.ts";
+import { useJobWording } from "./job-wording.ts";
 import { OrderNotices } from "./order-notices.tsx";
 import { PrinterPicture, usePriceAtPrinter } from "./printer-choice.tsx";
 import { PrinterWhereabouts, useTerminalPrinters } from "./printers.tsx";
@@ -38,7 +39,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
         <div className={parts.output}>
           <Heading>{stopping ? say("kiosk.stopping") : isDelayed ? say("kiosk.delayed") : progress}</Heading>
           <CurrentDocument screen={screen} />
-          <SheetProgress screen={screen} />
+          {screen.refused ? <RefusedDocument {...screen.refused} /> : <SheetProgress screen={screen} />}
           <div className={parts.now}>
             <ProgressStatus screen={screen} />
             {!stopping && (
@@ -170,6 +171,15 @@ function CurrentDocument({ screen: { title: name, place, of } }: { readonly scre
   );
 }
 
+function RefusedDocument(refused: NonNullable<PrintingState["refused"]>) {
+  const { say, title, problem } = useJobWording();
+  return (
+    <p className={parts.clamped} role="status">
+      {say("message.refused", { title: title(refused.title), sentence: problem(refused.problem) })}
+    </p>
+  );
+}
+
 /** Above this many pages, show a bar instead of one sheet per page. */
 const maxSheetIcons = 16;
 
@@ -203,10 +213,10 @@ function ProgressStatus({ screen }: { readonly screen: PrintingState }) {
 }
 
 function describeProgress(
-  { stopping, progress, reasons, ahead }: PrintingState,
+  { stopping, progress, reasons, ahead, refused }: PrintingState,
   { say, language }: Wording,
 ): string {
   if (stopping) return say("screen.releasing.stopping");
-  if (progress === "printing") return say("kiosk.help.printing.1");
+  if (progress === "printing") return refused ? "" : say("kiosk.help.printing.1");
   return delaySentence(language, { state: progress, reasons, ahead }) ?? say("screen.releasing.sending");
 }

@@ -5,8 +5,9 @@ import { useState } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { maxLengthOf } from "#shared/limits.ts";
-import { activityLabel } from "#words/money/purses.ts";
+import { activityLabel, sameChoiceText } from "#words/money/purses.ts";
 import { ButtonBar, Heading, KeyButton, ScreenBody } from "../controls.tsx";
+import { usePress, useTypedDigit } from "../input/keys.ts";
 import { TextEntry } from "../input/text-entry.tsx";
 import type { ScreenOf } from "../screens.ts";
 import tiles from "../tiles.module.css";
@@ -38,15 +39,28 @@ interface ActivityPickerProps {
 }
 
 function ActivityPicker({ screen, choices }: ActivityPickerProps) {
-  const { say, title, language } = useWording();
-  const { total = 0, search, doubt } = screen;
+  const { say, title } = useWording();
   const form = useFields({ search: "" });
-  const [isTyping, setTyping] = useState(false);
+  const press = usePress();
+  const [typing, setTyping] = useState<"search" | "number">();
   const { mutate, error, isPending } = useApiAction(
     "POST /api/v1/kiosk/activity",
     (typed: string) => ({ body: { search: typed } }),
-    { onSuccess: () => setTyping(false), refetch: false },
+    { onSuccess: () => setTyping(undefined), refetch: false },
   );
+  const type = (typed: string): void => {
+    form.setValues({ search: typed });
+    setTyping(typed === "" ? "search" : "number");
+  };
+  // Where the choices are numbers, whoever types 2412 does not mean the second one. So typing waits for Enter.
+  const takesNumber = choices.length === 0 || choices.some((choice) => /^\d/.test(choice));
+  useTypedDigit(takesNumber && !typing ? type : undefined);
+  const send = (): void => {
+    const typed = form.values.search;
+    if (typing === "search" || choices.length === 0 || !/^\d$/.test(typed)) return mutate(typed);
+    press(typed);
+    setTyping(undefined);
+  };
   // If `screen.text` is not empty, the question asks for the value of a custom job field, and `screen.text`
   // is that field's title. Such a field accepts any typed value.
   const isField = screen.text !== "";
@@ -56,7 +70,7 @@ function ActivityPicker({ screen, choices }: ActivityPickerProps) {
       ? say("screen.copy-activity")
       : say("screen.activity", { title: title(screen.title) });
   const searchLabel = isField ? say("kiosk.field.type") : say("kiosk.activity.search");
-  if (isTyping)
+  if (typing)
     return (
       <TextEntry
         title={question}
@@ -65,10 +79,30 @@ function ActivityPicker({ screen, choices }: ActivityPickerProps) {
         sure={searchLabel}
         busy={isPending}
         error={error}
-        send={() => mutate(form.values.search)}
-        back={() => setTyping(false)}
+        send={send}
+        back={() => setTyping(undefined)}
       />
     );
+  return (
+    <ActivityTiles
+      screen={screen}
+      choices={choices}
+      question={question}
+      searchLabel={searchLabel}
+      openSearch={() => type("")}
+    />
+  );
+}
+
+interface ActivityTilesProps extends ActivityPickerProps {
+  readonly question: string;
+  readonly searchLabel: string;
+  readonly openSearch: () => void;
+}
+
+function ActivityTiles({ screen, choices, question, searchLabel, openSearch }: ActivityTilesProps) {
+  const { say, language } = useWording();
+  const { total = 0, search, doubt, same } = screen;
   const isLong = total > choices.length || search !== undefined;
   return (
     <div className={tiles.body}>
@@ -78,15 +112,13 @@ function ActivityPicker({ screen, choices }: ActivityPickerProps) {
         </Heading>
       </div>
       <Tiles key={choices[0]} columns="wide">
+        {same !== undefined && <Tile act="#" label={sameChoiceText(language, same)} />}
         {isLong && (
           <Tile
             lead={<IconSearch aria-hidden />}
             label={searchLabel}
             note={search !== undefined && choices.length === 0 && say("kiosk.activity.none", { search })}
-            act={() => {
-              form.setValues({ search: "" });
-              setTyping(true);
-            }}
+            act={openSearch}
           />
         )}
         {choices.map((choice, index) => (

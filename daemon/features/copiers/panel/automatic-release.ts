@@ -4,6 +4,7 @@ import type { Accounting } from "#accounting.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import type { CopierName, JobId, PrinterName } from "#domain/ids.ts";
 import { isHeld, isLabelledConfidential, lockOf } from "#domain/jobs/job.ts";
+import { asksForAnswer } from "#domain/jobs/job-question.ts";
 import type { User } from "#domain/people/user.ts";
 import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
 import { isRefusal } from "#domain/refusal.ts";
@@ -42,16 +43,16 @@ interface PanelRelease {
 /** Releases the jobs one after another. Those that have not begun when the session ends go on waiting. */
 export async function releaseAutomaticJobs(parts: ReleaseParts, request: PanelRelease): Promise<void> {
   const { user, ended } = request;
+  const by = actorOfUser("user", user);
   for (const { job, printer, ticket } of await chooseJobs(parts, request)) {
     if (ended.aborted || parts.terminalService.outlook(job, printer, ticket).stopped) return;
     if (!isUnprotected(parts, job)) continue;
-    const running = await parts.releases.release({
-      job,
-      printer,
-      ticket,
-      by: actorOfUser("user", user),
-    });
-    if (isRefusal(running)) continue;
+    const running = await parts.releases.release({ job, printer, ticket, by });
+    if (isRefusal(running)) {
+      // The panel cannot ask, so a message does.
+      if (asksForAnswer(running.refused)) await parts.terminalService.tellOwner({ job, by }, running);
+      continue;
+    }
     request.onPrint();
     const leave = (): void => running.leave();
     if (ended.aborted) leave();

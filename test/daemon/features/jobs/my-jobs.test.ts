@@ -174,6 +174,24 @@ test("a price quote for several jobs totals only the user's own jobs, and shows 
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/quote?jobs=1;2")).json.code, "bad-input");
 });
 
+test("a joint price names the job that waits for its activity, and leaves it out", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const [user, by] = [userOf(it, "ann"), { kind: "operator", name: "cli" } as const];
+  const change = { activities: ["2401", "2402"], asksActivity: true };
+  it.box.world.must({ name: "change-user", by, user, change });
+  const [answered, open] = [it.box.hold("Plans", user), it.box.hold("Sections", user)];
+  await it.box.deps.accounting.execute({ name: "change-job", by, job: answered.id, activity: "2401" });
+  const [place] = (await requestApi(ann, "GET", `/api/v1/me/quote?jobs=${answered.id},${open.id}`)).json
+    .places;
+  assert.partialDeepStrictEqual(place, {
+    total: 2000,
+    refused: [{ id: open.id }],
+    printable: { total: 1000 },
+  });
+  assert.equal(place.refused.length, 1);
+});
+
 test("a job over quota is marked as refused, but still shows its price and missing credit", async () => {
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben");

@@ -2,7 +2,9 @@
 import { pages } from "#test/sim/boxes/wallets.ts";
 import type { CopyRun } from "../copier.ts";
 import { Customer, type CustomerScene, type Errand } from "../customer.ts";
+import { activities, admin } from "../school.ts";
 import { type Action, cutAfterLending, type Scene } from "./action.ts";
+import { topUp } from "./credit.ts";
 import { print, sendDocument } from "./printing.ts";
 
 function pickRun({ site: { chance }, box }: CustomerScene): CopyRun {
@@ -40,6 +42,19 @@ export function printAtTerminal(scene: Scene, errand: Errand = {}): Promise<void
   const send = (): Promise<unknown> =>
     Promise.all(Array.from({ length: documents }, () => sendDocument(scene, { queue: pages })));
   return runErrand(scene, { prints: true, copies, coins: chance.pick([0, 0, 0, 2]), ...errand }, send);
+}
+
+/** Somebody who has to name a project for each document prints several, and does not wait for them. */
+export function printForProjects(scene: Scene): Promise<void> {
+  const { site, person } = scene;
+  const change = { activities: [...activities], asksActivity: true };
+  const prepare = (): Promise<unknown> =>
+    Promise.all([
+      site.execute({ name: "change-user", by: admin, user: person.id, change }),
+      topUp(scene),
+      ...[3, 2, 1].map((sides) => sendDocument(scene, { queue: pages, sides, isColor: false })),
+    ]);
+  return runErrand(scene, { prints: true, isCareful: true, leavesEarly: true }, prepare);
 }
 
 export const copyAtTerminal = (scene: Scene, errand: Errand = {}): Promise<void> =>

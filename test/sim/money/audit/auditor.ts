@@ -8,6 +8,7 @@ import { CopierSessionCheck } from "./copier-sessions.ts";
 import { CopyCheck } from "./copies.ts";
 import { DebtCheck } from "./debts.ts";
 import { ErasureAndTransferCheck, type Obligations } from "./erasures-and-transfers.ts";
+import { LeavingCheck } from "./leaving.ts";
 import { MovedChargeCheck } from "./moved-charges.ts";
 import type { Check, Observation, Report, RunQuery } from "./observations.ts";
 import { OfferedPagesCheck } from "./offered-pages.ts";
@@ -55,6 +56,7 @@ export class Auditor {
       new CopierSessionCheck(records, report),
       new ShownCreditCheck(records, report),
       new UnprintedCheck(records, report),
+      new LeavingCheck(report),
       new RestoreCheck(records, report),
     ];
     this.#checks = [
