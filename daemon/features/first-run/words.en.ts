@@ -270,6 +270,8 @@ export const firstRun = {
   "first-run.ready.waiting.hint": "What is left to do will be on the home page.",
   "first-run.ready.waiting": "Still to do",
   "first-run.ready.card": "Documents come out when people show their card at the reader.",
+  "first-run.ready.reader-alone":
+    "This terminal has no screen to choose documents on. After the test with your card, a card prints its owner's documents at once, if they were sent with a sign-in or from a trusted computer.",
   "first-run.ready.no-time": "The box says {time}. Quotas follow this clock.",
   "first-run.ready.wrong-time": "No, set it",
   "first-run.how.queue": "On the establishment's own computers, add this printer.",

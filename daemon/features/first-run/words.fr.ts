@@ -286,6 +286,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.ready.waiting.hint": "Ce qui reste à faire sera sur l'accueil.",
   "first-run.ready.waiting": "Reste à faire",
   "first-run.ready.card": "Les documents sortent quand on présente sa carte au lecteur.",
+  "first-run.ready.reader-alone":
+    "Ce terminal n'a pas d'écran pour choisir les documents. Après l'essai avec votre carte, une carte imprime aussitôt les documents de son titulaire, s'il les a envoyés en s'identifiant ou d'un ordinateur de confiance.",
   "first-run.ready.no-time": "Le boîtier indique {time}. Les quotas suivent cette heure.",
   "first-run.ready.wrong-time": "Non, la régler",
   "first-run.how.queue": "Sur les ordinateurs de l'établissement, ajoutez cette imprimante.",

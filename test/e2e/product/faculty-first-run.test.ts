@@ -4,6 +4,9 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
+import { systemClock } from "#runtime/clock.ts";
+import { plugInPcProx, withHidraw } from "#test/fakes/devices/hidraw.ts";
+import { h10301, PcProx } from "#test/fakes/devices/pcprox.ts";
 import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
@@ -33,6 +36,7 @@ import { addRule } from "../support/browser/rule-drawer.ts";
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const timeout = 2 * browserTestMs;
 const maxActs = 70;
+const maxActsToFirstPage = 35;
 const realm = "valcreuse";
 const departments = ["Chimie", "Physique", "Histoire", "Lettres"];
 
@@ -81,14 +85,21 @@ async function show({ page, picture, assertAccessible }: Window, name: string): 
   await page.setViewportSize(sizes.desk);
 }
 
-/** Goes from the box's code to the groups of its directory. */
-async function connect(t: TestContext, preset: string) {
-  const data = await newDirectory();
-  const box = await startBoxProcess({ data });
+const card = h10301(123, 45_678);
+
+/** Goes from the box's code to the groups of its directory, and installs `reader` on the way. */
+async function connect(t: TestContext, preset: string, reader?: PcProx) {
+  const [data, usb] = [await newDirectory(), await newDirectory()];
+  const unplug = reader && (await plugInPcProx(reader, usb));
+  const box = await startBoxProcess({
+    data,
+    ...(reader && { env: withHidraw(usb), config: "version: 1\n" }),
+  });
   const [ldap, printer] = [await startSlapd({ [realm]: faculty }), await startFakePrinter()];
   t.after(async () => {
     await Promise.all([box.kill(), ldap[Symbol.asyncDispose](), printer.close()]);
-    await removeDirectory(data);
+    unplug?.();
+    await Promise.all([data, usb].map(removeDirectory));
   });
   const window = await openWindow(t, await openBrowser(t));
   const { page } = window;
@@ -109,6 +120,13 @@ async function connect(t: TestContext, preset: string) {
   await press(page, "Ajouter cette imprimante");
   await press(page, "Continuer");
   await see(page, "Votre premier terminal");
+  if (reader) {
+    // A card that already lies on the reader at the first poll is ignored.
+    await until("the reader's polls", async () => reader.polls > 1 || undefined);
+    reader.hold(card);
+    await page.getByText("Carte lue").waitFor();
+    reader.hold(undefined);
+  }
   await press(page, "Continuer");
 
   await press(page, /^Relier un annuaire/);
@@ -128,7 +146,7 @@ async function connect(t: TestContext, preset: string) {
   await show(window, "connect");
   await press(page, "Ajouter un annuaire");
   await see(page, "Qui est étudiant, qui est du personnel");
-  return { box, window, page, acts };
+  return { box, window, page, acts, printer };
 }
 
 const readCounts = async (page: Page): Promise<string> =>
@@ -269,6 +287,28 @@ test(`a faculty with one directory for students and staff is set up in at most $
   await page.getByRole("dialog").getByLabel("Montant").fill("1");
   await press(page, /^Offrir 2,00/);
   await see(page, "59 personnes peuvent imprimer");
+});
+
+test(`a faculty's first page is released at a reader without a screen within ${maxActsToFirstPage} acts`, {
+  skip,
+  timeout,
+}, async (t) => {
+  const reader = new PcProx(() => systemClock.monotonic());
+  const { window, page, acts, printer } = await connect(t, "OpenLDAP", reader);
+  await press(page, "Ajouter 59 personnes");
+  await press(page, /^Ouvrir 4 budgets/);
+  await see(page, "L'envoi des e-mails");
+  await press(page, "Passer cette étape");
+  await page.getByText(/^Ce terminal n'a pas d'écran/).waitFor();
+  await show(window, "reader-alone");
+  await press(page, "Essayer avec ma carte");
+  await page.getByText(/^L'essai vous attend/).waitFor();
+  reader.hold(card);
+  await page.getByText(/C'est imprimé et compté/).waitFor();
+  assert.equal(printer.paper.length, 3);
+  const cardsShown = 2;
+  t.diagnostic(`${acts.length + cardsShown} acts`);
+  assert.ok(acts.length + cardsShown <= maxActsToFirstPage, acts.join("\n"));
 });
 
 test("SupAnn's affiliations are sorted like groups, and budgets that were left out are opened later for staff", {

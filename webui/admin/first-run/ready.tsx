@@ -89,7 +89,7 @@ export function ReadyStep({ run, card, setCard, next, back }: StepProps) {
             ) : (
               <Text>{say("first-run.test.needs")}</Text>
             )}
-            <Text>{way ? say(`first-run.ready.${way.by}`) : say("first-run.terminal.without")}</Text>
+            <Text>{way ? way.outcome : say("first-run.terminal.without")}</Text>
           </Section>
           {!status.clock.trusted && <ClockQuestion now={status.now} />}
           {waiting.length > 0 && (

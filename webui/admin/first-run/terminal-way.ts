@@ -1,13 +1,18 @@
 // Lets the administrator release the test at the first terminal: by card where it has a reader, or else by code.
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { useApi } from "#shared/queries.ts";
 import { useCardReader } from "../people/card-input.tsx";
+import { queuesQuery } from "../printers/queries.ts";
 import { findReader } from "./first-terminal.ts";
 import type { StepProps } from "./step-props.ts";
 import type { TerminalWay } from "./test-print.tsx";
+
+const canChooseAt = ({ screens, devices }: SiteTerminal): boolean =>
+  screens > 0 || devices.some(({ kind }) => kind === "keypad");
 
 export function useTerminalWay(
   terminal: SiteTerminal | undefined,
@@ -15,6 +20,7 @@ export function useTerminalWay(
 ): TerminalWay | undefined {
   const { say, printerName } = useWords();
   const { data: me } = useApi("GET /api/v1/me");
+  const queue = useQuery(queuesQuery).data?.find((each) => each.default);
   const [code, setCode] = useState<string>();
   const hasReader = findReader(terminal)?.state === "ready";
   // Any card did for the reader's trial, so another may be shown until the administrator has one.
@@ -24,19 +30,28 @@ export function useTerminalWay(
   if (!terminal || !me) return undefined;
   const nothing = async (): Promise<void> => undefined;
   if (hasReader) {
-    if (me.cards > 0) return { by: "card", prepare: nothing, hint: undefined };
+    const leavesWaiting = queue?.release === "manual" && !canChooseAt(terminal);
+    const letCardsPrint = async (): Promise<void> => {
+      if (!leavesWaiting) return;
+      const body = { mode: queue.mode, printers: queue.printers, release: "automatic" } as const;
+      await callApi("PUT /api/v1/queues/{queue}", { params: { queue: queue.name }, body });
+    };
+    const outcome = say(leavesWaiting ? "first-run.ready.reader-alone" : "first-run.ready.card");
+    const way = { by: "card", outcome } as const;
+    if (me.cards > 0) return { ...way, prepare: letCardsPrint, hint: undefined };
     if (card === undefined) {
       const printer = printerName(terminal.printers[0] ?? terminal.name);
-      return { by: "card", prepare: undefined, hint: say("first-run.test.card.first", { printer }) };
+      return { ...way, prepare: undefined, hint: say("first-run.test.card.first", { printer }) };
     }
     const request = { params: { login: me.login }, body: { number: card } };
-    const prepare = () => callApi("POST /api/v1/users/{login}/cards", request);
-    return { by: "card", prepare, hint: say("first-run.test.card", { number: card }) };
+    const prepare = () => callApi("POST /api/v1/users/{login}/cards", request).then(letCardsPrint);
+    return { ...way, prepare, hint: say("first-run.test.card", { number: card }) };
   }
   if (terminal.screens === 0) return undefined;
   const drawCode = async (): Promise<void> => setCode((await callApi("POST /api/v1/me/code")).code);
   return {
     by: "code",
+    outcome: say("first-run.ready.code"),
     prepare: me.code ? nothing : drawCode,
     hint: code && say("first-run.test.code", { code }),
   };

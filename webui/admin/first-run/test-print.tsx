@@ -18,6 +18,8 @@ export interface TerminalWay {
   /** Gives them the card or the code, if they have none. Undefined while no card has been shown. */
   readonly prepare: (() => Promise<unknown>) | undefined;
   readonly hint: string | undefined;
+  /** Says how people get their documents at this terminal. */
+  readonly outcome: string;
 }
 
 interface Props {
@@ -52,6 +54,8 @@ export function TestPrint({ person, printer, title, way }: Props) {
   const isOrdinary = useIsElsewhere()("boxes");
   const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
   const staysCharged = print.data ? print.data.staysCharged === true : isOrdinary && isCutOff;
+  // A card that is shown sooner leaves the test waiting.
+  const isCounted = currentJob?.impressions !== undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver);
   return (
     <Stack gap="xs">
@@ -65,13 +69,13 @@ export function TestPrint({ person, printer, title, way }: Props) {
         )}
         <Button
           variant={way ? "subtle" : "default"}
-          loading={isUnderWay && !awaited}
+          loading={isUnderWay && !(awaited && isCounted)}
           onClick={() => print.mutate(false)}
         >
           {say("first-run.test.print")}
         </Button>
       </Group>
-      {isUnderWay && (
+      {isUnderWay && (!print.variables || isCounted) && (
         <Text role="status" fw={600}>
           {awaited
             ? say(awaited === "card" ? "first-run.test.show" : "first-run.test.type", { printer: title })
