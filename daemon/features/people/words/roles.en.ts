@@ -21,6 +21,7 @@ export const roles = {
   "roles.untrusted.mine.still-prints": "You can still print your own documents.",
   "roles.needs-password":
     "With a role, this person can't sign in, even to their own page. Give them a password, or open the sign-in service to roles.",
+  "roles.ends-slip": "A role ends this person's slip. Give them a password afterwards.",
   "roles.needs-new-password": "Your roles need a new password. Ask an administrator to set it.",
   "refused.confirmation-too-weak": "Ask an administrator to confirm your cards and addresses.",
   "cli.help.card.confirm": "Confirm cards and personal addresses that someone with fewer rights added",
@@ -48,7 +49,7 @@ export const roles = {
   "roles.secretary.hint": "Adds people, imports lists, and gives passwords and cards.",
   "roles.secretary.needed": "To add people or import a list, ask an administrator for the role “Secretary”.",
   "roles.cashier": "Cashier",
-  "roles.cashier.hint": "Adds credit and refunds documents.",
+  "roles.cashier.hint": "Works at the cash desk, and answers refund requests. Sees no documents.",
   "roles.department-head": "Department head",
   "roles.department-head.hint": "Sees the people, documents and costs of their department.",
   "roles.technician": "Technician",

@@ -26,6 +26,7 @@ export const roles: Translation<typeof english> = {
   "roles.untrusted.mine.still-prints": "Vous pouvez toujours imprimer vos documents.",
   "roles.needs-password":
     "Avec un rôle, cette personne ne peut plus se connecter, même à sa page. Donnez-lui un mot de passe, ou ouvrez le service de connexion aux rôles.",
+  "roles.ends-slip": "Un rôle annule la fiche de cette personne. Donnez-lui ensuite un mot de passe.",
   "roles.needs-new-password": "Vos rôles exigent un nouveau mot de passe. Demandez-le à un administrateur.",
   "refused.confirmation-too-weak": "Demandez à un administrateur de confirmer vos cartes et adresses.",
   "cli.help.card.confirm":
@@ -56,7 +57,7 @@ export const roles: Translation<typeof english> = {
   "roles.secretary.needed":
     "Pour ajouter des personnes ou importer une liste, demandez le rôle « Secrétaire » à un administrateur.",
   "roles.cashier": "Caissier",
-  "roles.cashier.hint": "Ajoute du crédit et rembourse les documents.",
+  "roles.cashier.hint": "Tient la caisse, et répond aux demandes de remboursement. Ne voit aucun document.",
   "roles.department-head": "Responsable de département",
   "roles.department-head.hint": "Voit les personnes, les documents et les coûts de son département.",
   "roles.technician": "Technicien",
