@@ -332,11 +332,11 @@ export const releasingMoves: TransitionTable<
     key: (turn, state, { key }) => {
       const { visit, run, order, since } = state;
       if (key === "back") return advanceRun(turn, visit, withOutcome(run, order, { kept: true }));
-      if (key === "0") return turnChoices(turn, state);
+      const isEarly = turn.now < since + readingMs;
       // The further digits of a code that was typed at the question before must not answer this one.
-      if (turn.now < since + readingMs)
-        return run.choices && key !== "enter" ? { ...state, since: turn.now } : state;
-      const answered = answerByKey(state, key);
+      if (isEarly && run.choices && key !== "enter") return { ...state, since: turn.now };
+      if (key === "0") return turnChoices(turn, state);
+      const answered = isEarly ? undefined : answerByKey(state, key);
       return answered ? advanceRun(turn, visit, answered) : state;
     },
     search: (turn, state, { text }) => withSearch(turn, state, { search: text, from: 0 }),

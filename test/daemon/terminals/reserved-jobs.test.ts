@@ -250,7 +250,7 @@ test("the further digits of a typed number do not answer for the next document",
   const { service, terminal, wait } = await confirmThree({
     findRefusal: (_, request) => needsActivity(request),
   });
-  for (const digit of ["2", "4", "1", "2"] as const) {
+  for (const digit of ["2", "4", "0", "0", "2"] as const) {
     await terminal.key(digit);
     await wait();
     await wait(400);
