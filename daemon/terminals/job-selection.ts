@@ -173,6 +173,8 @@ export interface UserSession {
    * Set if someone else may be at the terminal now. Only the job's result is shown, and no list is fetched.
    */
   readonly sealed?: true;
+  /** Set after somebody's card, phone or code was turned away, until the next key or touch. */
+  readonly inUse?: true;
   /**
    * When the terminal asked the user to confirm printing here although another printer is cheaper. A second
    * card tap confirms.

@@ -36,6 +36,8 @@ export interface Header {
   readonly visitor?: true;
   /** The language of a visitor's own page, which a touch screen takes on. */
   readonly visitorLanguage?: string;
+  /** Set if a card, phone or code was turned away, because this session must end first. */
+  readonly inUse?: true;
   readonly credit?: Money;
   /** What can be spent here now of the credit, or of the budget that pays, if that is another amount. */
   readonly usable?: UsableAmount;
@@ -459,5 +461,9 @@ export interface ChoiceEntry {
   /** In a list of values, marks the job's current value. */
   readonly chosen?: true;
 }
+
+/** Says whether a screen, or the one that its countdown covers, has turned somebody away. */
+export const saysInUse = (screen: Screen): boolean =>
+  "inUse" in (screen.state === "countdown" ? screen.under : screen);
 
 export type ScreenOf<S extends Screen["state"]> = Extract<Screen, { readonly state: S }>;

@@ -64,7 +64,10 @@ export function buildScreen(session: TerminalSession, now: number): Screen {
   if (payer && screen.state === "idle") return { ...screen, confirmsCopies: { person, pages, payer } };
   if (!isQuestionShown(question, state)) return screen;
   const under = screen.state === "countdown" ? screen.under : screen;
-  const beneath = "person" in under ? defined({ copied: under.copied }) : ({ signedOut: true } as const);
+  const beneath =
+    "person" in under
+      ? defined({ copied: under.copied, inUse: under.inUse })
+      : ({ signedOut: true } as const);
   return { state: "copy-question", person, pages, payers, ...beneath };
 }
 
@@ -110,7 +113,10 @@ function buildStateScreen(session: TerminalSession, state: State, now: number): 
         under: buildStateScreen(session, state.under, now),
       };
     default: {
-      const screen = buildSignedInScreen(session, state, now);
+      const screen = {
+        ...buildSignedInScreen(session, state, now),
+        ...defined({ inUse: state.visit.inUse }),
+      };
       return state.name === "stopped" || state.visit.sealed ? withoutOwner(screen) : screen;
     }
   }

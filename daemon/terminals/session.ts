@@ -62,6 +62,7 @@ import {
   settleQuestion,
 } from "./transitions/copy-question-transitions.ts";
 import { optionMoves } from "./transitions/finishing-transitions.ts";
+import { updateInUse, withInUse } from "./transitions/in-use-transitions.ts";
 import { choosingMoves, pendingConfirmationOf } from "./transitions/job-list-transitions.ts";
 import { findPersonAskedForCard, messageMoves } from "./transitions/message-transitions.ts";
 import { payerMoves } from "./transitions/payer-transitions.ts";
@@ -143,15 +144,14 @@ export function stepSession(
   const answered = applyQuestionInput(turn, session.state, input);
   if (answered) return finishStep(turn, answered);
   if (input.name === "card") return handleCard(turn, input.number);
-  if (input.name === "unusable-card" && isNextPersonsCard(turn))
-    return finishStep(turn, applyInput(turn, signOut(turn), input));
+  if (input.name === "unusable-card") return finishStep(turn, handleUnusableCard(turn, input));
   if (input.name === "stay") return finishStep(turn, keepAlive(session.state, now));
   if (input.name === "photocopy") return finishStep(turn, startCopying(turn, session.state, input));
   if (input.name === "stopped-elsewhere") return finishStep(turn, dropQueuedJob(turn, input.job));
   if (isCoinInput(input)) return finishStep(turn, applyCoinInput(turn, session.state, input));
   if (applyToBackgroundRuns(turn, input)) return finishStep(turn, session.state);
   const next = repriceTogether(turn, replayTypedAhead(turn, applyInput(turn, session.state, input)));
-  return finishStep(turn, priceOtherColor(turn, next, input));
+  return finishStep(turn, updateInUse(session.state, priceOtherColor(turn, next, input), input));
 }
 
 /**
@@ -161,7 +161,7 @@ export function stepSession(
 function handleCard(turn: Transition, number: string): ReturnType<typeof stepSession> {
   const { session, now } = turn;
   const { state, card } = session;
-  if (isSaleInProgress(state) || holdsVisitorMoney(state)) return finishStep(turn, state);
+  if (isSaleInProgress(state) || holdsVisitorMoney(state)) return finishStep(turn, withInUse(state));
   const offeredTo = findPersonAskedForCard(state);
   if (card?.number === number && now - card.at < sameCardMs && (card.lies || !offeredTo))
     return finishStep(turn, state, { number, at: now, lies: true });
@@ -183,13 +183,16 @@ function signOut(turn: Transition): State {
 }
 
 /**
- * Says whether a phone or a card that cannot sign in ends the session, as any other card does. It does not if it came
- * with the person's own card, as from one wallet, or may be meant to pay.
+ * Handles a phone or a card that cannot sign in. It ends a session as any other card does, but not a visitor's. It is
+ * ignored if it came with the person's own card, as from one wallet, or may be meant to pay.
  */
-function isNextPersonsCard({ session: { state, card }, now }: Transition): boolean {
+function handleUnusableCard(turn: Transition, input: Input): State {
+  const { state, card } = turn.session;
   const current = withoutCountdown(state);
-  if (!isSignedIn(current) || current.visit.person.guest || current.name === "paying") return false;
-  return !card || now - card.at >= sameCardMs;
+  if (!isSignedIn(current)) return applyInput(turn, state, input);
+  const isPaying = current.name === "paying" || (current.name === "copying" && current.card);
+  if (isPaying || (card && turn.now - card.at < sameCardMs)) return state;
+  return current.visit.person.guest ? withInUse(state) : applyInput(turn, signOut(turn), input);
 }
 
 const isLookingUp = ({ name }: State): boolean =>

@@ -29,7 +29,11 @@ export function KioskHeader({
   return (
     <header className={head.head}>
       <EstablishmentLogo />
-      {isCopying ? (
+      {"inUse" in screen ? (
+        <span className={head.inUse} role="alert">
+          {say("kiosk.in-use")}
+        </span>
+      ) : isCopying ? (
         <span className={head.who}>{say("photocopy.title")}</span>
       ) : "person" in screen && screen.person !== "" ? (
         <UserSummary screen={showsCopier(screen) ? withoutCopier(screen) : screen} />
@@ -37,7 +41,7 @@ export function KioskHeader({
         <TerminalSummary view={view} />
       )}
       <div className={head.tools}>
-        {"coins" in screen && !isCopying && <CoinReturnButton screen={screen} />}
+        {"coins" in screen && !isCopying && !screen.inUse && <CoinReturnButton screen={screen} />}
         <HelpToggle state={help} />
         <LanguageButtons />
         {simulation && (

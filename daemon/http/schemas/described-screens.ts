@@ -274,6 +274,7 @@ const person = {
   takesPhones: optionalFlag,
   visitor: optionalFlag,
   visitorLanguage: z.string().exactOptional(),
+  inUse: optionalFlag.describe("A card, phone or code was turned away: this session must end first."),
   takesCoins: optionalFlag,
   copied: copied.exactOptional(),
   copier: z

@@ -28,7 +28,7 @@ export function buildPanelPage(screen: Screen, viewer: PanelViewer): PanelPage {
   const shown = underCountdown(screen);
   if (!("person" in shown)) return { title: viewer.place, ...buildBody(screen, viewer) };
   return {
-    title: (!shown.visitor && shown.person) || viewer.place,
+    title: shown.inUse ? viewer.say("kiosk.in-use") : (!shown.visitor && shown.person) || viewer.place,
     corner: creditText(shown, viewer),
     left: { label: viewer.say("kiosk.leave"), action: { on: "leave" } },
     ...buildBody(screen, viewer),

@@ -9,7 +9,7 @@ import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import { delaySentence } from "#words/printing/progress.ts";
 import { restOfferSentences, restWarnings } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
-import type { EndedView, Header, Screen, ScreenOf } from "../screen.ts";
+import { type EndedView, type Header, type Screen, type ScreenOf, saysInUse } from "../screen.ts";
 import {
   backgroundPrintTexts,
   chargedText,
@@ -43,12 +43,14 @@ import { basketLines, jobLines, listLines } from "./job-list-text.ts";
 import { formatKeysLine } from "./keys-line.ts";
 import { choiceLines } from "./option-text.ts";
 import { newPayerSentences, payerLines, payerQuestionLines } from "./payer-text.ts";
+import { inUsePage } from "./two-line-pages.ts";
 
 /** Draws a screen as lines: the heading, the body, and last the meaning of the keys. */
 export function drawTextScreen(screen: Screen, viewer: Viewer): string[] {
   const keys = formatKeysLine(screen, viewer);
   const lines = [
     ...headingLines(screen, viewer),
+    ...(saysInUse(screen) ? [inUsePage(viewer).join("   "), ""] : []),
     ...bodyLines(screen, viewer),
     ...(keys === "" ? [] : ["", ...wrapToCells(keys.replaceAll("   ", "\u00a0\u00a0 "), textColumns)]),
   ];

@@ -20,7 +20,14 @@ import { effectSentences } from "#words/printing/rule-effect.ts";
 import { listOtherOmissions, reflowSentences, sizeSentences } from "#words/printing/size-change.ts";
 import { shortAddressText } from "#words/short-address.ts";
 import type { AwaitedConfirmation } from "../copy-question.ts";
-import type { BackgroundPrint, Header, RowView, Screen, ScreenOf } from "../screen.ts";
+import {
+  type BackgroundPrint,
+  type Header,
+  type RowView,
+  type Screen,
+  type ScreenOf,
+  saysInUse,
+} from "../screen.ts";
 import { choicesOnPage } from "../states-and-timeouts.ts";
 import {
   dots,
@@ -44,6 +51,7 @@ import {
   copierKeyPages,
   countdownPage,
   creditPages,
+  inUsePage,
   sentencePages,
   type TwoLines,
 } from "./two-line-pages.ts";
@@ -55,7 +63,7 @@ import { wayTexts } from "./ways-text.ts";
  * keypad keys do.
  */
 export function drawTwoLinePages(screen: Screen, viewer: Viewer): readonly TwoLines[] {
-  const pages = bodyPages(screen, viewer).map(
+  const pages = [...(saysInUse(screen) ? [inUsePage(viewer)] : []), ...bodyPages(screen, viewer)].map(
     ([first, second]): TwoLines => [fitLine(first), fitLine(second)],
   );
   return pages.length > 0 ? pages : [["", ""]];

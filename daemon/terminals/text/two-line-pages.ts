@@ -25,6 +25,12 @@ export const amountPage = (label: string, sum: Money, viewer: Viewer): TwoLines 
 export const copierKeyPages = (key: string | undefined, { language }: Viewer): TwoLines[] =>
   key ? [[`${key} ${say(language, "keys.copier")}`, say(language, "pad.leave")]] : [];
 
+/** The page for somebody whose card or code was turned away. */
+export const inUsePage = ({ language }: Viewer): TwoLines => [
+  say(language, "pad.in-use"),
+  say(language, "pad.leave"),
+];
+
 /** The page that says whose session is about to end, and when. */
 export const countdownPage = (person: string, seconds: number, { language }: Viewer): TwoLines => [
   sanitizeText(person),

@@ -18,7 +18,7 @@ export const isSaleCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn
 export const isSale = (state: SignedInState): state is Sale => state.name === "card-sale";
 
 /**
- * Whether the sale of a card is in progress. Card taps are ignored during a sale: a tap would abandon the
+ * Whether the sale of a card is in progress. No card signs in during a sale: a tap would abandon the
  * inserted coins, or the tapped card would be mistaken for the one being dispensed.
  */
 export const isSaleInProgress = (state: State): boolean => {

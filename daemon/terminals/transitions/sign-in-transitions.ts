@@ -76,6 +76,7 @@ export const signingInMoves: TransitionTable<
     }),
   },
   identify: {
+    "unusable-card": refuseCard,
     login: startLogin,
     key: (turn, _state, { key }) =>
       isDigit(key) ? { name: "code", digits: key, touchedAt: turn.now } : idleState,

@@ -3,19 +3,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { QueueName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
 import {
   countdownMs,
   type Effect,
+  type Input,
   inactivityMs,
   messageMs,
   requestTimeoutMs,
   sameCardMs,
   stopGiveUpMs,
   type TerminalKey,
+  withoutCountdown,
 } from "#terminals/states-and-timeouts.ts";
 import { fc } from "#test/runner/properties.ts";
-import { people, persons } from "./sample-users.ts";
-import { TerminalSimulation } from "./terminal-simulation.ts";
+import { people, persons, visitor } from "./sample-users.ts";
+import { press, TerminalSimulation } from "./terminal-simulation.ts";
 
 const keys: readonly TerminalKey[] = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "enter", "back"];
 
@@ -124,6 +127,51 @@ test("under random input a terminal never crashes, prints unconfirmed or shows a
   );
   assert.equal(met.size, 23, `states met: ${[...met].join(" ")}`);
   assert.ok(released > 500, `releases met: ${released}`);
+});
+
+/** A visitor who has paid types their code, and chooses a document. */
+const signInVisitor: Act = (simulation) => {
+  press(simulation, "1", "enter");
+  simulation.receive({ name: "known", id: simulation.lastId, person: visitor, paid: money(500) });
+  for (const _ of ["list", "prices"]) simulation.answer(simulation.asked.at(-1) ?? { name: "wake" }, 3);
+  press(simulation, "1", "enter");
+};
+
+const visitorInput = fc.constantFrom<Input>(
+  { name: "photocopy" },
+  { name: "buy-card", price: money(500) },
+  { name: "coin", amount: money(500), returnable: true },
+  { name: "give-back" },
+  { name: "card", number: "card-amelie" },
+);
+
+test("among visitors too, every card gets an answer, unless it is the same card read again", () => {
+  const anyAct = fc.oneof(
+    { weight: 1, arbitrary: fc.constant(signInVisitor) },
+    {
+      weight: 3,
+      arbitrary: visitorInput.map(
+        (input): Act =>
+          (simulation) =>
+            void simulation.receive(input),
+      ),
+    },
+    { weight: 10, arbitrary: act },
+  );
+  const turnedAwayIn = new Set<string>();
+  fc.assert(
+    fc.property(fc.array(anyAct, { maxLength: 80, size: "max" }), (acts) => {
+      const simulation = new TerminalSimulation();
+      for (const each of acts) {
+        each(simulation);
+        const state = withoutCountdown(simulation.session.state);
+        if ("visit" in state && state.visit.inUse) turnedAwayIn.add(state.name);
+      }
+    }),
+    { numRuns: 200 },
+  );
+  for (const name of ["releasing", "change", "copying", "receipt", "card-sale"])
+    assert.ok(turnedAwayIn.has(name), `nobody was turned away in ${name}`);
 });
 
 test("a terminal ignores a late response meant for an earlier session", () => {

@@ -20,6 +20,14 @@ export const people: Readonly<Record<string, Person>> = {
   "card-robot": { id: "robot" as UserId, login: "robot", name: "Robot", hasPin: false, release: "automatic" },
 };
 export const persons = Object.values(people);
+export const visitor: Person = {
+  id: "visitor" as UserId,
+  login: "visitor",
+  name: "Guest",
+  hasPin: false,
+  release: "manual",
+  guest: true,
+};
 
 export function buildJob(
   owner: string,

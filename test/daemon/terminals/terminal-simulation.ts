@@ -18,12 +18,22 @@ import {
   maxBackgroundRuns,
   type PrintRun,
   type State,
+  sameCardMs,
   type TerminalKey,
   type TerminalSession,
 } from "#terminals/states-and-timeouts.ts";
 import { drawTextScreen } from "#terminals/text/text-screen.ts";
 import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
-import { buildJob, jobsOf, lockedJobIndex, messageOf, people, persons, priceOf } from "./sample-users.ts";
+import {
+  buildJob,
+  jobsOf,
+  lockedJobIndex,
+  messageOf,
+  people,
+  persons,
+  priceOf,
+  visitor,
+} from "./sample-users.ts";
 
 const printers = ["mono", "couleur"] as PrinterName[];
 
@@ -37,6 +47,9 @@ const priceAt = ({ prices }: InputNamed<"priced">, { job, printer }: ConfirmedJo
   const answer = prices.find((priced) => priced.job === job && priced.printer === printer)?.answer;
   return answer && "total" in answer ? answer.total : assert.fail(`${job} has no price`);
 };
+
+const saysInUse = (screen: Screen): boolean =>
+  drawTwoLinePages(screen, { language: "en", currency: "EUR" })[0]?.[0] === "Still in use";
 
 /** A terminal session with its unanswered requests. Every step checks all invariants. */
 export class TerminalSimulation {
@@ -64,13 +77,21 @@ export class TerminalSimulation {
     if (effects.some(({ name }) => name === "sign-in-by-card" || name === "signed-in"))
       this.#deserted = false;
     for (const effect of effects) this.#check(effect, before, input);
+    // A card dispenser has its own time limit.
+    const isDispensing = session.state.name === "card-sale" && session.state.waiting !== undefined;
     assert.equal(
-      session.state.name === "idle",
+      session.state.name === "idle" || isDispensing,
       session.wakeAt === undefined,
       "a state that is not idle ends by itself",
     );
     assert.ok(session.background.length <= maxBackgroundRuns);
-    this.#shown(buildScreen(session, this.now));
+    const screen = buildScreen(session, this.now);
+    this.#shown(screen);
+    if (input.name === "card" && !effects.some(({ name }) => name === "sign-in-by-card"))
+      assert.ok(
+        (before.card?.number === input.number && this.now - before.card.at < sameCardMs) || saysInUse(screen),
+        `a card got no answer in ${state.name}`,
+      );
     return effects;
   }
 
@@ -165,7 +186,7 @@ export class TerminalSimulation {
     for (const { id } of persons)
       if (id !== visit?.person.id)
         assert.ok(!data.includes(`of ${id}`), `${id}'s jobs shown to ${visit?.person.id}`);
-    assert.doesNotMatch(data, /card-/);
+    assert.doesNotMatch(data, /card-(?!sale)/);
     const reader = { language: this.lastId % 2 === 0 ? "fr" : "en", currency: "EUR" } as const;
     for (const line of drawTextScreen(screen, reader)) assert.ok(line.length <= 80, line);
     for (const page of drawTwoLinePages(screen, reader))
@@ -250,8 +271,18 @@ export class TerminalSimulation {
           total: 2 + variant,
         });
       default:
-        return;
+        return this.#answerVisitor(effect, id, variant);
     }
+  }
+
+  #answerVisitor({ name }: Effect, id: number, variant: number): void {
+    const paid = money(500);
+    const voucher = variant % 2 === 0 ? { code: "1234-5678-9012", amount: paid } : {};
+    if (name === "begin-sale") this.receive({ name: "buyer", id, person: visitor, paid });
+    if (name === "begin-walk-up")
+      this.receive({ name: "walked-up", id, person: visitor, paid, isEnding: false });
+    if (name === "give-back") this.receive({ name: "given-back", id, ...voucher });
+    if (name === "settle-visit") this.receive({ name: "settled", id, ending: { unsettled: voucher } });
   }
 
   #printed(effect: Extract<Effect, { name: "release" }>, how: number, again: boolean): void {

@@ -52,7 +52,7 @@ async function startLibrary(t: TestContext) {
 
 type Library = Awaited<ReturnType<typeof startLibrary>>;
 
-async function copyWithCoin({ box, machine, module, kiosk, leave }: Library): Promise<string> {
+async function copyWithCoin({ box, machine, module, kiosk, shows, leave }: Library): Promise<string> {
   await waitForScreen(box, /# Photocopy/);
   await until("the slot", async () => machine.insert(200) || void (await systemClock.sleep(1_500)));
   await waitUntil("the copier", () => module.isOpen());
@@ -60,6 +60,9 @@ async function copyWithCoin({ box, machine, module, kiosk, leave }: Library): Pr
   await waitForScreen(box, /Credit left €1\.70/);
   const code = await leave("1,70", "receipt");
   await kiosk.waitForElement(kiosk.page.getByText(/original/));
+  await pressKeys(box, "4521#");
+  await kiosk.waitForElement(kiosk.page.getByText(/Une session est ouverte/));
+  await shows(/Merci/, "in-use");
   return code;
 }
 

@@ -107,6 +107,7 @@ export const kiosk = {
   "kiosk.countdown.there": "Still there?",
   "kiosk.goodbye": "Goodbye, {name}",
   "kiosk.goodbye.hint": "Your session is about to end.",
+  "kiosk.in-use": "Someone is still signed in. If they have gone, touch Leave.",
   "kiosk.goodbye.other": "Not you? Touch Leave.",
 
   "kiosk.connecting": "Connecting this screen…",

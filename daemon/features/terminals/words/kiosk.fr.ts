@@ -110,6 +110,7 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.countdown.there": "Toujours là ?",
   "kiosk.goodbye": "Au revoir, {name}",
   "kiosk.goodbye.hint": "Votre session va se fermer.",
+  "kiosk.in-use": "Une session est ouverte. S'il n'y a plus personne, touchez Quitter.",
   "kiosk.goodbye.other": "Ce n'est pas vous ? Touchez Quitter.",
 
   "kiosk.connecting": "Connexion de cet écran…",

@@ -172,6 +172,7 @@ export const terminal = {
   "pad.list.more": "9 more *leave",
   "pad.chosen": { one: "{n} chosen", other: "{n} chosen" },
   "pad.print": "#print",
+  "pad.in-use": "Still in use",
   "pad.leave": "*leave",
   "pad.back": "*back",
   "pad.print-back": "#print *back",

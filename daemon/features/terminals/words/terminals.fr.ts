@@ -178,6 +178,7 @@ export const terminal: Translation<typeof english> = {
   "pad.list.more": "9 suite *quitter",
   "pad.chosen": { one: "{n} choisi", other: "{n} choisis" },
   "pad.print": "#imprimer",
+  "pad.in-use": "Session en cours",
   "pad.leave": "*quitter",
   "pad.back": "*retour",
   "pad.print-back": "#impr. *retour",
