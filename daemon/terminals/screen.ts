@@ -17,7 +17,7 @@ import type { RuleEffect } from "#domain/limits/rule-effect.ts";
 import type { UsableAmount } from "#domain/money/account.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
-import type { CoinValues, CopyOffer, CopyPrices } from "#domain/printers/copy-offer.ts";
+import type { CoinValues, CopyOffer, CopyPrices, GivenChange } from "#domain/printers/copy-offer.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
@@ -338,16 +338,8 @@ export type Screen =
        */
       readonly digitsChoose?: true;
     } & Header)
-  /**
-   * The screen for giving change. `code` is the voucher code for the amount that could not be paid in coins.
-   * While `code` is absent, coins are still being paid out.
-   */
-  | ({
-      readonly state: "change";
-      readonly code?: string;
-      readonly amount?: Money;
-      readonly problem?: Problem;
-    } & Header)
+  /** The screen for giving change. It names neither coins nor a voucher while they are still being paid out. */
+  | ({ readonly state: "change"; readonly problem?: Problem } & GivenChange & Header)
   /**
    * The screen for buying a card. `ready`: the inserted coins cover the price. `busy`: the card is being
    * dispensed. `login` and `balance` are set once the card is sold.

@@ -190,11 +190,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
         ...header,
       };
     case "change":
-      return {
-        state: "change",
-        ...defined({ code: state.code, amount: state.amount, problem: state.problem }),
-        ...header,
-      };
+      return changeView(state, header);
     case "copying":
     case "receipt":
       return buildWalkUpScreen(state, header);
@@ -301,6 +297,12 @@ function questionView(state: StateNamed<"question">) {
     ...choicesIn(state),
   };
 }
+
+/** The credit is left out, because it is what is being paid back. */
+const changeView = (
+  { returned, code, amount, problem }: StateNamed<"change">,
+  { credit: _credit, usable: _usable, ...header }: Header,
+): ScreenOf<"change"> => ({ state: "change", ...defined({ returned, code, amount, problem }), ...header });
 
 function saleView(state: StateNamed<"card-sale">) {
   const { price, waiting, sold } = state;

@@ -53,7 +53,7 @@ import {
 } from "./states-and-timeouts.ts";
 import { payingMoves } from "./transitions/bank-card-transitions.ts";
 import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./transitions/card-sale-transitions.ts";
-import { changeMoves, signOutWithChange } from "./transitions/coin-change-transitions.ts";
+import { changeEndOf, changeMoves, signOutWithChange } from "./transitions/coin-change-transitions.ts";
 import { applyCoinInput, isCoinInput } from "./transitions/coin-transitions.ts";
 import { copyMoves } from "./transitions/copier-transitions.ts";
 import {
@@ -294,7 +294,9 @@ function inactivityDeadline(state: SignedInState): number | undefined {
   // user might have a voucher code to write down. Do the same while a job's secret is typed, because a web
   // page reports no key presses until the whole secret is entered.
   if (state.name === "change")
-    return Math.max(state.since, state.visit.touchedAt) + 2 * inactivityMsFor(state.visit);
+    return (
+      changeEndOf(state) ?? Math.max(state.since, state.visit.touchedAt) + 2 * inactivityMsFor(state.visit)
+    );
   if (isSale(state) && state.waiting !== undefined) return undefined;
   if (state.name === "secret")
     return state.waiting === undefined ? state.visit.touchedAt + 2 * inactivityMsFor(state.visit) : undefined;

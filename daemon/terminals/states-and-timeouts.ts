@@ -8,6 +8,7 @@ import type { Purse } from "#domain/limits/purse.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { GivenChange } from "#domain/printers/copy-offer.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
@@ -191,20 +192,15 @@ export type SignedInState =
     }
   | { readonly name: "basket"; readonly visit: UserSession; readonly stop?: StoppedJob }
   | (PayerQuestion & { readonly visit: UserSession })
-  /**
-   * Coins are being paid back to the user. Afterwards `code`, a voucher for what could not be paid in coins,
-   * is shown.
-   */
-  | {
+  /** Coins are being paid back to the user while `waiting` is set. Afterwards what was given is shown. */
+  | ({
       readonly name: "change";
       readonly visit: UserSession;
       readonly waiting?: number;
-      readonly code?: string;
-      readonly amount?: Money;
       /** Reason why a card was not sold. */
       readonly problem?: Problem;
       readonly since: number;
-    }
+    } & GivenChange)
   /**
    * A visitor buys a card. `waiting` is set while the card is being dispensed. `sold` describes the new
    * account that the card signs in to.
@@ -340,8 +336,7 @@ export type Input =
   | { readonly name: "deleted"; readonly id: number }
   | { readonly name: "unlocked"; readonly id: number }
   | { readonly name: "confirmed"; readonly id: number }
-  /** Change was given. `code` is a voucher for the `amount` that could not be paid in coins. */
-  | { readonly name: "given-back"; readonly id: number; readonly code?: string; readonly amount?: Money }
+  | ({ readonly name: "given-back"; readonly id: number } & GivenChange)
   /** The bank card payment was approved and credited. */
   | { readonly name: "paid"; readonly id: number }
   | { readonly name: "progress"; readonly id: number; readonly progress: Progress }
@@ -503,6 +498,8 @@ export const passwordEntryMs = 60_000;
 export const requestTimeoutMs = 10_000;
 /** How long an error is shown: enough for a two-line display to page through the longest sentence once. */
 export const messageMs = 20_000;
+/** How long change or a receipt is shown if there is no code to write down. */
+export const receiptMs = 20_000;
 /** Timeout for a bank card payment; the card readers' own timeouts are shorter. */
 export const cardPayMs = 6 * 60_000;
 /** The same card within this time is a repeated read; a deliberate second tap takes longer. */

@@ -8,7 +8,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
-import type { CopyPrices } from "#domain/printers/copy-offer.ts";
+import type { CopyPrices, GivenChange } from "#domain/printers/copy-offer.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
@@ -37,9 +37,9 @@ export interface CoinSlot {
   readonly givesBack: boolean;
   /**
    * Pays `amount` back to the user in coins. What cannot be paid in coins stays as credit. For a visitor it
-   * becomes a voucher instead, and the result holds the voucher's `code` and `amount`.
+   * becomes a voucher instead.
    */
-  giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
+  giveBack(amount: Money): Promise<GivenChange>;
   /** A paused slot rejects coins. */
   pause(isPaused: boolean): void;
   end(): void;

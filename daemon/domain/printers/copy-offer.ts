@@ -55,3 +55,10 @@ const pagesByCard = [1, 5, 20];
 
 export const listCardAmounts = ({ mono, runsOn }: CopyTariff): readonly Money[] =>
   pagesByCard.map((pages) => money((pages + runsOn) * mono));
+
+/** Change that was given without a receipt: what was `returned` in coins, and a voucher's `code` and `amount`. */
+export interface GivenChange {
+  readonly returned?: Money;
+  readonly code?: string;
+  readonly amount?: Money;
+}

@@ -431,6 +431,7 @@ const plainScreens = [
   z.object({
     ...stateField("change"),
     ...person,
+    returned: optionalMoney.describe("The change that was given in coins."),
     code: optionalString,
     amount: optionalMoney,
     problem: problem.exactOptional(),

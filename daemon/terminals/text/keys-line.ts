@@ -64,7 +64,7 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
     case "basket":
       return basketKeys(screen, viewer);
     case "change":
-      return screen.code === undefined && !screen.problem ? "" : say(language, "keys.any");
+      return screen.returned || screen.code || screen.problem ? say(language, "pad.leave") : "";
     case "copying":
     case "receipt":
       return walkUpKeys(screen, viewer);

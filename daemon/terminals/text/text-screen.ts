@@ -186,14 +186,16 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
   }
 }
 
-/** Text of the screen for change, with the voucher code for what could not be paid in coins. */
-export const changeText = ({ code, amount, problem }: ScreenOf<"change">, viewer: Viewer): string => {
-  const change =
-    code === undefined || amount === undefined
-      ? say(viewer.language, "screen.change")
-      : say(viewer.language, "screen.change.code", { code, amount: moneyText(viewer, amount) });
+/** Text of the screen for change: the coins to take, and the voucher for what could not be paid in coins. */
+export function changeText({ returned, code, amount, problem }: ScreenOf<"change">, viewer: Viewer): string {
+  const { language } = viewer;
+  const given = [
+    returned && `${say(language, "kiosk.change", { amount: moneyText(viewer, returned) })}.`,
+    code && amount && say(language, "screen.change.code", { code, amount: moneyText(viewer, amount) }),
+  ].filter(Boolean);
+  const change = given.length > 0 ? given.join(" ") : say(language, "screen.change");
   return problem ? `${problemText(viewer, problem)} ${change}` : change;
-};
+}
 
 /** Text of the screen that sells a card. */
 export function saleText(

@@ -11,8 +11,10 @@ import {
   type PrintRun,
   type Problem,
   readingMs,
+  receiptMs,
   type SignedInState,
   type State,
+  type StateNamed,
   type TerminalSession,
 } from "../states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -65,11 +67,18 @@ export function withoutPayment(session: UserSession, amount: number): UserSessio
   return coins.amount > amount ? withPayment(session, -amount) : visit;
 }
 
+/** Returns when the screen closes without a countdown, which it does if it has only coins to name. */
+export const changeEndOf = ({ returned, code, problem, since }: StateNamed<"change">): number | undefined =>
+  returned && code === undefined && !problem ? since + receiptMs : undefined;
+
 export const changeMoves: TransitionTable<"change"> = {
   change: {
-    key: (turn, state) => {
+    // Any other key may belong to the next person's code, and must not clear a voucher.
+    key: (turn, state, { key }) => {
       const isUnread = state.code !== undefined && turn.now < state.since + readingMs;
-      return state.waiting !== undefined || isUnread ? state : turn.leave(state);
+      return state.waiting !== undefined || isUnread || key !== "back" ? state : turn.leave(state);
     },
+    tick: (turn, state) =>
+      turn.now >= (changeEndOf(state) ?? Number.POSITIVE_INFINITY) ? turn.leave(state) : state,
   },
 };

@@ -94,16 +94,15 @@ function applyToSession(turn: Transition, current: SignedInState, input: CoinInp
   return { ...current, visit: withoutCoins };
 }
 
-/** Handles the end of paying out change. What could not be paid in coins is shown as a voucher code. */
+/** Shows the coins that fell out and the voucher for the rest, if there is any of either. */
 function handleChangeGiven(
   turn: Transition,
   state: StateNamed<"change">,
-  { code, amount }: InputNamed<"given-back">,
+  { returned, code, amount }: InputNamed<"given-back">,
 ): State {
   const { visit, problem } = state;
-  if (code !== undefined)
-    return { name: "change", visit, since: turn.now, code, ...defined({ amount, problem }) };
-  return problem ? { name: "change", visit, since: turn.now, problem } : turn.leave(state);
+  if (!returned && code === undefined && !problem) return turn.leave(state);
+  return { name: "change", visit, since: turn.now, ...defined({ returned, code, amount, problem }) };
 }
 
 /** After a coin, returns from a "not enough credit" notice to the documents that it was about. */

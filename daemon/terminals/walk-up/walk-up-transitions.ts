@@ -9,6 +9,7 @@ import {
   type InputNamed,
   isSignedIn,
   readingMs,
+  receiptMs,
   type State,
   type StateNamed,
   withoutCountdown,
@@ -16,7 +17,6 @@ import {
 import { toReceiptState, withPayment } from "../transitions/coin-change-transitions.ts";
 import type { Transition, TransitionTable } from "../transitions/transition.ts";
 
-const receiptMs = 20_000;
 /** A code that is worth money stays long enough to find a pen. */
 const codeMs = 90_000;
 /** Longer than the box waits for its devices, and than full hoppers take. */

@@ -479,7 +479,14 @@ export const screens: readonly Screen[] = [
     }),
   ),
   { state: "copy-question", pages: 9_999, payers: [copyPayer], ...sampleHeader },
-  { state: "change", code: "3473-1111-2603", amount: money(2_000), inUse: true, ...sampleHeader },
+  {
+    state: "change",
+    returned: money(15_000),
+    code: "3473-1111-2603",
+    amount: money(2_000),
+    inUse: true,
+    ...sampleHeader,
+  },
   {
     state: "idle",
     terminal: "hall" as TerminalName,

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { type Money, money } from "#domain/money/money.ts";
+import type { GivenChange } from "#domain/printers/copy-offer.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
@@ -20,7 +21,7 @@ import { terminalName } from "./service-entries.ts";
 /** Fake payment devices of one terminal, controlled by the test. */
 class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "payByCard" | "cancelCard"> {
   readonly acts: string[] = [];
-  change: { readonly code?: string; readonly amount?: Money } = {};
+  change: GivenChange = {};
   hoppersDone: Promise<void> | undefined;
   cards = true;
   isSlotPaused = false;
@@ -228,6 +229,25 @@ test("a visitor who leaves while pages print gets their change, and the next doc
   service.printing[0]?.end(1);
   await settle();
   assert.equal(service.asked.length, 2);
+});
+
+test("a visitor who leaves while pages print reads both their coins and their voucher, and no credit", async () => {
+  const { payments, key, text } = await startPrintingForCoins();
+  payments.change = { returned: money(8_000), code: "ABCD-EFGH-JKLM", amount: money(400) };
+  await key("*");
+  assert.match(text(), /Take your change: €0\.80\. Write down ABCD-EFGH-JKLM: worth €0\.04/);
+  assert.doesNotMatch(text(), /credit/i);
+  await key("45#");
+  assert.match(text(), /Still in use.*ABCD-EFGH-JKLM/, "the next person's code leaves the voucher in sight");
+});
+
+test("change that is all coins is named too, until its screen closes by itself", async () => {
+  const { payments, key, text, settle } = await startPrintingForCoins();
+  payments.change = { returned: money(8_400) };
+  await key("*");
+  assert.match(text(), /Take your change: €0\.84\./);
+  await settle(20_000);
+  assert.match(text(), /Hold up your card/);
 });
 
 test("a visitor who leaves at a jam gets their change once the print is refunded", async () => {

@@ -281,7 +281,7 @@ export class TerminalSimulation {
     if (name === "begin-sale") this.receive({ name: "buyer", id, person: visitor, paid });
     if (name === "begin-walk-up")
       this.receive({ name: "walked-up", id, person: visitor, paid, isEnding: false });
-    if (name === "give-back") this.receive({ name: "given-back", id, ...voucher });
+    if (name === "give-back") this.receive({ name: "given-back", id, returned: paid, ...voucher });
     if (name === "settle-visit") this.receive({ name: "settled", id, ending: { unsettled: voucher } });
   }
 

@@ -108,7 +108,7 @@ async function printWithVoucher(t: TestContext, library: Library, voucher: strin
   // A visitor who has only printed gets their change without a receipt for copies.
   await kiosk.press(/Quitter/);
   const change = ((15_500 - bill.total) / 10_000).toFixed(2).replace(".", ",");
-  await kiosk.waitForElement(kiosk.page.getByText(new RegExp(`Votre monnaie.:.${change}`)).first());
+  await kiosk.waitForElement(kiosk.page.getByText(new RegExp(`Bon de ${change}`)).first());
   const rest = (await kiosk.page.getByText(/^\d{4}-\d{4}-\d{4}$/).textContent()) ?? "";
   assert.equal(await kiosk.page.getByText(/original/).count(), 0);
   await page.getByText(rest).waitFor();

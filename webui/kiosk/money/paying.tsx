@@ -1,7 +1,7 @@
 // Kiosk components for paying by bank card when the user's credit is too low: the screen
 // shown while the card terminal waits. Also contains the screen that returns change to guests.
 import { IconCreditCard } from "@tabler/icons-react";
-import { BackButton, ButtonBar, ContinueButton, Emblem, Heading, ScreenBody, Spinner } from "../controls.tsx";
+import { BackButton, ButtonBar, Emblem, Heading, ScreenBody, Spinner } from "../controls.tsx";
 import { KeyBar } from "../frame.tsx";
 import css from "../kiosk.module.css";
 import ProblemText from "../problem-text.tsx";
@@ -9,28 +9,24 @@ import type { Problem, ScreenOf } from "../screens.ts";
 import { useWording } from "../wording.ts";
 
 /** Screen that gives a guest their change: in coins, with a code for any remainder. */
-export function ChangeScreen({ screen: { code, amount, problem } }: { readonly screen: ScreenOf<"change"> }) {
+export function ChangeScreen({ screen }: { readonly screen: ScreenOf<"change"> }) {
   const { say, money } = useWording();
-  if (code === undefined || amount === undefined)
-    return (
-      <ScreenBody>
-        <Spinner />
-        {problem && <ProblemWarning problem={problem} />}
-        <Heading>{say("screen.change")}</Heading>
-      </ScreenBody>
-    );
+  const { returned, code, amount, problem } = screen;
+  const coins = returned && say("kiosk.change", { amount: money(returned) });
+  const voucher = amount && say("photocopy.voucher", { amount: money(amount) });
   return (
-    <>
-      <ScreenBody>
-        {problem && <ProblemWarning problem={problem} />}
-        <Heading>{say("kiosk.change", { amount: money(amount) })}</Heading>
-        <p className={css.figure}>{code}</p>
-        <p className={css.text}>{say("kiosk.change.hint")}</p>
-      </ScreenBody>
-      <ButtonBar>
-        <ContinueButton />
-      </ButtonBar>
-    </>
+    <ScreenBody>
+      {!coins && !voucher && <Spinner />}
+      {problem && <ProblemWarning problem={problem} />}
+      <Heading>{coins || voucher || say("screen.change")}</Heading>
+      {code && (
+        <>
+          {coins && <p>{voucher}</p>}
+          <p className={css.figure}>{code}</p>
+          <p className={css.text}>{say("kiosk.change.hint")}</p>
+        </>
+      )}
+    </ScreenBody>
   );
 }
 

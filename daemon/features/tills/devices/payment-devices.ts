@@ -12,6 +12,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { tillOf } from "#domain/money/till.ts";
 import type { User } from "#domain/people/user.ts";
+import type { GivenChange } from "#domain/printers/copy-offer.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { StateFiles } from "#runtime/formats/json-file.ts";
@@ -50,7 +51,7 @@ interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "cl
 /** A terminal's payment devices as used by one signed-in user. */
 interface PaymentSession extends CashSession {
   /** Pays out coins. If some of the amount is issued as a voucher instead, returns its code and value. */
-  giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
+  giveBack(amount: Money): Promise<GivenChange>;
 }
 
 interface TerminalDevice<T> {
@@ -245,7 +246,10 @@ export class PaymentDevices {
       get givesBack() {
         return slot?.givesBack ?? false;
       },
-      giveBack: async (amount) => (await this.giveChange(terminal, customer.user, amount)).voucher ?? {},
+      giveBack: async (amount) => {
+        const { returned, voucher } = await this.giveChange(terminal, customer.user, amount);
+        return { ...voucher, ...(returned > 0 && { returned }) };
+      },
       pause: (isPaused) => {
         slot?.pause(isPaused);
         vending?.visit(isPaused ? undefined : customer.user);

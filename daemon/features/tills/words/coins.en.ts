@@ -14,7 +14,7 @@ export const coins = {
   "kiosk.help.paying.2": "You only pay for the pages that come out.",
   "screen.change": "Your change is coming.",
   "screen.change.code": "Write down {code}: worth {amount} at the desk or for your next print.",
-  "kiosk.change": "Your change: {amount}",
+  "kiosk.change": "Take your change: {amount}",
   "kiosk.change.hint": "Write this code down. It works at the desk and for your next print.",
   "kiosk.coins.return": "Give my coins back",
   "kiosk.coins.return.short": "Return",

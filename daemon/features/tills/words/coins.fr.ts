@@ -18,7 +18,7 @@ export const coins: Translation<typeof english> = {
   "kiosk.help.paying.2": "Vous ne payez que les pages sorties.",
   "screen.change": "Votre monnaie arrive.",
   "screen.change.code": "Notez {code} : il vaut {amount} à l'accueil ou pour votre prochaine impression.",
-  "kiosk.change": "Votre monnaie : {amount}",
+  "kiosk.change": "Reprenez votre monnaie : {amount}",
   "kiosk.change.hint": "Notez ce code. Il sert à l'accueil ou pour votre prochaine impression.",
   "kiosk.coins.return": "Rendre mes pièces",
   "kiosk.coins.return.short": "Rendre",

@@ -1,5 +1,6 @@
 // Checks that every coin that fell in is the credit of the person on the screen, or is listed for review, and that
-// the ledger has exactly the change that fell out. A voucher on a screen is booked, and a visitor's rest is listed.
+// the ledger has exactly the change that fell out. A voucher on a screen is booked and does not hide the coins
+// that came with it, and a visitor's rest is listed.
 import type { UserId } from "#domain/ids.ts";
 import type { MoneyRow, Row } from "#domain/money/ledger.ts";
 import {
@@ -26,6 +27,7 @@ interface Coin {
 interface PayOut {
   readonly box: string;
   readonly id: string;
+  readonly user: UserId | undefined;
   /** What has neither fallen out nor been booked back. */
   missing: number;
   isRepeatRefused?: boolean;
@@ -36,6 +38,8 @@ const nameOf = (row: Row): string => `${commandIdOf(row)} ${"till" in row && row
 export class CoinCheck implements Check {
   readonly #onScreen = new Map<string, UserId | undefined>();
   readonly #unbooked: Coin[] = [];
+  /** For each box that shows the screen for change, whether a coin has fallen out for that person. */
+  readonly #hasFallen = new Map<string, boolean>();
   /** For each box, the change that is booked less the change that fell out. */
   readonly #changeOwed = new Map<string, number>();
   readonly #vouchers = new Map<
@@ -65,6 +69,8 @@ export class CoinCheck implements Check {
     }
     if (observation.kind !== "coin") return;
     const { box, amount } = observation;
+    const isOwn = this.#payOuts.findLast((each) => each.box === box)?.user === this.#onScreen.get(box);
+    if (amount < 0 && isOwn && this.#hasFallen.has(box)) this.#hasFallen.set(box, true);
     if (amount < 0) this.#oweChange(box, amount);
     else this.#unbooked.push({ box, amount, user: this.#onScreen.get(box) });
   }
@@ -94,6 +100,10 @@ export class CoinCheck implements Check {
     const onReceipt = screen?.state === "receipt" ? screen.ending?.receipt?.voucher : undefined;
     const voucher = screen?.state === "change" ? screen : onReceipt;
     if (voucher?.code) this.#vouchers.set(voucher.code, { user, amount: voucher.amount });
+    if (screen?.state !== "change") this.#hasFallen.delete(box);
+    else if (!this.#hasFallen.has(box)) this.#hasFallen.set(box, false);
+    else if (screen.code && !screen.returned && this.#hasFallen.get(box))
+      this.#report(`the voucher ${screen.code} was shown to ${user} without the coins that fell out`);
   }
 
   /** If a restore has lost a debit and its repeat is refused, there is nothing to credit back. */
@@ -116,7 +126,8 @@ export class CoinCheck implements Check {
     this.#voucherRows.push(...moneyRows([row]).filter(({ voucher }) => voucher !== undefined));
     if (!id.startsWith("coin.") || !line || this.#lost.delete(nameOf(row))) return;
     const cash = line.forms?.cash ?? 0;
-    if (line.act === "paid-out") this.#payOuts.push({ box: row.box, id, missing: 0 });
+    if (line.act === "paid-out")
+      this.#payOuts.push({ box: row.box, id, user: moneyRows([row])[0]?.user, missing: 0 });
     if (line.act === "paid-out" || (line.act === "paid" && id.endsWith(".rest")))
       this.#oweChange(row.box, -cash);
     else if (line.act === "unclaimed" && id.endsWith(".rest.unclaimed"))
