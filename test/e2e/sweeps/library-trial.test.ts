@@ -61,5 +61,13 @@ test("the test with a card asks for the client certificate, and then shows what 
   await picture("library-trial-phone");
   const settings = JSON.stringify(await box.client.call("GET /api/v1/settings", {}));
   assert.doesNotMatch(settings, /BEGIN [A-Z ]*PRIVATE KEY/);
+
+  await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: {} });
+  await box.quoin("till", "open", "desk", "--float", "20");
+  await page.goto(new URL("/admin/cash-desk", box.ready.http).href);
+  await page.getByLabel(/^Carte, nom/).fill("21000000000011");
+  await page.getByLabel(/^Carte, nom/).press("Enter");
+  await page.getByText(/Un nouveau lecteur doit d'abord se connecter/).waitFor();
+  await picture("library-till-phone");
   assert.equal(await new ApiBrowser(box).signIn(barcode, { password: pin }), "done");
 });

@@ -93,7 +93,8 @@ export function PersonSearch({
     enabled: search.length > 1,
     keepsPrevious: true,
   });
-  const showNotFound = (): void => form.setFieldError("typed", say("till.nobody"));
+  const notFound = say(useIsServiceOn()("library") ? "till.nobody.library" : "till.nobody");
+  const showNotFound = (): void => form.setFieldError("typed", notFound);
   const people = search.length > 1 ? (data?.people ?? []) : [];
   const voucher = isPlaceholderData ? undefined : data?.voucher;
   const hasVoucher = voucher !== undefined;

@@ -41,6 +41,7 @@ export const cashDesk = {
   "till.several": "Several people match. Choose one.",
   "till.closed-account": "This till pays nothing out. The accountant refunds people who left.",
   "till.nobody": "No card, name or voucher matches.",
+  "till.nobody.library": "No match. A new patron must first sign in once, at a terminal or online.",
   "till.paid": "Receipt {receipt}: {amount} added for {name}. Credit now: {balance}.",
   "till.paid.visitor": "Receipt {receipt}: {amount} taken. The visitor now types their code at the printer.",
   "till.credit": "Credit: {amount}",

@@ -44,6 +44,8 @@ export const cashDesk: Translation<typeof english> = {
   "till.several": "Plusieurs personnes correspondent. Choisissez la bonne.",
   "till.closed-account": "Cette caisse ne rend pas d'argent. Le comptable rembourse les personnes parties.",
   "till.nobody": "Aucune carte, aucun nom ni bon ne correspond.",
+  "till.nobody.library":
+    "Aucun résultat. Un nouveau lecteur doit d'abord se connecter, au terminal ou en ligne.",
   "till.paid": "Reçu {receipt} : {amount} ajoutés pour {name}. Crédit : {balance}.",
   "till.paid.visitor":
     "Reçu {receipt} : {amount} encaissés. Le visiteur tape maintenant son code à l'imprimante.",
