@@ -1,7 +1,7 @@
 // The open copier: who pays, a key for each payer with its own count, and the prices.
 import { IconAlertTriangle, IconCircleCheck, IconDots, IconList } from "@tabler/icons-react";
 import { payerLabel, purseAmount } from "#words/money/purses.ts";
-import { copyPayerName } from "#words/printing/copy-question.ts";
+import { copyPayerLeadKey, copyPayerName } from "#words/printing/copy-question.ts";
 import { colorSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { Heading, TouchButton } from "./controls.tsx";
 import look from "./copier.module.css";
@@ -61,7 +61,7 @@ function Standing({ screen }: Props) {
       </div>
       {!obstacle && charges && (
         <>
-          <p className={look.lead}>{say(copied?.pages ? "kiosk.copier.payer.next" : "kiosk.copier.payer")}</p>{" "}
+          <p className={look.lead}>{say(copyPayerLeadKey(copied))}</p>{" "}
           <p className={look.payer} data-long={payer.length > maxLargeName} dir="auto">
             {payer}
           </p>

@@ -261,6 +261,8 @@ export interface CopierSessionTotals {
   readonly shares?: readonly CopyShare[];
   /** Set if the copies cost nothing so far because they are offered. */
   readonly offered?: true;
+  /** Set while offered pages are left, which further copies use first. */
+  readonly hasOffer?: true;
   /** `busy` means that copies would not be told from those of the person before. */
   readonly obstacle?: CopyObstacle | "busy";
   /** Set if the obstacle is a print rule, or a budget that pays for nothing now. */

@@ -131,7 +131,7 @@ function warnWithoutLock(terms: CopierTerms, unbooked: readonly UnbookedPages[])
 function findOutlook(
   parts: StandingParts,
   session: ActiveSession,
-): Omit<CopierSessionTotals, "pages" | "amount" | "offered"> {
+): Omit<CopierSessionTotals, "pages" | "amount" | "offered" | "hasOffer"> {
   const { terms, unbooked } = standingOf(parts, session);
   if (terms && isBusyFor(parts, session.user)) return { obstacle: "busy" };
   if (!terms) return {};

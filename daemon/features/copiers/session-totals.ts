@@ -1,6 +1,7 @@
 // Adds up the pages and the price of the session that is open at a copier, for display at its terminal.
 
 import type { UserId } from "#domain/ids.ts";
+import type { OfferRoom } from "#domain/limits/offer.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { CopierSessionTotals, CopierTerms, CopyShare } from "#domain/printers/copier.ts";
@@ -51,6 +52,10 @@ export function unbookedPagesOf(
   return record.unbooked.filter((each) => each.user === user && each.at >= since);
 }
 
+/** The colour pages count alone only if nothing else is offered. */
+const hasRoom = ({ pages, sheets, amount, color = 0 }: OfferRoom): boolean =>
+  (pages ?? sheets ?? amount ?? color) > 0;
+
 /** Returns the running page count and price of a session. */
 export function sumSession(
   visitor: ActiveSession,
@@ -58,12 +63,14 @@ export function sumSession(
   terms: CopierTerms,
 ): CopierSessionTotals {
   const { mono, color } = copiesOf(visitor, record);
-  const amount = visitor.charged + priceUnbookedPages(unbookedPagesOf(visitor, record), terms).cost;
+  const { cost, offer } = priceUnbookedPages(unbookedPagesOf(visitor, record), terms);
+  const amount = visitor.charged + cost;
   const pages = mono + color;
   return {
     pages,
     amount: money(amount),
     ...(terms.offer && pages > 0 && amount === 0 ? { offered: true } : {}),
+    ...(offer && hasRoom(offer.left) ? { hasOffer: true } : {}),
   };
 }
 

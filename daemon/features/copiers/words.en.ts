@@ -46,6 +46,7 @@ export const copiers = {
   "kiosk.copier": "You can photocopy",
   "kiosk.copier.payer": "Your copies are paid by",
   "kiosk.copier.payer.next": "The next ones are paid by",
+  "kiosk.copier.payer.offer": "Beyond your offered pages, copies are paid by",
   "kiosk.copier.unpaid": "{name} can't pay",
   "kiosk.copier.left": "{amount} left",
   "kiosk.copier.other": "Other…",

@@ -50,6 +50,7 @@ export const copiers: Translation<typeof english> = {
   "kiosk.copier": "Vous pouvez photocopier",
   "kiosk.copier.payer": "Vos copies sont payées par",
   "kiosk.copier.payer.next": "Les suivantes sont payées par",
+  "kiosk.copier.payer.offer": "Après vos pages offertes, les copies sont payées par",
   "kiosk.copier.unpaid": "{name} ne peut pas payer",
   "kiosk.copier.left": "Reste {amount}",
   "kiosk.copier.other": "Autre…",

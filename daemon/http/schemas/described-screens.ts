@@ -254,6 +254,7 @@ const copied = z.object({
   amount: moneyOut,
   shares: z.array(z.object({ purse, pages: z.int(), amount: moneyOut })).exactOptional(),
   offered: optionalFlag,
+  hasOffer: optionalFlag,
   obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off", "busy"]).exactOptional(),
   refusal: refusal.exactOptional(),
   left: optionalMoney,

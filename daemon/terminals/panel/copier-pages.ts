@@ -2,7 +2,7 @@
 import { withPrice } from "#words/money/offered-pages.ts";
 import { payerLabel } from "#words/money/purses.ts";
 import { placeCharges } from "#words/place-usage.ts";
-import { copyPayerName } from "#words/printing/copy-question.ts";
+import { copyPayerLeadKey, copyPayerName } from "#words/printing/copy-question.ts";
 import {
   colorSentence,
   listTariff,
@@ -33,7 +33,7 @@ export function copierPage(screen: ScreenOf<"list">, viewer: PanelViewer): Panel
   const { say } = viewer;
   const { copied, copier, copyPrices, copyPayers } = screen;
   const standing = copied?.obstacle && !copied.paysBeyond ? "kiosk.copier-locked" : "kiosk.copier";
-  const lead = say(copied?.pages ? "kiosk.copier.payer.next" : "kiosk.copier.payer");
+  const lead = say(copyPayerLeadKey(copied));
   const payer = `${lead} ${copyPayerName(viewer, copier?.pays ?? { purse: "credit" })}.`;
   return {
     success: copied && copied.pages > 0 && copiedText(copied, viewer),

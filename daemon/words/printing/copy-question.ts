@@ -8,6 +8,12 @@ interface Payer {
   readonly title?: string;
 }
 
+/** Returns the key of the words that stand before the payer of copies. */
+export function copyPayerLeadKey(copied: { readonly pages: number; readonly hasOffer?: true } | undefined) {
+  if (copied?.hasOffer) return "kiosk.copier.payer.offer";
+  return copied?.pages ? "kiosk.copier.payer.next" : "kiosk.copier.payer";
+}
+
 /** Names a payer as the end of "Your copies are paid by". */
 export function copyPayerName({ say, language }: CopierWording, payer: Payer): string {
   if (budgetOwnerOf(payer.purse)) return say("copy-payer.budget", { name: payerLabel(language, payer) });

@@ -19,11 +19,14 @@ import { money, zero } from "#domain/money/money.ts";
 import type { CopierService, CopierTerms } from "#domain/printers/copier.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { deductPagesElsewhere, listAffordableFunctions } from "#features/copiers/allowed-functions.ts";
-import type { UnbookedPages } from "#features/copiers/copier-state-file.ts";
+import type { CopierRecord, UnbookedPages } from "#features/copiers/copier-state-file.ts";
+import { type ActiveSession, sumSession } from "#features/copiers/session-totals.ts";
 import type { Command } from "#state/commands.ts";
 import { answerQuery } from "#state/queries.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { copyPayerLeadKey } from "#words/printing/copy-question.ts";
 import { amelie, asAmelie, byBox, createSchool, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
 import { formatQuotaUsage, person, refund, sendJob, setQuota, settle, tryRelease } from "./counted-jobs.ts";
@@ -217,4 +220,20 @@ test("refunding a print-room order that was paid with free pages and finished by
   for (const charge of [held.id, unreservedChargeId(restIdOf(job))])
     assert.ok(!isRefusal(refund(world, charge, 0)));
   assert.deepEqual([formatQuotaUsage(world, person), world.breaches()], ["0/10 pages a month", []]);
+});
+
+test("the copier's screen names a payer only for what goes beyond the offered pages, while some are left", () => {
+  const world = offering({ pages: 10 }, "credit");
+  const terms = answerQuery({ name: "copier-terms", copier, user: amelie }, reader(world)) as CopierTerms;
+  const copies = { mono: 0, color: 0 };
+  const session = partial<ActiveSession>({ user: amelie, since: 0, charged: zero, copies });
+  const leadAfter = (mono: number): string => {
+    const made = { service: "copy", mono, color: 0, at: world.now, user: amelie } as UnbookedPages;
+    return copyPayerLeadKey(sumSession(session, partial<CopierRecord>({ unbooked: [made] }), terms));
+  };
+  assert.deepEqual([0, 3, 10].map(leadAfter), [
+    "kiosk.copier.payer.offer",
+    "kiosk.copier.payer.offer",
+    "kiosk.copier.payer.next",
+  ]);
 });
