@@ -110,7 +110,7 @@ export const terminal = {
   "screen.result.kept": "not printed, still in your list",
   "screen.result.partly": { one: "{out} / {n} page", other: "{out} / {n} pages" },
   "screen.result.waiting": { one: "{n} document left to print.", other: "{n} documents left to print." },
-  "screen.result.sealed": "Show your card again to see your documents[[ and your credit]].",
+  "screen.result.sealed": "Sign in again to see your documents[[ and your credit]].",
   "screen.countdown": { one: "Signing out in {n} second.", other: "Signing out in {n} seconds." },
 
   "keys.entry": "# confirm   * erase",

@@ -116,7 +116,7 @@ export const terminal: Translation<typeof english> = {
     one: "{n} document reste à imprimer.",
     other: "{n} documents restent à imprimer.",
   },
-  "screen.result.sealed": "Présentez de nouveau votre carte pour voir vos documents[[ et votre crédit]].",
+  "screen.result.sealed": "Reconnectez-vous pour voir vos documents[[ et votre crédit]].",
   "screen.countdown": { one: "Déconnexion dans {n} seconde.", other: "Déconnexion dans {n} secondes." },
 
   "keys.entry": "# valider   * effacer",
