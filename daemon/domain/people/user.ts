@@ -150,6 +150,8 @@ export interface User extends PersonProfile {
    */
   readonly cards: readonly string[];
   readonly code?: string;
+  /** Former cards and codes that no list or source gives back (`daemon/domain/people/revoked-credentials.ts`). */
+  readonly revoked?: readonly string[];
   /**
    * scrypt hash of the PIN (see `daemon/runtime/crypto/password-hashing.ts`). If absent, the card alone is enough.
    */

@@ -11,7 +11,7 @@ import type { ListReading } from "./list-plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 import type { ReadingView } from "./routes/list-reading.ts";
 import type { CreditView } from "./routes/listed-credit.ts";
-import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
+import { credentialNoteKinds, type ImportPlan, type PersonRow } from "./user-import-plan.ts";
 
 export const maxShownRows = 1000;
 
@@ -127,6 +127,7 @@ function describeReading(
     toCheck,
     keptEnds = [],
     renamed = [],
+    credentials = [],
     recalled,
     keptGroups,
     newUnits,
@@ -156,12 +157,24 @@ function describeReading(
     ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
     ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
     ...(renamed.length > 0 ? { renamed: renamed.slice(0, maxShownRows) } : {}),
+    ...describeCredentials(credentials),
     ...(recalled && { recalled: { at: recalled.at, unknown: [...recalled.unknown] } }),
     ...(keptGroups.length > 0 ? { keptGroups: [...keptGroups] } : {}),
     ...(newUnits.length > 0 ? { newUnits: newUnits.slice(0, maxShownRows) } : {}),
     ...(shown.length > 0 ? { toCheck: shown } : {}),
     ...(needsColumns ? { needsColumns } : loginsFrom ? { loginsFrom, made, toCheck: shown } : {}),
   };
+}
+
+function describeCredentials(
+  notes: NonNullable<ListReading["credentials"]>,
+): Pick<ReadingView, "credentials"> {
+  const credentials = credentialNoteKinds.flatMap((kind) => {
+    const all = notes.filter((note) => note.kind === kind);
+    const people = all.slice(0, maxShownRows).map(({ kind: _kind, ...person }) => person);
+    return all.length > 0 ? { kind, count: all.length, people } : [];
+  });
+  return credentials.length > 0 ? { credentials } : {};
 }
 
 function describeEnds({ changed }: ImportPlan): Pick<ImportPreview, "ending" | "endingInAll"> {

@@ -12,7 +12,7 @@ import {
   personFieldNames,
   pickFields,
 } from "#domain/people/person-fields.ts";
-import type { User } from "#domain/people/user.ts";
+import type { PrintCode, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { CreditTerms } from "#features/credit/index.ts";
 import type { Importing } from "#http/previews.ts";
@@ -35,6 +35,7 @@ import { type ListPlan, type ListReading, planList, type ReadingChoices } from "
 import { findPinRefusal } from "./pin-mandates.ts";
 import { lacksRight, toRefusedRow } from "./reading/refused-rows.ts";
 import {
+  type CardChange,
   type CodeChange,
   type ImportRecord,
   type ImportRecords,
@@ -114,7 +115,7 @@ interface PersonStep {
   readonly user: UserId;
   readonly isNew: boolean;
   readonly profile?: ProfileChange;
-  readonly cards: readonly { readonly number: string; readonly index: string }[];
+  readonly cards: readonly (Omit<CardChange, "user"> & { readonly number: string })[];
   readonly code?: CodeChange;
   readonly pin?: string;
 }
@@ -247,17 +248,18 @@ export class PeopleImporter {
     let pins = 0;
     await forEachConcurrently(done, async (step) => {
       const { user, row, isNew, cards, code, pin } = step;
-      if (code)
-        accept(step, await accounting.execute({ name: "set-code", by, user, ...code.after }), "code-refused");
+      if (code) accept(step, await this.#setCode(user, code.after, by), "code-refused");
       if (isNew && row.release && row.release !== "default")
         accept(
           step,
           await accounting.execute({ name: "change-user", by, user, change: { release: row.release } }),
         );
-      for (const { number, index } of cards) {
+      for (const { number, index, replaced = [] } of cards) {
         const card = { user, index, ends: number.slice(-2).toUpperCase() };
         const outcome = await accounting.execute({ name: "add-card", by, ...card });
-        accept(step, outcome, undefined, number);
+        if (!accept(step, outcome, undefined, number)) continue;
+        for (const old of replaced)
+          accept(step, await accounting.execute({ name: "remove-card", by, user, index: old.id }));
       }
       const origin = { by, ...(isNew ? {} : { from: id }) };
       if (pin && accept(step, await this.#deps.pins.add(user, pin, origin))) pins++;
@@ -293,10 +295,9 @@ export class PeopleImporter {
     await forEachConcurrently(record.credits ?? [], async (credit) =>
       count(credit.user, await takeBackCredit(this.#deps, credit, reversal, markOf(id))),
     );
-    await forEachConcurrently(record.cards, async ({ user, index }) => {
-      const removed = await accounting.execute({ name: "remove-card", by, user, index });
-      if (isRefusal(removed) && lacksRight(removed)) count(user, false);
-    });
+    await forEachConcurrently(record.cards, async (change) =>
+      count(change.user, await this.#restoreCards(change, by)),
+    );
     await forEachConcurrently(record.codes ?? [], async (change) =>
       count(change.user, await this.#restoreCode(change, by)),
     );
@@ -358,12 +359,19 @@ export class PeopleImporter {
    * Works out which of the cards in an imported spreadsheet row are new to the user. Also checks whether the
    * print code in that row differs from the user's current one.
    */
-  #planCardsAndCode({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
+  #planCardsAndCode(
+    { cards, code, replacedCards: replaced = [] }: PersonRow,
+    owner?: User,
+  ): Pick<PersonStep, "cards" | "code"> {
     const { accounting, secrets } = this.#deps;
     const has = (index: string): boolean => owner?.cards.includes(index) ?? false;
     const newCards = cards
       .filter((number) => !secrets.cardIndexes(number).some(has))
-      .map((number) => ({ number, index: secrets.cardIndex(number) }));
+      .map((number, nth) => ({
+        number,
+        index: secrets.cardIndex(number),
+        ...(nth === 0 && replaced.length > 0 && { replaced }),
+      }));
     if (code === undefined || (owner?.code !== undefined && secrets.codeIndexes(code).includes(owner.code)))
       return { cards: newCards };
     const before = owner && accounting.query({ name: "code", user: owner.id });
@@ -421,6 +429,28 @@ export class PeopleImporter {
   }
 
   /**
+   * Takes an imported card away, and gives back those that it replaced. If the card is gone already, they stay
+   * revoked. Returns false if a card stays as it is, and undefined if no card was replaced.
+   */
+  async #restoreCards({ user, index, replaced = [] }: CardChange, by: Actor): Promise<boolean | undefined> {
+    const { accounting } = this.#deps;
+    const held = accounting.query({ name: "user", id: user })?.cards ?? [];
+    const missing = replaced.filter(({ id }) => !held.includes(id));
+    if (missing.length > 0 && !held.includes(index)) return false;
+    for (const { id, ends, endsAt } of missing) {
+      const card = { user, index: id, ...defined({ ends, endsAt }) };
+      if (isRefusal(await accounting.execute({ name: "add-card", by, ...card }))) return false;
+    }
+    const removed = await accounting.execute({ name: "remove-card", by, user, index, mayReturn: true });
+    if (isRefusal(removed) && lacksRight(removed)) return false;
+    return missing.length > 0 ? true : undefined;
+  }
+
+  #setCode(user: UserId, code: PrintCode, by: Actor) {
+    return this.#deps.accounting.execute({ name: "set-code", by, user, ...code, mayReturn: true });
+  }
+
+  /**
    * Undoes an import's change to a user's print code. Returns false if the code was changed after the import,
    * and undefined if the import never changed it.
    */
@@ -430,7 +460,7 @@ export class PeopleImporter {
     if (now === before?.index) return undefined;
     if (now !== after.index) return false;
     const restored = before
-      ? accounting.execute({ name: "set-code", by, user, ...before })
+      ? this.#setCode(user, before, by)
       : accounting.execute({ name: "remove-code", by, user, index: after.index });
     return !isRefusal(await restored);
   }
@@ -467,7 +497,7 @@ const recordOf = async (steps: readonly PersonStep[]): Promise<ImportRecord> => 
   added: await flatMapInTurns(steps, ({ isNew, user }) => (isNew ? [user] : [])),
   changed: await flatMapInTurns(steps, ({ profile }) => (profile ? [profile] : [])),
   cards: await flatMapInTurns(steps, ({ isNew, user, cards }) =>
-    isNew ? [] : cards.map(({ index }) => ({ user, index })),
+    isNew ? [] : cards.map(({ index, replaced }) => ({ user, index, ...defined({ replaced }) })),
   ),
   codes: await flatMapInTurns(steps, ({ isNew, code }) => (isNew || !code ? [] : [code])),
   pins: await flatMapInTurns(steps, ({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),

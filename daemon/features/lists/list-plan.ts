@@ -1,4 +1,5 @@
 // Reads a list of people and plans its import, without changing anything.
+
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf, isWithinReach } from "#domain/access/role-permissions.ts";
@@ -17,6 +18,7 @@ import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
 import { addGroupToPlan } from "./join-group.ts";
 import { type GroupChoices, type KeptGroup, KeptGroups } from "./kept-groups.ts";
+import { type CardChoices, settleCredentials } from "./listed-credentials.ts";
 import { ListedUnits, type NewUnit } from "./listed-units.ts";
 import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./reading/columns.ts";
 import { loginOrigins } from "./reading/import-fields.ts";
@@ -24,6 +26,7 @@ import { type ListSheet, readListSheet } from "./reading/list-sheet.ts";
 import { recallList, toRememberedColumns } from "./reading/recalled-list.ts";
 import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
 import {
+  type CredentialNote,
   type ImportPlan,
   type KnownPeople,
   type PersonRow,
@@ -37,7 +40,11 @@ export interface ListPlanDeps extends Pick<Core, "clock" | "currency" | "zone" |
 }
 
 /** How the operator wants a list to be read. */
-export interface ReadingChoices extends Omit<ListChoices, "currency">, IdentityChoices, GroupChoices {
+export interface ReadingChoices
+  extends Omit<ListChoices, "currency">,
+    IdentityChoices,
+    GroupChoices,
+    CardChoices {
   readonly sheet?: number | undefined;
   readonly isNewYear?: boolean;
 }
@@ -56,6 +63,7 @@ export interface ListReading
   readonly keptEnds?: readonly string[];
   /** The accounts that get another name. A newcomer who was given a leaver's login shows here. */
   readonly renamed?: readonly { readonly login: string; readonly before: string; readonly after: string }[];
+  readonly credentials?: readonly (CredentialNote & { readonly login: string; readonly name: string })[];
   /** Set if the choices for an earlier list were applied: when they were made, and the headings that are new. */
   readonly recalled?: { readonly at: number; readonly unknown: readonly string[] };
   readonly keptGroups: readonly KeptGroup[];
@@ -104,8 +112,11 @@ export async function planList(
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
   const groupsOf = (member: Membership) => accounting.query({ name: "groups-of", member });
   const people: KnownPeople = {
-    complete: (row) =>
-      placeInReach(deps, kept.complete(units.withNames(row), people.byLogin(row.login), groupsOf)),
+    complete: (row) => {
+      const user = people.byLogin(row.login);
+      const settled = settleCredentials(deps, units.withNames(row), user, asked);
+      return placeInReach(deps, kept.complete(settled, user, groupsOf));
+    },
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
     byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
     byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
@@ -119,11 +130,6 @@ export async function planList(
     const end = people.byLogin(login)?.endsAt;
     return !isOff && endsAt === undefined && end !== undefined && end <= endsBy ? [login] : [];
   });
-  const renamed = await flatMapInTurns(plan.changed, ({ user: { login, name }, to }) =>
-    to.name !== undefined && isRenaming({ login, name }, to.name)
-      ? [{ login, before: name, after: to.name }]
-      : [],
-  );
   const { columns, layout, headerRow, unreadEnds } = whole;
   const joined =
     group === "" ? await kept.addNewcomers(plan, people) : await addGroupToPlan(plan, joining, groupsOf);
@@ -150,13 +156,26 @@ export async function planList(
       unreadEnds,
       needsColumns,
       keptEnds,
-      renamed,
+      renamed: await listRenamed(plan),
+      credentials: await listNotes(knownRows, people),
       ...(earlier && asked.recall ? { recalled: { at: earlier.at, unknown } } : {}),
       keptGroups: kept.list(),
       newUnits: await units.findNew([...joined.added, ...joined.changed.map(({ to }) => to)]),
     },
   };
 }
+
+const listRenamed = ({ changed }: ImportPlan) =>
+  flatMapInTurns(changed, ({ user: { login, name }, to }) =>
+    to.name !== undefined && isRenaming({ login, name }, to.name)
+      ? [{ login, before: name, after: to.name }]
+      : [],
+  );
+
+const listNotes = (rows: readonly PersonRow[], people: KnownPeople) =>
+  flatMapInTurns(rows, ({ login, notes = [] }) =>
+    notes.map((note) => ({ ...note, login, name: people.byLogin(login)?.name ?? login })),
+  );
 
 /** Somebody whose row has a faulty cell is still in the list. */
 function listRefusedLogins(list: ImportedList, { refused }: ImportPlan): readonly string[] {

@@ -10,7 +10,7 @@ import type { Quota } from "#domain/limits/quota.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import { isPersonField, type PersonFieldName } from "#domain/people/person-fields.ts";
-import type { PrintCode, RoleScope, User } from "#domain/people/user.ts";
+import type { PrintCode, RoleScope, User, UserCard } from "#domain/people/user.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { CreditTerms } from "#features/credit/index.ts";
 import type { ClientAnswer } from "#http/route.ts";
@@ -27,7 +27,7 @@ import type { importRoutes } from "./routes/imports.ts";
 export interface ImportRecord {
   readonly added: readonly UserId[];
   readonly changed: readonly ProfileChange[];
-  readonly cards: readonly { readonly user: UserId; readonly index: string }[];
+  readonly cards: readonly CardChange[];
   /** The print codes that were changed. Absent in imports recorded by older versions. */
   readonly codes?: readonly CodeChange[];
   /** Existing users who got their first PIN. Absent in imports recorded by older versions. */
@@ -58,6 +58,13 @@ export interface ProfileChange {
   readonly user: UserId;
   readonly before: ProfilePart;
   readonly after: ProfilePart;
+}
+
+export interface CardChange {
+  readonly user: UserId;
+  readonly index: string;
+  /** The cards that this one ended. Of a person's new cards, the first has them. */
+  readonly replaced?: readonly UserCard[];
 }
 
 export interface CodeChange {

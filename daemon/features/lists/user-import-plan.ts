@@ -10,7 +10,7 @@ import {
   personFields,
   textFields,
 } from "#domain/people/person-fields.ts";
-import type { ReleaseMode, User } from "#domain/people/user.ts";
+import type { ReleaseMode, User, UserCard } from "#domain/people/user.ts";
 import { isPin, isTotalLabel, parseAmountCell, parseYesNoCell, unwrapCode } from "#runtime/sheets/cells.ts";
 import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
@@ -38,6 +38,14 @@ export interface RowIdentity {
   readonly isOff?: true;
 }
 
+export const credentialNoteKinds = ["card-revoked", "code-revoked", "card-replaced", "card-kept"] as const;
+
+/** Says that a row's card or code is left out, or what becomes of an old card. `ends` is the end of its number. */
+export interface CredentialNote {
+  readonly kind: (typeof credentialNoteKinds)[number];
+  readonly ends?: string;
+}
+
 /** A user's fields as given in one row. An empty cell leaves the field unchanged. */
 export interface PersonRow extends PersonProfile, RowIdentity {
   readonly row: number;
@@ -45,6 +53,9 @@ export interface PersonRow extends PersonProfile, RowIdentity {
   readonly release?: ReleaseMode;
   readonly cards: readonly string[];
   readonly code?: string;
+  /** The person's cards that end once they have the new ones. */
+  readonly replacedCards?: readonly UserCard[];
+  readonly notes?: readonly CredentialNote[];
   /** An initial PIN, ignored if the user already has one. */
   readonly pin?: string;
   /** Credit, in ten-thousandths of the currency unit. */
@@ -93,6 +104,8 @@ export type RowProblem =
   | "card-twice"
   | "card-taken"
   | "card-withheld" // a source's card is another user's, or one too many
+  | "card-revoked" // somebody has taken a source's card from this user
+  | "code-revoked"
   | "code-refused" // the user's code is too short or already taken; the message never says which
   | "too-long"
   | "group-hidden" // a cloud does not show who is in this group

@@ -76,6 +76,7 @@ export const userFields = {
   visitPrinter: inert,
   visitSite: inert,
   listKeys: { ...inert, isSecret: true },
+  revoked: { ...inert, isSecret: true },
   former: inert,
   loginSince: inert,
   pastLogins: inert,

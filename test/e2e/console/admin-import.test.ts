@@ -72,6 +72,34 @@ test("the preview shows whose name a list changes, and the import applies it", {
   await page.getByRole("link", { name: "Marie Martin" }).waitFor();
 });
 
+test("a list leaves out a lost card, and its new card ends the old one unless that is kept", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const file = join(box.data, "cards.csv");
+  for (const rows of ["mia;04A1B005\nolivia;04A1B007", "olivia;04A1B008"]) {
+    await writeFile(file, `Identifiant;Carte\n${rows}`);
+    await box.quoin("import", file, "--replace-cards");
+  }
+  await box.quoin("card", "remove", "mia", "04A1B005");
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page.getByLabel("Ou collez une liste").fill("Identifiant;Carte\nmia;04A1B005\nolivia;04A1F009");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByRole("alert", { name: "1 carte retirée est écartée" }).getByText("mia (…05)").waitFor();
+  await page.getByLabel("Garder aussi les anciennes cartes").check();
+  await page.getByText("1 ancienne carte reste valable").waitFor();
+  await page.getByLabel("Garder aussi les anciennes cartes").uncheck();
+  await page.getByRole("alert", { name: "1 ancienne carte est désactivée" }).getByText("(…08)").waitFor();
+  await picture("admin-import-cards");
+  await assertAccessible();
+  await page.getByRole("button", { name: "Importer 1 personne" }).click();
+  await page.getByText(/0 ajoutée.*1 modifiée/).waitFor();
+  const countCards = async (login: string) => (await box.quoin("user", "show", login)).cards;
+  assert.deepEqual([await countCards("mia"), await countCards("olivia")], [0, 1]);
+});
+
 test("a list that comes again has its columns, and one click keeps its people in their group", {
   skip,
   timeout,

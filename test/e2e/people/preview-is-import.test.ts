@@ -47,7 +47,7 @@ const kinds: Record<
   string,
   readonly [route: string, query: fc.Arbitrary<string>, list: fc.Arbitrary<string>]
 > = {
-  people: ["imports", oneOf("|creditAs=carried-over|from=papercut|group=staff"), people],
+  people: ["imports", oneOf("|creditAs=carried-over|from=papercut|group=staff|replaceCards=true"), people],
   payments: ["imports", oneOf("creditAs=taken|creditAs=offered|creditAs=taken&again=May"), payments],
   "named payments": ["imports", oneOf("creditAs=taken&name=May|creditAs=offered&name=Prizes"), payments],
   "school years": [
@@ -60,7 +60,7 @@ const kinds: Record<
   prices: ["prices", fc.constant(""), prices],
 };
 const compared =
-  "added changed unchanged members refused problems credit credited corrected granted before after unused";
+  "added changed unchanged members refused problems credit credited corrected granted before after unused credentials";
 
 const post = (who: Endpoint, path: string, raw: string) =>
   requestApi(who, "POST", `/api/v1/${path}`, {

@@ -29,6 +29,7 @@ export function useListImport(list: Blob, group: string) {
   });
   const { reading, from, credit } = form.values;
   const choices = {
+    replaceCards: "true",
     ...reading,
     from,
     ...toCreditQuery(credit),

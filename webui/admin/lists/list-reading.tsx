@@ -49,6 +49,7 @@ export type ReadingQuery = Readonly<
       | "logins"
       | "same"
       | "keep"
+      | "replaceCards"
       | "creditAs"
       | "creditUntil"
       | "name",

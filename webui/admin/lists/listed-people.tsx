@@ -1,8 +1,8 @@
-// Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
-// accounts that end.
+// Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, the
+// cards that are left out or replaced, and the accounts that end.
 import { Alert, Stack, Table, Text } from "@mantine/core";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
-import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
@@ -66,6 +66,7 @@ export function ListedPeople(props: ReadingProps) {
           </Text>
         </Alert>
       )}
+      <ListedCredentials {...props} />
       {keptEnds && (
         <Alert color="yellow">
           <Text size="sm" {...scrolling} tabIndex={0}>
@@ -79,6 +80,31 @@ export function ListedPeople(props: ReadingProps) {
             {ending.map(({ name }) => name).join(", ")}. {say("import.ending.hint")}
           </Text>
         </Alert>
+      )}
+    </>
+  );
+}
+
+function ListedCredentials({ preview: { credentials = [] }, query, change }: ReadingProps) {
+  const { say } = useWords();
+  const keepsOld = query.replaceCards === "false";
+  const replaced = credentials.find(({ kind }) => kind === "card-replaced");
+  return (
+    <>
+      {credentials.map(({ kind, count, people }) => (
+        <Alert key={kind} color="yellow" title={say(`import.${kind}`, { n: count })}>
+          <Text size="sm" {...scrolling} tabIndex={0}>
+            {people.map(({ name, ends }) => (ends ? `${name} (…${ends})` : name)).join(", ")}.{" "}
+            {say(`import.${kind}.hint`)}
+          </Text>
+        </Alert>
+      ))}
+      {(replaced || query.replaceCards) && (
+        <CheckboxField
+          label={say("told.keep-cards", { n: 2 })}
+          value={keepsOld}
+          change={(keeps) => change({ ...query, replaceCards: String(!keeps) })}
+        />
       )}
     </>
   );

@@ -1,9 +1,11 @@
 // Writes what a synchronisation has read: users with their cards, codes and opening balances, and the titles
 // of departments and groups.
+
 import type { Accounting } from "#accounting.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, SourceName, UserId } from "#domain/ids.ts";
+import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { bookCredit, type CreditTerms } from "#features/credit/index.ts";
@@ -120,10 +122,11 @@ function findGivenEnd(
 async function giveSecretsAndCredit(
   deps: SyncWriteDeps,
   { by, source, report, terms }: RunContext,
-  { id: user, code: codeBefore, pin: pinBefore }: User,
+  before: User,
   { row, login, code = "", pin, credit }: FoundPerson,
 ): Promise<readonly Refusal[]> {
   const { accounting, secrets, pins, language } = deps;
+  const { id: user, code: codeBefore, pin: pinBefore } = before;
   const refusals: Refusal[] = [];
   const note = (outcome: object | undefined, why: RowProblem, what = login): void => {
     if (!isRefusal(outcome)) return;
@@ -131,8 +134,10 @@ async function giveSecretsAndCredit(
     report({ row, why, what });
   };
   const index = /^\d{4,16}$/.test(code) ? secrets.codeIndex(code) : undefined;
-  if (index !== undefined && codeBefore !== index) {
-    const set = await accounting.execute({ name: "set-code", by, user, index, digits: code.length });
+  if (index !== undefined && isRevoked(before, [index])) report({ row, why: "code-revoked", what: login });
+  else if (index !== undefined && codeBefore !== index) {
+    const listed = { user, index, digits: code.length };
+    const set = await accounting.execute({ name: "set-code", by, ...listed, mayReturn: true });
     if (isRefusal(set)) note(set, rowProblemOf(set, "code-refused"), lacksRight(set) ? login : code);
   }
   const notePin = (refusal: Refusal | undefined): void =>

@@ -1,6 +1,8 @@
 // Names the aliases and cards that a source gives a person, but that the person did not get.
+
 import type { Accounting } from "#accounting.ts";
 import type { SourceName } from "#domain/ids.ts";
+import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
@@ -28,7 +30,9 @@ export function* listWithheld(
     if (rivals.length > 0)
       yield { row, why: "alias-twice", what: rival ? `${alias} (${rival.login})` : alias };
   }
-  for (const card of cards)
-    if (!user.cards.includes(secrets.cardIndex(card)))
-      yield { row, why: "card-withheld", what: card.slice(-2).toUpperCase() };
+  for (const card of cards) {
+    const index = secrets.cardIndex(card);
+    const why = isRevoked(user, [index]) ? "card-revoked" : "card-withheld";
+    if (!user.cards.includes(index)) yield { row, why, what: card.slice(-2).toUpperCase() };
+  }
 }

@@ -166,6 +166,9 @@ export const sources = {
     "The further name “{what}” is left out: 50 at most, each like a login of 64 characters.",
   "import.why.card-withheld":
     "The card ending in {what} is left out: someone else has it, or this person has too many.",
+  "import.why.card-revoked":
+    "The card ending in {what} is left out: it was removed here. If it was found, add it on the person's page.",
+  "import.why.code-revoked": "The code of {what} is left out: it was replaced here.",
   "import.why.alias-twice": "Somebody else has this further name already: {what}.",
   "import.why.bad-end": "The end of the account, “{what}”, is not a date. It stays as it was.",
   "source.problem.file-missing": "There is no file {detail}",

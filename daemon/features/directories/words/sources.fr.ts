@@ -169,6 +169,9 @@ export const sources: Translation<typeof english> = {
     "L'autre nom « {what} » est ignoré : 50 au plus, chacun comme un identifiant de 64 caractères.",
   "import.why.card-withheld":
     "La carte finissant par {what} est écartée : quelqu'un d'autre l'a, ou cette personne en a trop.",
+  "import.why.card-revoked":
+    "La carte finissant par {what} est écartée : elle a été retirée ici. Si elle est retrouvée, ajoutez-la sur la fiche de la personne.",
+  "import.why.code-revoked": "Le code de {what} est écarté : il a été remplacé ici.",
   "import.why.alias-twice": "Quelqu'un d'autre a déjà cet autre nom : {what}.",
   "import.why.bad-end": "La fin du compte, « {what} », n'est pas une date. Elle reste comme avant.",
   "source.problem.file-missing": "Aucun fichier {detail}",

@@ -5,6 +5,7 @@ import {
   type Column,
   type Context,
   choice,
+  flag,
   type Lines,
   numeric,
   type Output,
@@ -28,6 +29,7 @@ export const readingOptions = {
   dates: choice(dateOrders, "cli.option.voucher-dates").bare(),
   logins: choice(loginOrigins, "cli.option.list-logins").bare(),
   same: text("cli.option.list-same"),
+  "replace-cards": flag("cli.option.list-replace-cards"),
 };
 
 /** Sends a list. If no column says who its people are, the error shows the columns and how to choose them. */
@@ -82,12 +84,20 @@ export function formatReading({ say, table, language }: Context, shown: Shown): 
     formatUnits(say, shown),
     renamed && say("import.renamed", { n: renamed.length }),
     renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),
+    formatCredentials(say, shown),
     ending && `${say("import.ending", { n: endingInAll })}: ${ending.map(({ login }) => login).join(", ")}`,
     ending && say("import.ending.hint"),
     shown.keptEnds && say("import.kept-ends", { logins: shown.keptEnds.join(", ") }),
     unreadEnds && say("import.unread-ends", { columns: unreadEnds.join(", ") }),
   ];
 }
+
+const formatCredentials = (say: Say, { credentials = [] }: ReadingView): string[] =>
+  credentials.flatMap(({ kind, count, people }) => [
+    say(`import.${kind}`, { n: count }),
+    `  ${people.map(({ login, ends }) => (ends ? `${login} (…${ends})` : login)).join(", ")}`,
+    `  ${say(`import.${kind}.hint`)}`,
+  ]);
 
 const formatUnits = (say: Say, { recalled, keptGroups = [], newUnits = [] }: ReadingView): Lines => [
   recalled?.unknown[0] && say("import.recalled.unknown", { columns: recalled.unknown.join(", ") }),

@@ -1,11 +1,13 @@
 // The parts of requests and answers that say how a list of people is read, for an import and a new school year.
+
 import { z } from "zod";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
-import { groupName, time } from "#http/schemas/shapes.ts";
+import { groupName, queryBoolean, time } from "#http/schemas/shapes.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
 import { exportLayouts } from "../reading/export-layouts.ts";
 import { loginOrigins } from "../reading/import-fields.ts";
+import { credentialNoteKinds } from "../user-import-plan.ts";
 
 const parseAnswers = (text: string): ReadonlyMap<number, string> =>
   new Map(
@@ -40,6 +42,9 @@ export const readingQuery = {
     .exactOptional()
     .describe("The number of the workbook's sheet."),
   dates: z.enum(dateOrders).exactOptional(),
+  replaceCards: queryBoolean
+    .exactOptional()
+    .describe("A new card ends the person's cards that their row lacks, except those of a source."),
 };
 
 const person = { name: z.string(), department: z.string().exactOptional() };
@@ -62,6 +67,18 @@ export const readingAnswer = {
     .array(z.object({ login: z.string(), before: z.string(), after: z.string() }))
     .exactOptional()
     .describe("The first thousand accounts to which the list gives another name."),
+  credentials: z
+    .array(
+      z.object({
+        kind: z.enum(credentialNoteKinds),
+        count: z.int(),
+        people: z.array(z.object({ login: z.string(), name: z.string(), ends: z.string().exactOptional() })),
+      }),
+    )
+    .exactOptional()
+    .describe(
+      "Listed cards and codes that are left out because they were removed or replaced, and old cards that end or stay beside a new one. Each kind names its first thousand.",
+    ),
   recalled: z
     .object({ at: time, unknown: z.array(z.string()) })
     .exactOptional()

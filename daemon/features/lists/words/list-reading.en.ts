@@ -61,6 +61,14 @@ export const listReading = {
   "import.renamed": { one: "{n} account gets another name", other: "{n} accounts get another name" },
   "import.renamed.hint":
     "An account keeps its credit and cards. If its login has passed to a newcomer, close it first.",
+  "import.card-revoked": { one: "{n} removed card is left out", other: "{n} removed cards are left out" },
+  "import.card-revoked.hint": "If a card was found, add it on the person's page.",
+  "import.code-revoked": { one: "{n} replaced code is left out", other: "{n} replaced codes are left out" },
+  "import.code-revoked.hint": "The newer code stays.",
+  "import.card-replaced": { one: "{n} old card stops working", other: "{n} old cards stop working" },
+  "import.card-replaced.hint": "The list has a new card in its place.",
+  "import.card-kept": { one: "{n} old card goes on working", other: "{n} old cards go on working" },
+  "import.card-kept.hint": "The list adds a card beside it. Remove a lost one on the person's page.",
   "import.ending": { one: "{n} account ends now", other: "{n} accounts end now" },
   "import.ending.hint":
     "They close within a minute, and no undo reopens them. Cards, codes and passwords are deleted. Their credit is kept.",
@@ -93,6 +101,7 @@ export const listReading = {
   "cli.option.list-group": "A group that everyone in the list joins, such as staff",
   "cli.option.list-keep": "Groups that nobody leaves, separated by |",
   "cli.option.list-recall": "Use the choices made for the last list with these headings",
+  "cli.option.list-replace-cards": "A new card ends the person's old ones",
   "cli.option.list-logins": "What missing logins are made from",
   "cli.option.list-same": "Whose account a row is, such as 12=lea.martin; 13= is a new person",
   "cli.option.list-header-row": "The row with the column names; 0 if there is none",

@@ -65,6 +65,21 @@ export const listReading: Translation<typeof english> = {
   "import.renamed": { one: "{n} compte change de nom", other: "{n} comptes changent de nom" },
   "import.renamed.hint":
     "Un compte garde son crédit et ses cartes. Si son identifiant est passé à quelqu'un d'autre, fermez-le d'abord.",
+  "import.card-revoked": { one: "{n} carte retirée est écartée", other: "{n} cartes retirées sont écartées" },
+  "import.card-revoked.hint": "Si une carte est retrouvée, ajoutez-la sur la fiche de la personne.",
+  "import.code-revoked": { one: "{n} code remplacé est écarté", other: "{n} codes remplacés sont écartés" },
+  "import.code-revoked.hint": "Le code plus récent reste.",
+  "import.card-replaced": {
+    one: "{n} ancienne carte est désactivée",
+    other: "{n} anciennes cartes sont désactivées",
+  },
+  "import.card-replaced.hint": "La liste a une nouvelle carte à sa place.",
+  "import.card-kept": {
+    one: "{n} ancienne carte reste valable",
+    other: "{n} anciennes cartes restent valables",
+  },
+  "import.card-kept.hint":
+    "La liste en ajoute une à côté. Retirez une carte perdue sur la fiche de la personne.",
   "import.ending": { one: "{n} compte prend fin maintenant", other: "{n} comptes prennent fin maintenant" },
   "import.ending.hint":
     "Ils sont fermés dans la minute, sans annulation possible. Cartes, codes et mots de passe sont supprimés. Leur crédit est conservé.",
@@ -99,6 +114,7 @@ export const listReading: Translation<typeof english> = {
   "cli.option.list-group": "Un groupe où entre toute la liste, par exemple personnel",
   "cli.option.list-keep": "Les groupes que personne ne quitte, séparés par |",
   "cli.option.list-recall": "Reprendre les choix faits pour la dernière liste qui avait ces en-têtes",
+  "cli.option.list-replace-cards": "Une nouvelle carte désactive les anciennes de la personne",
   "cli.option.list-logins": "Avec quoi créer les identifiants qui manquent",
   "cli.option.list-same": "Le compte d'une ligne, comme 12=lea.martin ; 13= désigne une nouvelle personne",
   "cli.option.list-header-row": "La ligne des titres de colonnes ; 0 s'il n'y en a pas",

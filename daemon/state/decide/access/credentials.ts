@@ -6,8 +6,10 @@ import { uniteRights } from "#domain/access/credential-trust.ts";
 import { newCodeDigits, requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName, UserId } from "#domain/ids.ts";
+import { withRevoked } from "#domain/people/revoked-credentials.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -15,6 +17,11 @@ import { appendAuditRow } from "../reports/audit.ts";
 import { notifyAndMail } from "../reports/notifications.ts";
 import { findOpenUser } from "../users.ts";
 import { findOwnRights, findSetter } from "./setter-rights.ts";
+
+interface Revocation {
+  /** Set if the card or code that ends is not revoked, so that a list or a source may give it again. */
+  mayReturn?: true;
+}
 
 export interface CredentialCommands {
   /**
@@ -26,8 +33,8 @@ export interface CredentialCommands {
     input: { user: UserId; index: string; ends?: string; endsAt?: number; replace?: true };
     answer: User;
   };
-  "remove-card": { input: { user: UserId; index: string }; answer: User };
-  "set-code": { input: { user: UserId; index: string; digits: number }; answer: User };
+  "remove-card": { input: { user: UserId; index: string } & Revocation; answer: User };
+  "set-code": { input: { user: UserId; index: string; digits: number } & Revocation; answer: User };
   /** Removes a user's code. Refused if they have a different code by now. */
   "remove-code": { input: { user: UserId; index: string }; answer: User };
   "add-queue-token": {
@@ -82,7 +89,7 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
   const kept = user.cards.filter((card) => !replaced.includes(card));
   if (!isOwn && hasMaxCards(kept)) return badInput("card", "too-many", { n: maxCards });
   const isNews = replaced.length > 0 || (!isOwn && isCardNews(view, user, command));
-  const changed: User = { ...user, cards: isOwn ? kept : [...kept, index] };
+  const changed = revoke(view, { ...user, cards: isOwn ? kept : [...kept, index] }, replaced);
   view.put(keys.user(user.id), changed);
   for (const card of replaced) {
     view.delete(keys.card(card));
@@ -103,6 +110,9 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
   return changed;
 }
 
+const revoke = (view: View, user: User, ended: readonly string[]): User =>
+  withRevoked(user, ended.length > 0 && isEveryBoxUpdated(view) ? ended : []);
+
 /** Cards that a desk or a list gives to a person within this time count as their first ones. */
 const firstCardsMs = 60 * 60_000;
 
@@ -120,7 +130,8 @@ function removeCard(command: Command<"remove-card">, view: View): User | Refusal
   const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   if (!user.cards.includes(command.index)) return notFound("card", user.login);
-  const changed: User = { ...user, cards: user.cards.filter((card) => card !== command.index) };
+  const cards = user.cards.filter((card) => card !== command.index);
+  const changed = revoke(view, { ...user, cards }, command.mayReturn ? [] : [command.index]);
   view.put(keys.user(user.id), changed);
   view.delete(keys.card(command.index));
   appendAuditRow(view, command, "card removed", user.login);
@@ -141,7 +152,8 @@ function setCode(command: Command<"set-code">, view: View): User | Refusal {
   if (holder || command.digits < requiredDigits)
     return refuse("code-refused", { digits: Math.max(requiredDigits, command.digits + 1) });
   if (user.code !== undefined) view.delete(keys.code(user.code));
-  const changed: User = { ...user, code: command.index };
+  const ended = user.code === undefined || command.mayReturn ? [] : [user.code];
+  const changed = revoke(view, { ...user, code: command.index }, ended);
   view.put(keys.user(user.id), changed);
   view.put(keys.code(command.index), { user: user.id, digits: command.digits });
   appendAuditRow(view, command, "code set", user.login);

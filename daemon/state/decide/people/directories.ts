@@ -6,6 +6,7 @@ import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/i
 import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { isDirectoryLogin, normalizeLogin } from "#domain/people/login.ts";
 import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
+import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import {
   isAdministrator,
   isClosedByHand,
@@ -465,7 +466,7 @@ function pickSourceFields(view: View, { source, fields }: Command<"sync-person">
 
 /**
  * Adds the source's cards and removes those it no longer has. A card that belongs to another user stays with
- * them.
+ * them. A revoked one is left out, but stays the source's to remove if somebody gives it back.
  */
 function syncCards(view: View, { source, cards }: Command<"sync-person">, user: User) {
   if (cards === undefined) return { all: user.cards, given: [], taken: 0 };
@@ -476,7 +477,7 @@ function syncCards(view: View, { source, cards }: Command<"sync-person">, user: 
   const all = [...keptCards];
   let taken = 0;
   for (const { index, ends } of cards) {
-    if (all.includes(index)) continue;
+    if (all.includes(index) || isRevoked(user, [index])) continue;
     if (view.get(keys.card(index)) || hasMaxCards(all)) {
       taken += 1;
       continue;
@@ -484,5 +485,6 @@ function syncCards(view: View, { source, cards }: Command<"sync-person">, user: 
     all.push(index);
     view.put(keys.card(index), { user: user.id, addedAt: view.at, ...defined({ ends }) });
   }
-  return { all, given: all.filter((card) => sourceCards.has(card)), taken };
+  const given = [...all, ...(user.revoked ?? [])].filter((card) => sourceCards.has(card));
+  return { all, given, taken };
 }

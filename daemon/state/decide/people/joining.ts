@@ -1,5 +1,6 @@
 // Joins two accounts of one person. The one that ends stays as a closed record that leads to the other, because the
 // ledger's rows name it and cut-off boxes may still book on it.
+
 import { intersectRights } from "#domain/access/credential-trust.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
@@ -7,6 +8,7 @@ import { type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, isOwnerOnly, type Job } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
+import { withRevoked } from "#domain/people/revoked-credentials.ts";
 import { isUserActive, type PersonSource, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
@@ -62,7 +64,7 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
     checkNotOwnAccount(view, command, into) ??
     checkJoinable(view, from, into);
   if (refused) return refused;
-  const { code: _code, ...ended } = { ...from, cards: [], joinedTo: into.id };
+  const { code: _code, revoked: _revoked, ...ended } = { ...from, cards: [], joinedTo: into.id };
   view.put(keys.user(from.id), ended);
   for (const id of from.joinedFrom ?? []) {
     const earlier = view.get(keys.user(id));
@@ -198,7 +200,7 @@ function takeCredentials(view: View, from: User, into: User): User {
     joinedFrom: [...(into.joinedFrom ?? []), ...(from.joinedFrom ?? []), from.id],
     version: nextVersion(into),
   };
-  return withoutEmpty<User>(setLogins(view, into, joined), userFields);
+  return withoutEmpty<User>(setLogins(view, into, withRevoked(joined, from.revoked ?? [])), userFields);
 }
 
 /** A card that a source gave stays that source's to take away. Without a digest, its next run looks at it. */

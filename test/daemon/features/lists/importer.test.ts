@@ -130,6 +130,83 @@ test("undoing an import removes a sign-in code that it added, unless the code ha
   }
 });
 
+/** Imports lists of cards and codes, and tries them as a reader would. */
+async function setUpCards(t: TestContext) {
+  const { accounting, importer } = await setUp(t);
+  const one = importer();
+  const send = async (rows: string, replaceCards = false) => {
+    const done = await one.run(list(`login;card;card;code\n${rows}\n`), by, { ...choices, replaceCards });
+    assert.ok("id" in done, JSON.stringify(done));
+    assert.deepEqual(done.refused, []);
+    const notes = done.reading.credentials?.map(({ login, kind, ends = "" }) => `${login} ${kind} ${ends}`);
+    return { ...done, notes };
+  };
+  const holders = (...numbers: string[]) =>
+    numbers.map((number) => accounting.query({ name: "user-by-card", indexes: indexes(number) })?.login);
+  const add = (number: string, more: { replace?: true } = {}) =>
+    accounting.execute({ name: "add-card", by, user: ann, index: index(number), ...more });
+  const remove = (number: string) =>
+    accounting.execute({ name: "remove-card", by, user: ann, index: index(number) });
+  return { accounting, send, holders, add, remove, undo: (id: string) => one.undo(id, by) };
+}
+
+test("a list names and leaves out a card that was removed or replaced, until it is added by hand", async (t) => {
+  const { send, holders, add, remove } = await setUpCards(t);
+  await send("ann;AA01;AA02;");
+  await remove("AA01");
+  await add("BB03", { replace: true });
+  for (const replaceCards of [false, true]) {
+    const { notes, changed } = await send("ann;AA01;AA02;", replaceCards);
+    assert.deepEqual([notes, changed], [["ann card-revoked 01", "ann card-revoked 02"], 0]);
+    assert.deepEqual(holders("AA01", "AA02", "BB03"), [undefined, undefined, "ann"]);
+  }
+  await add("AA01");
+  assert.deepEqual((await send("ann;AA01;;", true)).notes, []);
+  assert.deepEqual(holders("AA01", "BB03"), ["ann", "ann"]);
+});
+
+test("a list gives a removed card to a newcomer, even if its former owner's row still has it", async (t) => {
+  const { send, holders, remove } = await setUpCards(t);
+  await send("ann;AA01;;");
+  await remove("AA01");
+  await send("ann;AA01;;\nbob;AA01;;");
+  assert.deepEqual(holders("AA01"), ["bob"]);
+});
+
+test("a list's new card ends the old one only on request, and an older list does not bring that back", async (t) => {
+  const { send, holders } = await setUpCards(t);
+  await send("ann;AA01;;");
+  assert.deepEqual((await send("ann;BB02;;")).notes, ["ann card-kept 01"]);
+  assert.deepEqual(holders("AA01", "BB02"), ["ann", "ann"]);
+  assert.deepEqual((await send("ann;CC03;BB02;", true)).notes, ["ann card-replaced 01"]);
+  await send("ann;AA01;;", true);
+  assert.deepEqual(holders("AA01", "BB02", "CC03"), [undefined, "ann", "ann"]);
+});
+
+test("an undo gives back a replaced card unless the new one is gone, and the list can be imported again", async (t) => {
+  const { send, holders, remove, undo } = await setUpCards(t);
+  await send("ann;AA01;;");
+  assert.deepEqual(await undo((await send("ann;BB02;;", true)).id), { undone: 1, kept: 0 });
+  assert.deepEqual(holders("AA01", "BB02"), ["ann", undefined]);
+  const again = await send("ann;BB02;;", true);
+  assert.deepEqual(holders("AA01", "BB02"), [undefined, "ann"]);
+  await remove("BB02");
+  assert.partialDeepStrictEqual(await undo(again.id), { undone: 0, kept: 1 });
+  assert.deepEqual(holders("AA01", "BB02"), [undefined, undefined]);
+});
+
+test("a list brings back a code that another list replaced, but not one that a person replaced", async (t) => {
+  const { accounting, send } = await setUpCards(t);
+  const code = () => accounting.query({ name: "user", id: ann })?.code;
+  for (const listed of ["11112222", "33334444", "11112222"]) {
+    await send(`ann;;;${listed}`);
+    assert.equal(code(), index(listed));
+  }
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("55556666"), digits: 8 });
+  assert.deepEqual((await send("ann;;;11112222")).notes, ["ann code-revoked "]);
+  assert.equal(code(), index("55556666"));
+});
+
 test("an import interrupted by a crash is listed after the restart and can be undone", async (t) => {
   const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });

@@ -71,6 +71,21 @@ test("a sync reports aliases and cards that already belong to other users", asyn
   ]);
 });
 
+test("a sync names and leaves out a removed card and a replaced code, and ends a found card that it drops", async (t) => {
+  const { sync, find, must } = await setUp(t);
+  const entry = { cards: ["04a1b2c3"], code: "11112222" };
+  await sync("omar", entry);
+  const card = { by, user: find("omar").id, index: index("04a1b2c3") };
+  await must({ name: "remove-card", ...card });
+  await must({ name: "set-code", ...card, index: index("33334444"), digits: 8 });
+  assert.deepEqual(await sync("omar", entry), ["card-revoked C3", "code-revoked omar"]);
+  assert.deepEqual([find("omar").cards, find("omar").code], [[], index("33334444")]);
+  await must({ name: "add-card", ...card });
+  await sync("omar", { cards: ["04a1b2d4"] });
+  assert.deepEqual(find("omar").cards, [index("04a1b2d4")]);
+  assert.deepEqual(await sync("omar", { cards: ["04a1b2c3"] }), [], "a source may reverse its own change");
+});
+
 test("a synced alias equal to another user's mail address does not divert that user's jobs", async (t) => {
   const { sync, find, must, findByNameAndMail } = await setUp(t);
   await sync("omar", { fields: { email } });
