@@ -152,6 +152,7 @@ export const problems: Translation<typeof english> = {
   "refused.right-missing.function": "Ce compte n'a pas ce droit : {function}.",
   "refused.right-missing": "Vous n'avez pas accès à cette imprimante. Demandez à votre administrateur.",
   "refused.right-missing.named": "Ce compte n'a pas ce droit sur « {name} » : {function}.",
+  "refused.right-missing.print": "Ce compte n'a pas le droit d'imprimer sur « {name} ».",
   "refused.rule-refuses": "Ce document ne peut pas être imprimé ici.",
   "refused.rule-refuses.message": "Impression refusée : {message}",
   "refused.rule-refuses.conditions": "Une règle refuse ce document, car il {conditions}.",

@@ -4,8 +4,11 @@ import type { AnyFacts, FactName, RefusalCode } from "#domain/refusal.ts";
 import type { Flag, RefusalFacts } from "#domain/refusal-facts.ts";
 import type { Key } from "../en.ts";
 
-/** The facts from which a message is chosen. `isEmpty` is added for a budget that has nothing left. */
-export type SentenceFacts = AnyFacts & { readonly isEmpty?: Flag };
+/**
+ * The facts from which a message is chosen. `isEmpty` is added for a budget that has nothing left, and `barsPrinting`
+ * for the right without which nothing prints.
+ */
+export type SentenceFacts = AnyFacts & { readonly isEmpty?: Flag; readonly barsPrinting?: Flag };
 
 export interface RefusalEntry {
   /**
@@ -65,6 +68,7 @@ interface RefusalRule<Fact> extends Omit<RefusalEntry, "sentences"> {
 /** The facts that a message may need. A name that is shown as money must be money for this code too. */
 type Showable<Facts> =
   | "isEmpty"
+  | "barsPrinting"
   | {
       [Name in keyof Facts]-?: Name extends FactName<Money>
         ? Facts[Name] extends Money | undefined

@@ -76,6 +76,7 @@ export const describeInvalidValue = (
 /** Adds the count that chooses singular or plural. Where nothing is left, "print fewer pages" is no advice. */
 function toFacts({ refused, with: facts = {} }: Refusal): SentenceFacts {
   if (refused === "budget-reached" && facts.left === 0) return { ...facts, isEmpty: 1 };
+  if (refused === "right-missing" && facts.function === "print") return { ...facts, barsPrinting: 1 };
   if (refused !== "quota-reached") return facts;
   const { pages, color, left, ...others } = facts;
   if ((pages ?? left) === 0 && others.manager === undefined) return others;

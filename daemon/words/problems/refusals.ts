@@ -503,7 +503,7 @@ export const refusalRules = {
     ipp: "client-error-account-authorization-failed",
     http: 403,
     reason: "account-authorization-failed",
-    more: { named: ["function", "name"], function: ["function"] },
+    more: { print: ["name", "barsPrinting"], named: ["function", "name"], function: ["function"] },
   },
   "right-is-never": { ...conflict, more: { named: ["group", "function"] } },
   "rule-refuses": {

@@ -248,3 +248,10 @@ test("an error with an HTTP 4xx status is a client error in IPP too, and a syste
     assert.ok(faultIppStatus(code) >= 0x0500, code);
   }
 });
+
+test("a missing right is not worded like advice to print in black", () => {
+  const tell = (right: string): string =>
+    refusalSentence("en", refuse("right-missing", { function: right, name: "Staff copier" }), "EUR");
+  assert.equal(tell("print"), "This account isn't allowed to print on “Staff copier”.");
+  assert.equal(tell("print-color"), "This account lacks the right “Print in colour” on “Staff copier”.");
+});
