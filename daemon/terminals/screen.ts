@@ -243,6 +243,8 @@ export type Screen =
         readonly key?: string;
         readonly documents: readonly Pick<RowView, "job" | "title">[];
       };
+      /** The box is cut off, so the list may lack what other boxes hold. */
+      readonly cutOff?: true;
       /** Print was pressed with nothing selected. */
       readonly unchosen?: true;
       /** The open copier is shown in the list's place. */

@@ -340,6 +340,7 @@ const plainScreens = [
     jobs: z.int(),
     allRows: z.array(listedJob).exactOptional(),
     unlisted: z.int().describe("The number of jobs that are too many to list."),
+    cutOff: optionalFlag,
     payer,
     chosen: z.int(),
     choosable: z.int(),

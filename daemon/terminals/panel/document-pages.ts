@@ -40,7 +40,9 @@ export function listPage(screen: ScreenOf<"list">, viewer: PanelViewer): PanelPa
     return {
       heading: say("kiosk.list.none"),
       sentences: [
-        origin && say("screen.list.fetch", { address: shortAddressText(language, origin) }),
+        screen.cutOff
+          ? say("screen.list.cut-off")
+          : origin && say("screen.list.fetch", { address: shortAddressText(language, origin) }),
         screen.ownerlessCopies && say("photocopy.ownerless.list"),
       ],
       choices: others,

@@ -61,8 +61,10 @@ export function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
   const noCopies = obstacle ? ["", ...wrapToCells(obstacle, textColumns)] : [];
   if (screen.jobs === 0) {
     const address = viewer.origin && shortAddressText(language, viewer.origin);
-    const hint = address ? wrapToCells(say(language, "screen.list.fetch", { address }), textColumns) : [];
-    return [say(language, "screen.list.none"), ...hint, ...noCopies];
+    const hint = screen.cutOff
+      ? say(language, "screen.list.cut-off")
+      : address && say(language, "screen.list.fetch", { address });
+    return [say(language, "screen.list.none"), ...(hint ? wrapToCells(hint, textColumns) : []), ...noCopies];
   }
   const { page, pages } = screen;
   const pageText = pages > 1 ? ` · ${say(language, "screen.list.page", { page, pages })}` : "";

@@ -158,18 +158,21 @@ export const screens: readonly Screen[] = [
       return { state: "told", message, place: 19, of: 20, busy: false, jobs: jobs * 100, ...sampleHeader };
     }),
   ),
-  {
-    state: "list",
-    rows: [],
-    jobs: 0,
-    unlisted: 0,
-    chosen: 0,
-    choosable: 0,
-    total: money(0),
-    page: 1,
-    pages: 1,
-    ...sampleHeader,
-  },
+  ...[{}, { cutOff: true } as const].map(
+    (outage): Screen => ({
+      state: "list",
+      rows: [],
+      jobs: 0,
+      unlisted: 0,
+      chosen: 0,
+      choosable: 0,
+      total: money(0),
+      page: 1,
+      pages: 1,
+      ...sampleHeader,
+      ...outage,
+    }),
+  ),
   {
     state: "list",
     rows: [

@@ -126,11 +126,11 @@ export function EmptyList({
   return (
     <div className={tiles.body}>
       <div className={tiles.beside}>
-        <PortalCode portal={`${origin}/me`} />
+        {!screen.cutOff && <PortalCode portal={`${origin}/me`} />}
         <div>
           <Heading quiet>{say("kiosk.list.none")}</Heading>
-          <p className={css.text}>{say("kiosk.list.none.hint")}</p>
-          <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>
+          <p className={css.text}>{say(screen.cutOff ? "screen.list.cut-off" : "kiosk.list.none.hint")}</p>
+          {!screen.cutOff && <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>}
         </div>
       </div>
       {screen.usable && (

@@ -18,6 +18,7 @@ export const terminal = {
   "screen.credit.budget": "Budget {name}",
   "screen.credit": "Credit {credit}",
   "screen.list.none": "Nothing to print in your name.",
+  "screen.list.cut-off": "Network outage. Documents sent from elsewhere may be missing here until it ends.",
   "screen.list.fetch": "Just sent a document? Open {address} on the same device.",
   "screen.address": "{host}/me",
   "screen.list": { one: "{n} document to print", other: "{n} documents to print" },

@@ -1,0 +1,29 @@
+// Tests what a terminal tells somebody for whom no document is waiting.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { createTerminal } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { MemoryService } from "./memory-service.ts";
+import { terminalName } from "./service-entries.ts";
+
+test("an empty list says that documents may be missing, for as long as the box is cut off", async () => {
+  const service = new MemoryService();
+  service.price("hall", 500, 2_000);
+  service.user({ login: "hugo", card: "H1", release: "manual" });
+  let since: number | undefined = 1;
+  const terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers: ["hall" as PrinterName] },
+    service,
+    cutOff: { ...neverCutOff, since: () => since },
+    clock: new ManualClock(),
+    log: { warn: () => undefined, error: () => undefined },
+  });
+  await terminal.card("H1");
+  const draw = (): string => drawTextScreen(terminal.screen(), { language: "en", currency: "EUR" }).join(" ");
+  assert.match(draw(), /Nothing to print in your name.*Network outage/);
+  since = undefined;
+  assert.doesNotMatch(draw(), /Network outage/);
+});
