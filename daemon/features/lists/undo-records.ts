@@ -178,7 +178,9 @@ export class ImportRecords {
       const record = await this.read(id, reach);
       if (!record) continue;
       const changed = new Set(record.pins);
-      for (const changes of [record.changed, record.cards, record.codes ?? []])
+      // The import itself counts nobody as changed who only got keys.
+      const profiles = record.changed.filter(({ after }) => Object.keys(after).join() !== "listKeys");
+      for (const changes of [profiles, record.cards, record.codes ?? []])
         await mapInTurns<{ user: UserId }, unknown>(changes, ({ user }) => changed.add(user));
       past.push({
         id,

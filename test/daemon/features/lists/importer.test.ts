@@ -207,6 +207,16 @@ test("a list brings back a code that another list replaced, but not one that a p
   assert.equal(code(), index("55556666"));
 });
 
+test("a past import counts as many changed people as the import did, also if it stored a birth date", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  const one = importer();
+  await one.run(list("login;name\nann;Ann Roy\n"), by, choices);
+  const done = await one.run(list("login;name;birth date\nann;Ann Roy;2012-03-24\n"), by, choices);
+  assert.ok("id" in done, JSON.stringify(done));
+  assert.ok(accounting.query({ name: "user", id: ann })?.listKeys);
+  assert.deepEqual([done.changed, (await one.past())[0]?.changed], [0, 0]);
+});
+
 test("an import interrupted by a crash is listed after the restart and can be undone", async (t) => {
   const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
