@@ -231,7 +231,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
       <TotalsTable before={before} after={after} />
       {preview.leaving.length > 0 && !undo.isDone && (
         <Alert color="yellow" role="note" title={say("year.leavers")}>
-          {preview.leaving.map(({ name }) => name).join(", ")}
+          {preview.leaving.map(({ name, login }) => `${name} (${login})`).join(", ")}
           {preview.leavers > preview.leaving.length ? " …" : "."} {say("year.leavers.hint")}
         </Alert>
       )}
