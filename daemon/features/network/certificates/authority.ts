@@ -254,10 +254,11 @@ export const renewalTimeOf = ({ facts: { from, until } }: CertificateBundle): nu
 
 /**
  * Says whether a certificate needs renewing. That includes a certificate that is not valid yet, because the
- * box's clock must have been changed since the certificate was issued.
+ * box's clock must have been changed since the certificate was issued. A clock that was never set is no reason,
+ * since the next certificate would begin on the same day.
  */
 export const isRenewalDue = (bundle: CertificateBundle, now: number): boolean =>
-  now < bundle.facts.from || now >= renewalTimeOf(bundle);
+  Math.max(now, firstReleaseAt) < bundle.facts.from || now >= renewalTimeOf(bundle);
 
 /** Loads the X.509 library lazily: it takes 22 MB and is needed once or twice a year. */
 async function loadX509Library() {

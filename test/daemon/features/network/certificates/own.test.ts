@@ -171,12 +171,15 @@ test("the box's certificate is reissued without a restart when a name is added o
   await again.close();
 });
 
-test("a box that boots in 1970 serves a valid certificate once its clock is corrected", {
+test("a box that boots in 1970 keeps one certificate, and serves a valid one once its clock is corrected", {
   skip,
 }, async (t) => {
   const it = await setUp(t, new ManualClock(5_000));
   const { authority } = it.certificates.state();
   assert.ok(authority && authority.from < begin && authority.until > begin + 15 * 365 * day);
+  const first = await it.shown("localhost");
+  await it.certificates.checkNow();
+  assert.equal(await it.shown("localhost"), first);
   it.clock.advance(begin + 300 * day);
   await it.certificates.checkNow();
   const { inForce } = it.certificates.state();
