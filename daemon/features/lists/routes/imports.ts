@@ -91,6 +91,9 @@ export const importQuery = z.strictObject({
   ),
   again: listName.describe("Books a list that equals an earlier one, once for this name, such as `2027-03`."),
   ...readingQuery,
+  replaceCards: queryBoolean
+    .exactOptional()
+    .describe("A new card ends the person's cards that their row lacks, except those of a source."),
   keep: z
     .string()
     .max(2000)

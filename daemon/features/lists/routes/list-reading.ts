@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
-import { groupName, queryBoolean, time } from "#http/schemas/shapes.ts";
+import { groupName, time } from "#http/schemas/shapes.ts";
 import { dateOrders } from "#runtime/sheets/cells.ts";
 import { exportLayouts } from "../reading/export-layouts.ts";
 import { loginOrigins } from "../reading/import-fields.ts";
@@ -42,9 +42,6 @@ export const readingQuery = {
     .exactOptional()
     .describe("The number of the workbook's sheet."),
   dates: z.enum(dateOrders).exactOptional(),
-  replaceCards: queryBoolean
-    .exactOptional()
-    .describe("A new card ends the person's cards that their row lacks, except those of a source."),
 };
 
 const person = { name: z.string(), department: z.string().exactOptional() };

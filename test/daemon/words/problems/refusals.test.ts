@@ -65,7 +65,7 @@ type Unshown<Code extends RefusalCode> = (typeof refusalRules)[Code] extends { m
 
 test("a wrong fact does not compile", () => {
   // A message shows every fact that it needs, unless the fact only chooses the message.
-  type Choosing = FactName<Flag> | "isEmpty" | "long" | "parts" | "purse";
+  type Choosing = FactName<Flag> | "barsPrinting" | "isEmpty" | "long" | "parts" | "purse";
   const onlyChoose: { [Code in RefusalCode]: Unshown<Code> }[RefusalCode] extends Choosing ? true : never =
     true;
   const missing = money(100);
