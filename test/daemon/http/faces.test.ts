@@ -121,10 +121,13 @@ test("the box's health report lists a problem until it is fixed", async () => {
       ],
     };
   });
-  const codes = async (): Promise<string[]> =>
-    (
-      await requestApi(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
-    ).json.findings.map((one: { code: string }) => one.code);
+  const listFindings = async (): Promise<Record<"code" | "subject" | "sentence" | "remedy", string>[]> => {
+    const headers = { "accept-language": "en" };
+    const { findings } = (await requestApi(it.socket, "GET", "/api/v1/findings", { headers })).json;
+    // This one depends on the parts of LibreOffice that the machine has.
+    return findings.filter((one: { code: string }) => one.code !== "office-incomplete");
+  };
+  const codes = async (): Promise<string[]> => (await listFindings()).map(({ code }) => code);
   assert.deepEqual(await codes(), [
     "no-price",
     "no-printer",
@@ -146,11 +149,9 @@ test("the box's health report lists a problem until it is fixed", async () => {
   await put("queues/main", { mode: "pull", printers: ["hall"] });
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam"] });
   it.box.status = { ipps: "ipps://127.0.0.1/ipp/print", https: "https://127.0.0.1:8443", devices: [] };
-  const { findings } = (
-    await requestApi(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
-  ).json;
+  const findings = await listFindings();
   assert.deepEqual(
-    findings.map((one: { code: string; subject?: string }) => `${one.code} ${one.subject ?? ""}`.trim()),
+    findings.map((one) => `${one.code} ${one.subject ?? ""}`.trim()),
     [
       "price-missing hall",
       "printer-never-asked attic",

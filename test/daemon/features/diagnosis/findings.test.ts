@@ -13,10 +13,10 @@ import { keys } from "#state/storage/keys.ts";
 import { operator } from "#test/daemon/state/school.ts";
 import { fakeThreeBoxes } from "./three-boxes.ts";
 
-/** Leaves out the steps of the setup. */
+/** Leaves out the steps of the setup, and what depends on the parts of LibreOffice that this machine has. */
 const listCodes = async (context: DiagnosisContext): Promise<string[]> =>
   (await listFindings(context, "en")).flatMap(({ level, code }) =>
-    code.startsWith("no-") ? [] : [`${level} ${code}`],
+    code.startsWith("no-") || code === "office-incomplete" ? [] : [`${level} ${code}`],
   );
 
 const fullSpool = { level: "needs", code: "spool-full", sentence: "Full.", remedy: "Empty it." } as const;
