@@ -45,7 +45,7 @@ export const messages = {
   "message.lacks-credit":
     "Not enough credit for “{title}”: you need {missing} more. Add credit, then print it.",
   "message.credited": "“{title}” is ready. Print it here or at the printer.",
-  "message.named-only": "“{title}” is ready. Confirm it here or at the printer.",
+  "message.named-only": "“{title}” is ready. Confirm it in the portal or at the printer.",
   "message.not-by-card": "Your card alone can't print “{title}”. Print it from your page.",
   "message.offer": "Print “{title}” at {printer}[[ and save {saved}]]?",
   "message.locked": "“{title}” has a password. Type it on your page or at the printer.",

@@ -51,7 +51,7 @@ export const messages: Translation<typeof english> = {
   "message.lacks-credit":
     "Crédit insuffisant pour « {title} » : il manque {missing}. Ajoutez du crédit, puis imprimez-le.",
   "message.credited": "« {title} » est prêt. Lancez l'impression ici ou à l'imprimante.",
-  "message.named-only": "« {title} » est prêt. Confirmez l'impression ici ou à l'imprimante.",
+  "message.named-only": "« {title} » est prêt. Confirmez sur le portail ou à l'imprimante.",
   "message.not-by-card": "Votre carte seule ne peut pas imprimer « {title} ». Imprimez-le depuis votre page.",
   "message.offer": "Imprimer « {title} » à {printer}[[ et économiser {saved}]] ?",
   "message.locked": "« {title} » a un mot de passe. Tapez-le sur votre page ou à l'imprimante.",

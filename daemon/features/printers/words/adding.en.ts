@@ -55,7 +55,7 @@ export const adding = {
   "adding.help.address": "Use a profile instead",
   "adding.upload": "In a hurry?",
   "adding.upload.shared":
-    "Computers on this network may be shared. The next person could print in your name. Send your document here instead.",
+    "Computers on this network may be shared. The next person could print in your name. If others use this one, send your document here.",
   "adding.upload.no-printing":
     "You can't add the printer from this network. Send your document here instead.",
   "adding.upload.unknown": "We have no steps for this device. Send your document here instead.",

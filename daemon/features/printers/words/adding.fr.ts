@@ -60,7 +60,7 @@ export const adding: Translation<typeof english> = {
   "adding.help.address": "Utiliser plutôt un profil",
   "adding.upload": "Pas le temps ?",
   "adding.upload.shared":
-    "Sur ce réseau, les ordinateurs peuvent être partagés. La personne suivante imprimerait à votre nom. Envoyez plutôt votre document ici.",
+    "Sur ce réseau, les ordinateurs peuvent être partagés. La personne suivante imprimerait à votre nom. Si d'autres utilisent celui-ci, envoyez votre document ici.",
   "adding.upload.no-printing":
     "Impossible d'ajouter l'imprimante depuis ce réseau. Envoyez plutôt votre document ici.",
   "adding.upload.unknown": "Cet appareil n'est pas reconnu. Envoyez plutôt votre document ici.",

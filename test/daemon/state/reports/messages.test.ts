@@ -148,7 +148,7 @@ test("the unauthenticated sender of a direct-print job is told that the job is r
   const [message] = messagesOf(world);
   assert.match(
     message ? messageSentence("en", message, "EUR", "Essay") : "",
-    /^“Essay” is ready\. Confirm it here or at the printer\.$/,
+    /^“Essay” is ready\. Confirm it in the portal or at the printer\.$/,
   );
   const bob = "u-bob" as UserId;
   world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
