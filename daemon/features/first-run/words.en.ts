@@ -95,6 +95,7 @@ export const firstRun = {
   "first-run.copier.right": "{counted} copies of {made}",
   "first-run.copier.right.hint": "The copier also works without a card. You will be told of those copies.",
   "first-run.test.card": "The card {number} becomes yours, and releases three pages.",
+  "first-run.test.card.other": "Show another card",
   "first-run.test.card.first": "To test with a card, show yours at the reader beside {printer}.",
   "first-run.test.with.card": "Test with my card",
   "first-run.test.with.code": "Test with my code",

@@ -97,6 +97,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.copier.right": "{counted} copies sur {made}",
   "first-run.copier.right.hint": "Le copieur marche aussi sans carte. Ces copies-là vous seront signalées.",
   "first-run.test.card": "La carte {number} devient la vôtre, et fait sortir trois pages.",
+  "first-run.test.card.other": "Présenter une autre carte",
   "first-run.test.card.first":
     "Pour essayer avec une carte, présentez la vôtre au lecteur de l'imprimante {printer}.",
   "first-run.test.with.card": "Essayer avec ma carte",

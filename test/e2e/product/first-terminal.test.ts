@@ -1,16 +1,19 @@
 // Takes an empty box through the first run to a page that a card releases, or a code, and counts the acts.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { systemClock } from "#runtime/clock.ts";
 import { startCopier } from "#test/fakes/copiers/copier.ts";
 import { plugInPcProx, withHidraw } from "#test/fakes/devices/hidraw.ts";
 import { h10301, PcProx } from "#test/fakes/devices/pcprox.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { newDirectory, removeDirectory, startBoxProcess, until } from "../support/box-process.ts";
+import { addPerson, newDirectory, removeDirectory, startBoxProcess, until } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
 import {
   browserTestMs,
@@ -260,4 +263,54 @@ test("with only a screen, the terminal follows the chosen printer, and a code pr
   await touch(tablet, /^Imprimer|^Tout imprimer/);
   await untilEqual("the paper", () => run.printers.map(({ paper }) => paper.length), [0, 3]);
   assert.deepEqual((await box.client.call("GET /api/v1/tills", {})).tills, []);
+});
+
+test("a network reader is added by its address, and the last page takes only the cards that it asks for", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  let socket: Socket | undefined;
+  const reader = createServer((connected) => {
+    socket = connected.on("error", () => undefined);
+    t.after(() => connected.destroy());
+  }).listen(0, "127.0.0.1");
+  await once(reader, "listening");
+  t.after(() => reader.close());
+  const { box, window, page } = await reachTerminalStep(t, /^Mairie/, ["Accueil"], await freePort());
+  const addReader = async (port: number): Promise<void> => {
+    await press(page, "Ajouter un lecteur réseau");
+    await page.getByLabel("Adresse du lecteur").fill(`127.0.0.1:${port}`);
+    await show(window, "reader-address");
+    await press(page, "Ajouter un lecteur réseau");
+  };
+  const showCard = (number: string, answer: () => Promise<boolean>) =>
+    until(`the answer to ${number}`, async () => {
+      if (await answer()) return true;
+      socket?.write(`${number}\r\n`);
+      return undefined;
+    });
+  await addReader(await freePort());
+  await page.getByRole("button", { name: "Retirer l'appareil" }).waitFor();
+  await show(window, "wrong-address");
+  await press(page, "Retirer l'appareil");
+  const whenListening = () => page.waitForRequest(/terminals\/Accueil\/card-readings$/);
+  await Promise.all([whenListening(), addReader((reader.address() as AddressInfo).port)]);
+  await page.getByText("Présentez une carte").waitFor();
+  await showCard("04A1B2C3", () => page.getByText("Carte lue").isVisible());
+  await press(page, "Continuer");
+  await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
+  await skipMail(page);
+  await Promise.all([whenListening(), press(page, "Présenter une autre carte")]);
+  const offer = page.getByText("La carte 04D4E5F6 devient la vôtre");
+  await show(window, "no-card");
+  await showCard("04D4E5F6", () => offer.isVisible());
+  await show(window, "other-card");
+
+  const params = { terminal: "Accueil" };
+  await addPerson(box, { login: "zoe", name: "Zoé", card: "04778899" });
+  await showCard("04778899", async () => {
+    const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params });
+    return state !== "idle" && state !== "message";
+  });
+  assert.ok(await offer.isVisible());
 });

@@ -32,9 +32,9 @@ import type { StepProps } from "./step-props.ts";
 import { useTerminalWay } from "./terminal-way.ts";
 import { TestPrint } from "./test-print.tsx";
 
-export function ReadyStep({ run, card, setCard, next, back }: StepProps) {
+export function ReadyStep({ card, setCard, next, back }: StepProps) {
   const { terminal } = useFirstTerminal();
-  const way = useTerminalWay(terminal, { run, card, setCard });
+  const way = useTerminalWay(terminal, { card, setCard });
   const { say, charges } = useWords();
   const { login } = useSession();
   const { data: status, error: statusError } = useQuery(statusQuery);

@@ -13,7 +13,7 @@ export interface StepProps {
   readonly choose: (choice: PlaceChoice) => void;
   /** The number of the card that was last shown to the wizard. */
   readonly card: string | undefined;
-  readonly setCard: (number: string) => void;
+  readonly setCard: (number: string | undefined) => void;
   readonly run: FirstRunView;
   /** True if the site's records show that this step is done. */
   readonly isDone: boolean;

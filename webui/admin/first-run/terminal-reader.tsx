@@ -11,6 +11,8 @@ import { ofAllBoxes } from "../parts/queries.ts";
 import { useCardReader } from "../people/card-input.tsx";
 import { DeviceDrawing } from "../printers/printer/printer-drawing.tsx";
 import { describeDevice, toNewDevice } from "../terminals/device-names.ts";
+import { NetworkReaderForm } from "../terminals/network-reader.tsx";
+import { RemoveDevice } from "../terminals/remove-device.tsx";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { ensureTerminal, findReader, type TerminalSpot } from "./first-terminal.ts";
 import type { StepProps } from "./step-props.ts";
@@ -83,11 +85,14 @@ export function ReaderPart(props: Props) {
   const hasRead = card !== undefined || reader?.heardAt !== undefined;
   useCardReader(reader && !hasRead ? terminal?.name : undefined, setCard);
   const shared = { title: say("first-run.reader"), picture: <DeviceDrawing kind="reader" size={200} /> };
+  // A reader that has never read a card may have a mistyped address.
+  const removal = terminal && reader && !hasRead && <RemoveDevice terminal={terminal} device={reader} />;
   if (reader && reader.state !== "ready") {
     const { tone, label } = describeDevice(words, reader);
     return (
       <TerminalPart {...shared} tone={tone} state={label}>
         <Text>{reader.sentence}</Text>
+        {removal}
       </TerminalPart>
     );
   }
@@ -122,6 +127,8 @@ export function ReaderPart(props: Props) {
         </Anchor>
       )}
       <ProblemNotice error={search.error} />
+      {removal}
+      {!isPlugged && <NetworkReaderForm getTerminal={() => ensureTerminal(props)} />}
     </TerminalPart>
   );
 }

@@ -16,16 +16,14 @@ const canChooseAt = ({ screens, devices }: SiteTerminal): boolean =>
 
 export function useTerminalWay(
   terminal: SiteTerminal | undefined,
-  { run, card, setCard }: Pick<StepProps, "run" | "card" | "setCard">,
+  { card, setCard }: Pick<StepProps, "card" | "setCard">,
 ): TerminalWay | undefined {
   const { say, printerName } = useWords();
   const { data: me } = useApi("GET /api/v1/me");
   const queue = useQuery(queuesQuery).data?.find((each) => each.default);
   const [code, setCode] = useState<string>();
   const hasReader = findReader(terminal)?.state === "ready";
-  // Any card did for the reader's trial, so another may be shown until the administrator has one.
-  // After the first run the terminal is in use, and a card that this page takes signs nobody in.
-  const wantsCard = me?.cards === 0 && (run.open || card === undefined);
+  const wantsCard = me?.cards === 0 && card === undefined;
   useCardReader(hasReader && wantsCard ? terminal?.name : undefined, setCard);
   if (!terminal || !me) return undefined;
   const nothing = async (): Promise<void> => undefined;
@@ -45,7 +43,9 @@ export function useTerminalWay(
     }
     const request = { params: { login: me.login }, body: { number: card } };
     const prepare = () => callApi("POST /api/v1/users/{login}/cards", request).then(letCardsPrint);
-    return { ...way, prepare, hint: say("first-run.test.card", { number: card }) };
+    // Any card did for the reader's trial, so it may not be the administrator's.
+    const changeCard = (): void => setCard(undefined);
+    return { ...way, prepare, changeCard, hint: say("first-run.test.card", { number: card }) };
   }
   if (terminal.screens === 0) return undefined;
   const drawCode = async (): Promise<void> => setCode((await callApi("POST /api/v1/me/code")).code);

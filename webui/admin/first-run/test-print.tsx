@@ -1,6 +1,6 @@
 // Prints a test page as the administrator, through the normal path: the box prices, releases, charges and
 // refunds the job, even if this page is left.
-import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -17,6 +17,7 @@ export interface TerminalWay {
   readonly by: "card" | "code";
   /** Gives them the card or the code, if they have none. Undefined while no card has been shown. */
   readonly prepare: (() => Promise<unknown>) | undefined;
+  readonly changeCard?: () => void;
   readonly hint: string | undefined;
   /** Says how people get their documents at this terminal. */
   readonly outcome: string;
@@ -61,6 +62,11 @@ export function TestPrint({ person, printer, title, way }: Props) {
     <Stack gap="xs">
       <Text>{say(staysCharged ? "first-run.test.charged" : "first-run.test.hint", { printer: title })}</Text>
       {way?.hint && <Text>{way.hint}</Text>}
+      {way?.changeCard && (
+        <Anchor component="button" type="button" ta="left" onClick={way.changeCard}>
+          {say("first-run.test.card.other")}
+        </Anchor>
+      )}
       <Group gap="xs">
         {way && (
           <Button variant="default" disabled={!way.prepare || isUnderWay} onClick={() => print.mutate(true)}>

@@ -1,4 +1,4 @@
-// Field for a card's number: typed, or read by a terminal's reader while the field is shown.
+// Field for a card's number: typed, or read by a terminal's reader while the field is empty.
 import { Text } from "@mantine/core";
 import { useEffect, useRef, useState } from "react";
 import { callApi } from "#shared/api.ts";
@@ -9,7 +9,7 @@ import { maxLengthOf } from "#shared/limits.ts";
 export function CardInput({ reader, ...field }: Bound<string> & { readonly reader: string | undefined }) {
   const { say } = useWords();
   const [scanned, setScanned] = useState<string>();
-  useCardReader(reader, (number) => {
+  useCardReader(field.value === "" ? reader : undefined, (number) => {
     field.change(number);
     setScanned(number);
   });
@@ -27,7 +27,10 @@ export function CardInput({ reader, ...field }: Bound<string> & { readonly reade
   );
 }
 
-/** Long-polls the terminal's reader for cards while the page is open. */
+/**
+ * Waits for one card at the terminal's reader. That card signs nobody in, so a page that somebody has left open must
+ * not go on taking them.
+ */
 export function useCardReader(terminal: string | undefined, onCard: (number: string) => void): void {
   const onCardRef = useRef(onCard);
   onCardRef.current = onCard;
@@ -40,7 +43,7 @@ export function useCardReader(terminal: string | undefined, onCard: (number: str
           params: { terminal },
           signal: controller.signal,
         });
-        if (number !== undefined && !controller.signal.aborted) onCardRef.current(number);
+        if (number !== undefined && !controller.signal.aborted) return onCardRef.current(number);
       }
     };
     // Ignore reader errors, because the number can still be typed.

@@ -1,13 +1,10 @@
 // Lists a terminal's devices with their state and last activity. Card numbers are never shown.
-import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { Alert, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
-import { useApiAction } from "#shared/actions.ts";
-import { ActionButton } from "#shared/buttons.tsx";
-import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -16,8 +13,10 @@ import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { placesQuery } from "../parts/queries.ts";
 import { AddPaymentDevice } from "./add-payment-device.tsx";
 import { addressDevice, describeDevice } from "./device-names.ts";
+import { NetworkReaderForm } from "./network-reader.tsx";
 import { PaymentDevice } from "./payment-device.tsx";
 import { ReaderProfile } from "./reader-profile.tsx";
+import { RemoveDevice } from "./remove-device.tsx";
 import { TerminalBox, useBoxChoice, useBoxes, useDeviceAct } from "./terminal-box.tsx";
 
 interface Props {
@@ -27,6 +26,7 @@ interface Props {
 export function TerminalDevices({ terminal }: Props) {
   const { say } = useWords();
   const act = useDeviceAct()(terminal.box);
+  const box = useBoxChoice(terminal);
   return (
     <Section title={say("admin.terminal.devices")}>
       <TerminalBox terminal={terminal} />
@@ -38,7 +38,7 @@ export function TerminalDevices({ terminal }: Props) {
         <Allowed to="money.shown">
           <AddPaymentDevice terminal={terminal} />
         </Allowed>
-        <NetworkReaderForm terminal={terminal} />
+        <NetworkReaderForm getTerminal={() => terminal.name} box={box} />
       </AtMainBox>
     </Section>
   );
@@ -60,7 +60,6 @@ export function DeviceRecord({ terminal, device }: Props & { readonly device: Si
   const mayChange =
     usePermissions()("equipment.change") && !terminal.shared && state !== "unknown" && !isElsewhere;
   const address = addressDevice(terminal, device);
-  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", address);
   return (
     <Stack gap="xs">
       <Group gap="xs">
@@ -81,12 +80,7 @@ export function DeviceRecord({ terminal, device }: Props & { readonly device: Si
       {mayChange && payment && <PaymentDevice terminal={terminal} device={address} payment={payment} />}
       {mayChange && kind === "reader" && <ReaderProfile device={address} profile={profile} />}
       <AdvancedSection>{[name, payment?.address, detail].filter(Boolean).join(" · ")}</AdvancedSection>
-      <ProblemNotice error={remove.error} />
-      {mayChange && (
-        <ActionButton action={remove} variant="subtle" color="red" size="compact-sm" w="fit-content">
-          {say("admin.reader.remove")}
-        </ActionButton>
-      )}
+      {mayChange && <RemoveDevice terminal={terminal} device={device} />}
     </Stack>
   );
 }
@@ -95,43 +89,3 @@ const droppedTextKeyOf = (reason: SiteDevice["droppedAs"]) =>
   reason === "random-number" || reason === "no-number"
     ? (`admin.terminal.device.dropped.${reason}` as const)
     : "admin.terminal.device.dropped";
-
-function NetworkReaderForm({ terminal }: Props) {
-  const { say, labelled } = useWords();
-  const [address, setAddress] = useState<string>();
-  const box = useBoxChoice(terminal);
-  const add = useApiAction(
-    "POST /api/v1/terminals/{terminal}/devices",
-    (readerAddress: string) => ({
-      params: { terminal: terminal.name },
-      query: box.query,
-      body: { address: readerAddress.trim() },
-    }),
-    () => setAddress(undefined),
-  );
-  if (address === undefined)
-    return (
-      <Group>
-        <Button variant="default" onClick={() => setAddress("")}>
-          {say("admin.reader.network")}
-        </Button>
-      </Group>
-    );
-  return (
-    <Form action={add} isReady={box.isReady} onSubmit={() => add.mutate(address)} gap="xs">
-      <TextField
-        {...labelled("admin.reader.address")}
-        placeholder="10.0.0.9:4001"
-        data-path="address"
-        change={setAddress}
-        value={address}
-        isVerbatim
-        required
-        withAsterisk={false}
-        data-autofocus
-      />
-      {box.field}
-      <FormFoot label={say("admin.reader.network")} />
-    </Form>
-  );
-}
