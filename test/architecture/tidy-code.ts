@@ -254,6 +254,19 @@ const noCastToNever = createNodeRule(
     ts.isAsExpression(node) && node.type.kind === ts.SyntaxKind.NeverKeyword ? "casts to never" : undefined,
 );
 
+const regionalFormats = createNodeRule(
+  "regional-formats",
+  "Pass `localeOf(language)`. A bare language writes dates and numbers as its largest country does.",
+  // The demonstration's payment page imitates another site.
+  (path) => /^(webui|daemon)\/(?!demo\/)/.test(path),
+  (node) =>
+    (ts.isCallExpression(node) || ts.isNewExpression(node)) &&
+    node.arguments?.[0]?.getText() === "language" &&
+    /(Intl\.(Number|DateTime)Format|\.toLocale(Date|Time)?String)$/.test(node.expression.getText())
+      ? "formats by the language alone"
+      : undefined,
+);
+
 const declaresApi = (path: string): boolean =>
   /^daemon\/(http\/schemas\/|features\/.*(routes\.ts$|\/routes\/)|features\/directories\/.*-(settings|options)\.ts$)/.test(
     path,
@@ -322,6 +335,7 @@ export const codeRules: readonly TidyRule[] = [
   noUnfinishedWork,
   functionLength,
   noCastToNever,
+  regionalFormats,
   fieldsDescribed,
   randomnessFromRuntime,
   keysFromRuntime,

@@ -112,6 +112,10 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
       "daemon/factory.ts": `${header}export const make = () => {\n  const inner = () => {\n${lines(50, "    console;\n")}  };\n${lines(40, "  console;\n")}  return inner;\n};\n`,
     },
   },
+  "regional-formats": {
+    breaks: { "webui/a.ts": `${header}export const text = total.toLocaleString(language);\n` },
+    keeps: { "webui/a.ts": `${header}export const text = total.toLocaleString(localeOf(language));\n` },
+  },
   "no-cast-to-never": {
     breaks: { "test/a.test.ts": `${header}export const id = "j1" as ${"never"};\n` },
     keeps: { "test/a.test.ts": `${header}export const id = "j1" as JobId;\nexport let none: never;\n` },

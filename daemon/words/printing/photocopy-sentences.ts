@@ -6,6 +6,7 @@ import { type CoinValues, type CopyOffer, maxCoinsPerHopper } from "#domain/prin
 import { isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { Key } from "../en.ts";
+import { localeOf } from "../languages.ts";
 import { nameUsualSize } from "../place-wording.ts";
 import { refusalSentence } from "../problems/refusal-sentence.ts";
 import type { Language, Values } from "../say.ts";
@@ -149,8 +150,8 @@ export function judgeChange({
 }
 
 /** Writes a coin's value as on its face, without the currency. */
-export const coinLabel = (language: string, coin: Money): string =>
-  (coin / currencyUnit).toLocaleString(language, {
+export const coinLabel = (language: Language, coin: Money): string =>
+  (coin / currencyUnit).toLocaleString(localeOf(language), {
     minimumFractionDigits: coin % currencyUnit === 0 ? 0 : 2,
   });
 

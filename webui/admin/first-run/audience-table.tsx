@@ -1,8 +1,10 @@
 // The groups of a directory, each with the choice between pupils, staff and others, and the counts that result.
+
 import { Anchor, SegmentedControl, Text } from "@mantine/core";
 import { useState } from "react";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { localeOf } from "#words/languages.ts";
 import {
   type Answers,
   type Audience,
@@ -50,7 +52,7 @@ export function AudienceTable({ groups, titles, answers, isStaffOnly, answer }: 
                       : say("first-run.audiences.within", { groups: within.map(titleOf).join(", ") })}
                   </Hint>
                 </div>
-                <span className="figures">{people.toLocaleString(language)}</span>
+                <span className="figures">{people.toLocaleString(localeOf(language))}</span>
                 <SegmentedControl
                   aria-label={titleOf(name)}
                   value={answers.get(name) ?? inherited}

@@ -1,4 +1,5 @@
 // The step "Who pays" at a place that charges nothing: its paper, its currency, a limit, and a preview.
+
 import { Anchor, Button, NumberInput, Select, Stack } from "@mantine/core";
 import { IconCoins, IconFileText, IconListCheck, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -14,6 +15,7 @@ import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { localeOf } from "#words/languages.ts";
 import { officePapers } from "#words/place-usage.ts";
 import { placeQuery } from "../diagnosis/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
@@ -180,7 +182,7 @@ function RegionLines({ form, place }: { readonly form: Fields<LocaleValues>; rea
   const currencies = useCurrencies(language);
   const { currency: code } = form.values;
   const name =
-    new Intl.NumberFormat(language, { style: "currency", currency: code, currencyDisplay: "name" })
+    new Intl.NumberFormat(localeOf(language), { style: "currency", currency: code, currencyDisplay: "name" })
       .formatToParts(2)
       .find(({ type }) => type === "currency")?.value ?? code;
   const usual = (

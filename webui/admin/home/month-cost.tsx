@@ -1,4 +1,5 @@
 // The month's cost so far, against the same date of last year. Where nothing is charged, only its pages.
+
 import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "#features/reports/routes/overview.ts";
@@ -7,6 +8,7 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { dateFormat, formatDay } from "#words/format.ts";
+import { localeOf } from "#words/languages.ts";
 import { isWalkIn } from "#words/place-kinds.ts";
 import { Curve, type CurvePoint } from "../parts/curve.tsx";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
@@ -31,7 +33,7 @@ export function MonthCost() {
     month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(month)),
   });
   const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
-    share.toLocaleString(language, { style: "percent", signDisplay });
+    share.toLocaleString(localeOf(language), { style: "percent", signDisplay });
   const reportLink = (
     <SectionLink href={reportUrl(livesOnTakings ? "takings" : "costs")}>
       {say("home.month.report")}

@@ -1,5 +1,6 @@
 // Report downloads. A short report downloads at once; a long one is generated in the background and kept for
 // a day.
+
 import { Anchor, Button, Group, Menu, Progress, Stack, Text } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { Link } from "wouter";
@@ -9,6 +10,7 @@ import { useFileLinks } from "#shared/file-links.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { localeOf } from "#words/languages.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import type { ReportName } from "./report-address.ts";
@@ -105,7 +107,7 @@ function ReportFileRow({ file }: { readonly file: ReportFileView }) {
       </Anchor>
     );
   if (sentence !== undefined) return <Text>{sentence}</Text>;
-  const percent = part.toLocaleString(language, { style: "percent", maximumFractionDigits: 0 });
+  const percent = part.toLocaleString(localeOf(language), { style: "percent", maximumFractionDigits: 0 });
   return (
     <Group gap="sm" role="status">
       <Text size="sm">{say("report.file.making", { name, percent })}</Text>

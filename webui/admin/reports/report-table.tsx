@@ -1,4 +1,5 @@
 // A report's table: names, figures, a bar beside the main figure, and a total. Figures link to their jobs.
+
 import { Box, Button, Group, Table } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
 import { IconArrowDown } from "@tabler/icons-react";
@@ -10,6 +11,7 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import { dateFormat } from "#words/format.ts";
+import { localeOf } from "#words/languages.ts";
 import { formatCents, formatShare } from "#words/money/costs.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { buildDrillDownUrl } from "./drill-down.ts";
@@ -230,5 +232,9 @@ function formatFigure(
   if (kind === "time")
     return dateFormat(language, { dateStyle: "medium", timeStyle: "short" }, "UTC").format(value);
   if (kind !== "decimal" && kind !== "percent") return count(value);
-  return value.toLocaleString(language, { style: kind, minimumFractionDigits: 2, maximumFractionDigits: 2 });
+  return value.toLocaleString(localeOf(language), {
+    style: kind,
+    minimumFractionDigits: 2,
+    maximumFractionDigits: 2,
+  });
 }

@@ -1,4 +1,5 @@
 // Screen of a document that does not print as it is: the reason, the day on which that ends, and the remedies.
+
 import {
   IconAdjustmentsHorizontal,
   IconChevronLeft,
@@ -7,6 +8,7 @@ import {
   IconTrash,
   IconUserCheck,
 } from "@tabler/icons-react";
+import { localeOf } from "#words/languages.ts";
 import { priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { wayLabel } from "#words/printing/release-steps.ts";
 import { Heading } from "../controls.tsx";
@@ -106,7 +108,7 @@ function CalendarLeaf({ day }: { readonly day: string }) {
   const date = new Date(day);
   return (
     <span className={tiles.day} aria-hidden>
-      <span>{date.toLocaleDateString(language, { month: "short", timeZone: "UTC" })}</span>
+      <span>{date.toLocaleDateString(localeOf(language), { month: "short", timeZone: "UTC" })}</span>
       <b>{date.getUTCDate()}</b>
     </span>
   );

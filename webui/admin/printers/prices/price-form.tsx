@@ -1,10 +1,12 @@
 // Form for a price profile, with a live example that prices a sample document.
+
 import { Alert, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconCalendarEvent } from "@tabler/icons-react";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import { CopierPrices } from "#admin/copiers/copier-prices.tsx";
 import { VersionedForm } from "#admin/parts/conflict.tsx";
+import { formatLongDay } from "#admin/parts/day-name.ts";
 import { Facts } from "#admin/parts/facts.tsx";
 import { NameInput } from "#admin/parts/inputs/name-input.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";
@@ -220,12 +222,7 @@ function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
     { params: { price: price.name }, body: { ...change, from, version: price.version } },
     done,
   );
-  const day = new Intl.DateTimeFormat(language, {
-    weekday: "long",
-    day: "numeric",
-    month: "long",
-    timeZone: "UTC",
-  }).format(Date.parse(from));
+  const day = formatLongDay({ language }, { day: from });
   return (
     <>
       <ActionButton action={save} disabled={Object.keys(change).length === 0}>

@@ -1,8 +1,10 @@
 // The line "Who pays" of a card: offered pages, payer, share, gift, price, and the budgets that may also be chosen.
+
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
+import { localeOf } from "#words/languages.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import { namePayer } from "#words/printing/print-terms.ts";
 import classes from "./cards.module.css";
@@ -108,7 +110,7 @@ export function describeDetail(
 
 function listPriceParts({ say, language }: Words, { prices }: Overview, card: Card): Part[] {
   return card.shares.map(({ price, permille }) => {
-    const percent = new Intl.NumberFormat(language, { style: "percent", maximumFractionDigits: 1 });
+    const percent = new Intl.NumberFormat(localeOf(language), { style: "percent", maximumFractionDigits: 1 });
     const share = percent.format(permille / 1000);
     const part: Part = {
       label:
