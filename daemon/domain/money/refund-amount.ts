@@ -1,12 +1,13 @@
 // Computes a refund's amount and pages from whichever of the two was requested.
 import { defined } from "../defined.ts";
 import { type OrderId, type ReservationId, revenueAccount, type UserId, unreservedChargeId } from "../ids.ts";
+import type { PriceLine } from "../jobs/charges/price.ts";
 import { payingAccount } from "../limits/purse.ts";
 import { type CountedUse, noUse, type QuotaUse } from "../limits/quota-usage.ts";
 import { badInput, type Refusal } from "../refusal.ts";
-import { sumBy } from "../sum.ts";
+import { sumBy, totalAmount } from "../sum.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
-import { divideRounded, type Money, money } from "./money.ts";
+import { type Money, money } from "./money.ts";
 
 /**
  * The ledger rows of one print: `charge` moved the money, and `ending` recorded the job's end. A free job has
@@ -50,7 +51,7 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
 }
 
 type ChargeSize = Omit<Refundable, "user" | "paid"> & { readonly paid: number };
-type Line = { readonly impressions: number; readonly color: boolean; readonly amount: number };
+type Line = Pick<PriceLine, "impressions" | "color" | "sheets" | "finished"> & { readonly amount: number };
 
 const noPages: RefundedPages = { pages: 0, colorPages: 0 };
 
@@ -108,6 +109,10 @@ export function refundedPages(
   return { pages, colorPages: request.colorPages ?? colorPages };
 }
 
+/** Whether a job has both colour and black pages. */
+export const isMixed = ({ pages, colorPages }: RefundedPages): boolean =>
+  colorPages > 0 && colorPages < pages;
+
 /** Returns how many of so many refunded pages can be in colour. */
 export const colorRangeOf = (whole: RefundedPages, pages: number): { min: number; max: number } => ({
   min: Math.max(0, pages - (whole.pages - whole.colorPages)),
@@ -132,8 +137,47 @@ export function checkRefundSize(
 }
 
 /**
- * Prices some pages as their share of what was paid. If `colorPages` is given, colour and black pages are
- * weighted by the charge's price lines. Offered pages are worth no money.
+ * Returns a function that weighs some of a job's pages by its price lines, with their sheets and finishing. The
+ * ledger does not say which page was where. So a page weighs the average of its colour, a side of a two-sided print
+ * bears half a sheet, and only a whole copy bears its finishing. Parts thus never outweigh the whole.
+ */
+function createScale(lines: readonly Line[], whole: RefundedPages) {
+  const sheets = lines.find((line) => line.sheets)?.sheets ?? whole.pages;
+  const copies = lines.find((line) => line.finished)?.finished ?? 0;
+  const monoPages = whole.pages - whole.colorPages;
+  const sidesPerSheet = sheets < whole.pages ? 2 : 1;
+  // This includes the blank back of a copy's last sheet.
+  const allSides = Math.max(whole.pages, sheets * sidesPerSheet);
+  // Weights are in this fraction of Money, so that every division below is exact.
+  const unit = [monoPages, whole.colorPages, allSides, copies].reduce(
+    (product, count) => product * BigInt(Math.max(1, count)),
+    1n,
+  );
+  const share = (isWanted: (line: Line) => boolean, count: number, of: number): bigint => {
+    const cost = BigInt(totalAmount(lines.filter(isWanted)));
+    return of > 0 ? (cost * unit * BigInt(Math.min(count, of))) / BigInt(of) : 0n;
+  };
+  /** With `hasWholeSheets`, a sheet of which only one side is among the pages counts in full. */
+  return ({ pages, colorPages }: RefundedPages, hasWholeSheets = false): bigint => {
+    const mono = pages - colorPages;
+    const sides = hasWholeSheets ? Math.ceil(pages / sidesPerSheet) * sidesPerSheet : pages;
+    const finished = Math.min(
+      shareOf(copies, mono, monoPages),
+      shareOf(copies, colorPages, whole.colorPages),
+    );
+    return (
+      share((line) => line.impressions > 0 && !line.color, mono, monoPages) +
+      share((line) => line.impressions > 0 && line.color, colorPages, whole.colorPages) +
+      share((line) => line.sheets !== undefined, pages === whole.pages ? allSides : sides, allSides) +
+      share((line) => line.finished !== undefined, finished, copies)
+    );
+  };
+}
+
+/**
+ * Returns what some of a job's pages cost, rounded down. That is their share of what was paid, so a group's factor
+ * or an unpaid rest applies to them too. Offered pages are worth no money. Without price lines, or without
+ * `colorPages` where the pages could be of either colour, each page has the average price.
  */
 export function priceOfPages(
   rows: { readonly charge?: { readonly lines?: readonly Line[] } },
@@ -141,29 +185,21 @@ export function priceOfPages(
   pages: number,
   colorPages?: number,
 ): Money {
-  const { paid } = whole;
-  const monoPages = whole.pages - whole.colorPages;
-  const cost = (color: boolean): bigint =>
-    BigInt(
-      sumBy(rows.charge?.lines ?? [], (line) =>
-        line.impressions > 0 && line.color === color ? line.amount : 0,
-      ),
-    );
-  const weigh = (some: RefundedPages): bigint =>
-    cost(true) * BigInt(some.colorPages * monoPages) +
-    cost(false) * BigInt((some.pages - some.colorPages) * whole.colorPages);
+  const { paid, offered = noPages } = whole;
   const all = paidPagesOf(whole);
-  const part =
-    colorPages === undefined
-      ? undefined
-      : whole.offered
-        ? limitPages({ pages, colorPages }, all)
-        : { pages, colorPages };
+  const { min, max } = colorRangeOf(all, pages);
+  const inColor = colorPages ?? (min === max ? min : undefined);
+  const named = inColor === undefined ? undefined : { pages, colorPages: inColor };
+  const part = named && whole.offered ? limitPages(named, all) : named;
   const count = part?.pages ?? pages;
   if (count >= all.pages) return money(paid);
-  if (part === undefined || weigh(all) <= 0n)
-    return divideRounded(BigInt(paid) * BigInt(count), BigInt(all.pages));
-  return money(Math.min(paid, divideRounded(BigInt(paid) * weigh(part), weigh(all))));
+  const weigh = createScale(rows.charge?.lines ?? [], whole);
+  // A sheet is offered with either of its sides. The paid sides then share the remaining sheets.
+  const notOffered = weigh(whole) - weigh(offered, true);
+  const isShort = notOffered < weigh(all);
+  const total = isShort ? weigh(all) : notOffered;
+  if (part === undefined || total <= 0n) return money(shareOf(paid, count, all.pages));
+  return money(Math.min(paid, Number((BigInt(paid) * weigh(part)) / total)));
 }
 
 /**

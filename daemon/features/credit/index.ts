@@ -23,7 +23,7 @@ export {
   summarizeJobMoney,
   withCurrentPayer,
 } from "./job-refund-lookup.ts";
-export { findMixedCharge } from "./refund-requests.ts";
+export { describeOpenCharge } from "./refund-requests.ts";
 export { jobDetailsOf, listPriceLines, toPapersField, toStatementRows } from "./statement-view.ts";
 
 export function start(core: StartupCore): void {

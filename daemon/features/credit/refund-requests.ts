@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, ReservationId, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
-import { orderOfCharge, priceOfPages } from "#domain/money/refund-amount.ts";
+import { isMixed, orderOfCharge, priceOfPages } from "#domain/money/refund-amount.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
 import { listOwnIds } from "#domain/people/user.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -31,9 +31,15 @@ export function toMyRequestView(
  */
 export function toRequestView(core: Core, request: RefundRequest): RefundRequestView | undefined {
   const user = core.accounting.query({ name: "user", id: request.user });
-  const mixed = user && findMixedCharge(core, request);
+  const charge = user && describeOpenCharge(core, request);
+  const mixed = charge && isMixed(charge) ? charge : undefined;
   return (
-    user && { ...toMyRequestView(core, request), login: user.login, name: user.name, ...defined({ mixed }) }
+    user && {
+      ...toMyRequestView(core, request),
+      login: user.login,
+      name: user.name,
+      ...defined({ charge, mixed }),
+    }
   );
 }
 
@@ -42,15 +48,15 @@ function findCharge(core: Core, { job, reservation }: RefundRequest): JobCharge 
   return ending && chargesOfJob(core, ending).find(({ id }) => id === reservation);
 }
 
-/** Returns the figures for pricing a partial refund, if the request is open and its print mixes colour and black. */
-export function findMixedCharge(core: Core, request: RefundRequest): RefundRequestView["mixed"] {
+/** Returns the figures for pricing a partial refund, if the request is open. */
+export function describeOpenCharge(core: Core, request: RefundRequest): RefundRequestView["charge"] {
   const found = request.decision ? undefined : findCharge(core, request);
   if (!found) return undefined;
   const { user: _user, ...whole } = found.whole;
-  if (whole.colorPages === 0 || whole.colorPages === whole.pages) return undefined;
-  const lines = (found.charge?.lines ?? []).map(({ impressions, color, amount }) => ({
+  const lines = (found.charge?.lines ?? []).map(({ impressions, color, sheets, finished, amount }) => ({
     impressions,
     color,
+    ...defined({ sheets, finished }),
     amount,
   }));
   return { ...whole, lines };

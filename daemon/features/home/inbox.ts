@@ -4,8 +4,9 @@
 
 import { isAwaitingApproval } from "#domain/access/approval.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import { isMixed } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
-import { findMixedCharge } from "#features/credit/index.ts";
+import { describeOpenCharge } from "#features/credit/index.ts";
 import {
   explainFinding,
   isGrave,
@@ -156,7 +157,8 @@ const listRefunds = (context: HomeContext): Tasks =>
       const person = decision ? undefined : context.accounting.query({ name: "user", id: user });
       if (!person) return [];
       const name = person.name || person.login;
-      const color = pages < printed && findMixedCharge(context, request) && ({ asksColor: true } as const);
+      const charge = pages < printed && describeOpenCharge(context, request);
+      const color = charge && isMixed(charge) && ({ asksColor: true } as const);
       return [{ kind: "refund", reservation, name, pages, amount, reason, at, ...color }];
     });
 

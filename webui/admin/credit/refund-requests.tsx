@@ -122,7 +122,7 @@ interface DecisionProps {
 
 function DecisionForm({ request, done }: DecisionProps) {
   const { say, money } = useWords();
-  const { reservation, printed, mixed } = request;
+  const { reservation, printed, charge } = request;
   const form = useFields({
     pages: request.pages as number | string,
     color: "" as number | string,
@@ -138,14 +138,11 @@ function DecisionForm({ request, done }: DecisionProps) {
     done,
   );
   const pages = Number(form.values.pages);
-  const { min, max } = mixed ? colorRangeOf(mixed, pages) : { min: 0, max: 0 };
+  const { min, max } = charge ? colorRangeOf(charge, pages) : { min: 0, max: 0 };
   const asksColor = min < max;
   const colorPages = asksColor ? Number(color) : max;
   const isPriced = pages > 0 && !(asksColor && (color === "" || colorPages < min || colorPages > max));
-  // Offered pages are worth no money, so the amount for another number of pages is known only to the box.
-  const isProportional = !request.offered || pages === request.pages;
-  const share = isProportional ? Math.round((request.amount * pages) / Math.max(1, request.pages)) : 0;
-  const price = mixed ? priceOfPages({ charge: mixed }, mixed, pages, colorPages) : share;
+  const price = charge && isPriced ? priceOfPages({ charge }, charge, pages, colorPages) : 0;
   const isAnswered = reason.trim() !== "";
   return (
     <>
@@ -172,9 +169,9 @@ function DecisionForm({ request, done }: DecisionProps) {
           className="figures"
           loading={isPending}
           disabled={!isAnswered || !isPriced}
-          onClick={() => mutate(mixed ? { pages, colorPages } : { pages })}
+          onClick={() => mutate(charge ? { pages, colorPages } : { pages })}
         >
-          {isPriced && price > 0
+          {price > 0
             ? say("refunds.give", { amount: money(price) })
             : say("admin.job.refund.pages", { n: pages })}
         </Button>

@@ -35,17 +35,28 @@ const request = {
 export const myRefundRequestView = z.object(request).meta({ id: "MyRefundRequest" });
 export type MyRefundRequestView = z.output<typeof myRefundRequestView>;
 const pageCounts = z.object({ pages: z.int(), colorPages: z.int() });
+const openCharge = pageCounts.extend({
+  paid: moneyOut,
+  offered: pageCounts.exactOptional(),
+  lines: z.array(
+    z.object({
+      impressions: z.int(),
+      color: z.boolean(),
+      sheets: z.int().exactOptional(),
+      finished: z.int().exactOptional(),
+      amount: moneyOut,
+    }),
+  ),
+});
 const refundRequestView = z
   .object({
     ...request,
     login: z.string(),
     name: z.string(),
-    mixed: pageCounts
-      .extend({
-        paid: moneyOut,
-        offered: pageCounts.exactOptional(),
-        lines: z.array(z.object({ impressions: z.int(), color: z.boolean(), amount: moneyOut })),
-      })
+    charge: openCharge
+      .exactOptional()
+      .describe("Set while the request is open: what prices a part of the print."),
+    mixed: openCharge
       .exactOptional()
       .describe(
         "Set while the request is open, if the print has colour and black pages. For a part of it, `amount` is then an average.",

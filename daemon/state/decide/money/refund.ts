@@ -47,6 +47,7 @@ import {
   type ChargeRows,
   chargeIdOf,
   checkRefundSize,
+  isMixed,
   orderOfCharge,
   priceOfPages,
   type Refundable,
@@ -161,8 +162,9 @@ function priceUnchargedRefund(
   rows: ChargeRows,
   { refunded, ...whole }: Refundable & { readonly refunded: number },
 ): Money | undefined {
-  if (colorPages === undefined || payerOfCharge(rows) !== "establishment" || !isEveryBoxUpdated(view))
-    return undefined;
+  const isPartOfOneColor = refunded < whole.pages && !isMixed(whole);
+  if (colorPages === undefined && !isPartOfOneColor) return undefined;
+  if (payerOfCharge(rows) !== "establishment" || !isEveryBoxUpdated(view)) return undefined;
   // A charge that was moved to the establishment has no lines, but one before it may.
   const lines =
     listMovedCharges(rows.charge, (row) => findMoneyRow(view, row))

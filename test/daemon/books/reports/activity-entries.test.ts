@@ -174,8 +174,8 @@ function refundFolder(world: World, reservation: ReservationId, size: Partial<Re
 
 test("the establishment is credited the colour and black pages of a refund as a person would be", () => {
   for (const [size, amount] of [
-    [{ pages: 1, colorPages: 1 }, 4_064],
-    [{ pages: 1, colorPages: 0 }, 7_112],
+    [{ pages: 1, colorPages: 1 }, 4_100],
+    [{ pages: 1, colorPages: 0 }, 7_100],
     [{ pages: 4, colorPages: 1 }, 25_400],
     [{ pages: 1 }, 6_350],
   ] as const) {
@@ -191,7 +191,7 @@ test("a job that was moved to the establishment is refunded by the prices of its
   const move = { id: refundCommandId(reservation), user: amelie, reservation, reason: "moved" };
   world.must({ name: "move-charge", by: operator, ...move, purse: "establishment", activity: "gym" });
   assert.deepEqual(refundFolder(world, movedChargeId(reservation), { pages: 1, colorPages: 1 }), [
-    "gym refund 0 ? -4064",
+    "gym refund 0 ? -4100",
   ]);
 });
 

@@ -19,6 +19,7 @@ import { partial } from "#test/fakes/partial.ts";
 const job: Refundable = { user: amelie, paid: money(2_600), pages: 10, colorPages: 4 };
 /** Three black pages at 100 and three colour pages at 500 were paid for. */
 const partlyOffered: Refundable = { ...job, paid: money(1_800), offered: { pages: 4, colorPages: 1 } };
+const noPaper = { sheets: undefined, finished: undefined };
 const charge = partial<MoneyRow>({
   user: amelie,
   purse: undefined,
@@ -26,9 +27,9 @@ const charge = partial<MoneyRow>({
   pages: undefined,
   colorPages: undefined,
   lines: [
-    partial<PriceLine>({ color: false, impressions: 6, amount: money(600) }),
-    partial<PriceLine>({ color: true, impressions: 4, amount: money(2_000) }),
-    partial<PriceLine>({ color: false, impressions: 0, amount: money(300) }),
+    partial<PriceLine>({ ...noPaper, color: false, impressions: 6, amount: money(600) }),
+    partial<PriceLine>({ ...noPaper, color: true, impressions: 4, amount: money(2_000) }),
+    partial<PriceLine>({ ...noPaper, color: false, impressions: 0, amount: money(300) }),
   ],
   legs: [
     partial<MoneyRow["legs"][number]>({ account: revenueAccount, amount: money(2_900) }),
