@@ -21,7 +21,7 @@ export const reports: Translation<typeof english> = {
   "report.column.sheets-not-released": "Feuilles jamais imprimées",
   "report.column.sheets-two-sided": "Feuilles en moins, recto verso",
   "report.note.by-payer": "Ce qu'un budget a payé figure sous ce budget, qui que ce soit qui ait imprimé.",
-  "report.note.own-money": "Les personnes en ont payé {amount} avec leur propre crédit.",
+  "report.note.own-money": "Les personnes en ont payé {amount} avec leur crédit, crédit offert compris.",
   "report.note.own-money.back":
     "Les remboursements aux personnes dépassent de {amount} ce qu'elles ont payé.",
   "report.note.cost": "Les pages offertes sont comptées au tarif.[[ Les remboursements sont déduits.]]",

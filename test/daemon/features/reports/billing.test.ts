@@ -350,7 +350,7 @@ test("a statement's lines are whole cents that add up to its rounded total, and 
     "GET /activities/mill/statement",
   );
   assert.deepEqual([lines.map(({ amount }) => amount), total.amount], [[200, 500, 600], 1_332]);
-  assert.deepEqual(ownMoneyNotes, ["People paid €0.13 of this from their own credit."]);
+  assert.deepEqual(ownMoneyNotes, ["People paid €0.13 of this from their credit, free credit included."]);
   assert.deepEqual(notes, ["The statement rounds this total to €0.13."]);
   const readAmounts = async (of: string) =>
     (await readCsv(it.socket, `of=${of}`)).map((row) => row.split(",").at(-3)).sort();

@@ -211,6 +211,6 @@ test("the cost report says what people paid, or that they got back more than tha
     });
     return (await must(it.socket, "GET /reports/costs")).notes[0];
   };
-  assert.equal(await readNote(euro), "People paid €1.00 of this from their own credit.");
-  assert.equal(await readNote(-euro), "People got back €1.00 more than they paid from their own credit.");
+  assert.equal(await readNote(euro), "People paid €1.00 of this from their credit, free credit included.");
+  assert.equal(await readNote(-euro), "People got back €1.00 more than they paid from their credit.");
 });
