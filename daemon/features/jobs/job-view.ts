@@ -22,6 +22,7 @@ import { causesOfQuestion } from "#domain/jobs/job-question.ts";
 import { toRestView } from "#domain/jobs/job-rest.ts";
 import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
 import { watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { type JobRow, stopperOf } from "#domain/money/ledger.ts";
 import { daysAgo } from "#domain/people/personal-data-retention.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
@@ -234,12 +235,18 @@ export function describeDoubt(
 }
 
 /** Builds the API's view of an ended job from its ledger row. */
-export const buildEndedJobView = (core: Core, row: JobRow, language: Language): JobView => ({
-  ...toEndedJobView(core, withCurrentPayer(core, row)),
-  ...toReleaserField(core, row, language),
-  ...describeDoubt(core, row, language),
-  ...toSignedInField(core, row),
-});
+export function buildEndedJobView(core: Core, row: JobRow, language: Language): JobView {
+  const current = withCurrentPayer(core, row);
+  const budget = budgetOwnerOf(current.purse);
+  const title = budget && core.accounting.query({ name: "unit-title", kind: budget.kind, unit: budget.name });
+  return {
+    ...toEndedJobView(core, current),
+    ...defined({ purseTitle: title === budget?.name ? undefined : title }),
+    ...toReleaserField(core, row, language),
+    ...describeDoubt(core, row, language),
+    ...toSignedInField(core, row),
+  };
+}
 
 /** Names whose session it was, unless they are erased or beyond the operator's scope, or the history's names have expired. */
 function toSignedInField({ accounting, clock }: Core, { signedIn, at }: JobRow): Pick<JobView, "signedIn"> {

@@ -175,10 +175,10 @@ const describeOffer = (
 /** Names the payer of an ended job, unless it is its owner and always was. */
 function describePayer(
   { say, language }: Words,
-  { purse, moved, endedAt }: JobDetailsView,
+  { purse, purseTitle, moved, endedAt }: JobDetailsView,
 ): string | undefined {
   if (endedAt === undefined || !(purse ?? moved)) return undefined;
-  const payer = purseLabel(language, purse ?? "credit");
+  const payer = purseLabel(language, purse ?? "credit", purseTitle);
   return moved
     ? say(moved.reason ? "move.moved" : "move.moved.bare", { payer, reason: moved.reason })
     : payer;

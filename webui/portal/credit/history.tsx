@@ -151,13 +151,18 @@ function DocumentCard({ parts }: { readonly parts: Parts }) {
   const amount = formatCharge(words, parts);
   if (parts.length === 1)
     return (
-      <HistoryCard head={head} facts={formatJobFacts(words, first)} amount={amount}>
+      <HistoryCard
+        head={head}
+        isTitle={Boolean(first.title)}
+        facts={formatJobFacts(words, first)}
+        amount={amount}
+      >
         <JobDetails job={first} />
       </HistoryCard>
     );
   const facts = `${say("portal.pages", { n: pages })} · ${say("rest.story", { n: parts.length })}`;
   return (
-    <HistoryCard head={head} facts={facts} amount={amount}>
+    <HistoryCard head={head} isTitle={Boolean(first.title)} facts={facts} amount={amount}>
       <ol className={classes.parts}>
         {parts.map((job) => (
           <li key={job.id}>
@@ -223,7 +228,7 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
         <Text size="sm">{say("portal.history.activity", { activity: job.activityLabel })}</Text>
       )}
       {charges && purse && impressions > 0 && (
-        <Text size="sm">{say("payer.note", { payer: purseLabel(language, purse) })}</Text>
+        <Text size="sm">{say("payer.note", { payer: purseLabel(language, purse, job.purseTitle) })}</Text>
       )}
       {stopReasons !== "" && <Text size="sm">{say(reasonsKey, { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}
@@ -357,13 +362,15 @@ const ReceiptLink = ({ of }: { readonly of: string }) => (
 
 interface HistoryCardProps {
   readonly head: string;
+  /** A document's title keeps its first letter as it is. */
+  readonly isTitle?: boolean;
   readonly facts: string;
   readonly amount: string;
   readonly after?: string;
   readonly children: ReactNode;
 }
 
-function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps) {
+function HistoryCard({ head, isTitle, facts, amount, after, children }: HistoryCardProps) {
   return (
     <Card p="sm" withBorder component="article">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
@@ -372,7 +379,7 @@ function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps)
             fw={550}
             lineClamp={1}
             dir="auto"
-            className={classes.begins}
+            {...(isTitle ? {} : { className: classes.begins })}
             style={{ wordBreak: "break-word" }}
           >
             {head}

@@ -188,7 +188,7 @@ function formatJobDetails(context: Context, job: Answer<"GET /api/v1/jobs/{job}"
     ["cli.head.price", money(job.price)],
     ["offer.column", money(job.offered?.amount)],
     ["money.charge", money(job.charged)],
-    ["move.paid-by", job.purse && purseLabel(language, job.purse)],
+    ["move.paid-by", job.purse && purseLabel(language, job.purse, job.purseTitle)],
     ["money.refund", money(job.givenBack)],
     ["rest.short", job.restJob],
     ["!", job.rest && restSentences(context, job.rest).join(" ")],

@@ -73,6 +73,10 @@ export const jobView = z
     purse: purse
       .exactOptional()
       .describe("The budget that pays or paid, or the establishment. Absent if it is the owner's credit."),
+    purseTitle: z
+      .string()
+      .exactOptional()
+      .describe("For an ended job: the title of that budget, if it has one."),
     activity: z.string().exactOptional().describe("Account or project named by the client."),
     chosenActivity: z
       .object({ name: z.string(), label: z.string() })

@@ -80,6 +80,21 @@ test("the command says the time of an unconfirmed clock, before and when a month
   assert.match(await run("close", (await must(it.socket, "GET /budget-statements")).closable), warning);
 });
 
+test("a person's history names the budget that paid by its title", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  await must(it.socket, "PATCH /users/ann", { department: "erc" });
+  await must(it.socket, "PUT /departments/erc", { title: "ERC Manuscripts" });
+  await must(it.socket, "PATCH /budgets/department/erc", {});
+  await must(it.socket, "POST /budgets/department/erc/allocations", { amount: 5_000, reason: "term" });
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const job = it.box.hold("Essay", id).id;
+  await must(ann, `POST /me/jobs/${job}/release`, { printer: "hall", shown: 1_000 });
+  await new Promise(setImmediate);
+  await must(it.socket, `PUT /jobs/${job}/payer`, { purse: "department:erc", reason: "research" });
+  assert.equal((await must(ann, "GET /me/history")).jobs[0].purseTitle, "ERC Manuscripts");
+});
+
 test("an operator who moves a job's charge to a department's budget refunds the user and debits the budget, only once", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
