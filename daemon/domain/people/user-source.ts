@@ -85,8 +85,11 @@ export const maxDoubts = 50;
 
 export type SourceDoubt = DoubtedUnit | DoubtedEntry;
 
-/** What a new entry can have in common with one that has vanished, the weightiest first. */
-export const sharedTraits = ["login", "email", "card"] as const;
+/**
+ * What a new entry can have in common with one that has vanished, the weightiest first. A card is not
+ * among them, because sites hand a leaver's card to the next person who comes.
+ */
+export const sharedTraits = ["login", "email"] as const;
 
 /** A person's entry has vanished from a source, and one that resembles it has appeared. */
 export interface DoubtedEntry {

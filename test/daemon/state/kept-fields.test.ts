@@ -62,10 +62,14 @@ test("record fields written by a newer version are preserved by every command th
       if (isRefusal(decide(command, view))) continue;
       accepted.add(kind);
       for (const [key, value] of view.writes) {
-        if (!hasFields(key, value) || !hasFields(key, world.get(key))) continue;
+        const before: unknown = world.get(key);
+        if (!hasFields(key, value) || !hasFields(key, before)) continue;
         // Erasing a user is the exception: it is meant to drop even the fields that this version does not
         // know.
         if (kind === "erase-user" && key.startsWith("/q/user/")) continue;
+        // A card that goes to another user keeps nothing of its former holder's.
+        if (kind === "sync-person" && key.startsWith("/q/card/") && value["user"] !== before["user"])
+          continue;
         // A mail that is queued again is a new mail in place of the old one.
         if (kind !== "claim-mail-orders" && key.startsWith("/q/mail-order/")) continue;
         assert.equal(value["later"], key, `${kind} keeps what it does not know of ${key}`);

@@ -73,6 +73,10 @@ test("a directory's questions come one after the other, and the lines follow the
   await press("Plus tard");
   await press("Répondre aux 2 questions");
   await press("Renommer le département");
+  const samePerson = panel.getByRole("radio", { name: /^Oui, c.est la même personne.*définitif/ });
+  await samePerson.waitFor();
+  assert.equal(await panel.getByRole("radio", { checked: true }).count(), 0);
+  await samePerson.click();
   await press("Garder un seul compte");
   await page.getByRole("dialog").getByText("À jour", { exact: true }).waitFor();
   const unit = await main.client.call("GET /api/v1/departments/{name}", { params: { name: params.name } });

@@ -27,8 +27,9 @@ interface Props {
 
 export function SourceQuestion({ source, doubt, postpone }: Props) {
   const { say } = useWords();
-  const [answer, setAnswer] = useState<Answer>("yes");
   const { kind, name, people: n, entry } = doubt;
+  // A yes about a person cannot be undone, and a no closes an account, so neither is chosen at first.
+  const [answer, setAnswer] = useState<Answer | undefined>(kind === "person" ? undefined : "yes");
   const input = {
     params: { source: source.name },
     body: { answer: { kind, name, isSame: answer === "yes" } },
@@ -37,6 +38,7 @@ export function SourceQuestion({ source, doubt, postpone }: Props) {
   const preview = useQuery({
     queryKey: derivedKey(route, input, source.run?.run),
     queryFn: () => fetchPreview(route, input),
+    enabled: answer !== undefined,
     // A preview reads the whole directory, so it is made once for each answer.
     staleTime: "static",
     gcTime: 60_000,
@@ -55,11 +57,11 @@ export function SourceQuestion({ source, doubt, postpone }: Props) {
         {source.run?.endedAt !== undefined && <RelativeTime at={source.run.endedAt} />}
       </Group>
       <Consequences
-        view={preview.data ?? { harms: [], lines: [], isSimple: false }}
+        view={(answer && preview.data) ?? { harms: [], lines: [], isSimple: false }}
         question={<QuestionStrip doubt={doubt} answer={answer} choose={setAnswer} />}
         stays={meanwhile}
       >
-        {preview.isPending && (
+        {answer && preview.isPending && (
           <Group gap="xs" py="sm" role="status">
             <Loader size="xs" aria-hidden />
             <Text size="sm">{say("source.preview.reading")}</Text>
@@ -71,9 +73,11 @@ export function SourceQuestion({ source, doubt, postpone }: Props) {
         <Button variant="subtle" color="gray" onClick={postpone}>
           {say("source.doubt.later")}
         </Button>
-        <ActionButton action={send} variant={preview.data?.harms.length ? "default" : "filled"}>
-          {say(`source.doubt.${kind}.${answer}.act`)}
-        </ActionButton>
+        {answer && (
+          <ActionButton action={send} variant={preview.data?.harms.length ? "default" : "filled"}>
+            {say(`source.doubt.${kind}.${answer}.act`)}
+          </ActionButton>
+        )}
       </Group>
     </div>
   );
@@ -81,7 +85,7 @@ export function SourceQuestion({ source, doubt, postpone }: Props) {
 
 interface StripProps {
   readonly doubt: DoubtView;
-  readonly answer: Answer;
+  readonly answer: Answer | undefined;
   readonly choose: (answer: Answer) => void;
 }
 
@@ -111,7 +115,7 @@ function QuestionStrip({ doubt: { kind, title, now, people: n, entry }, answer, 
       <Radio.Group
         className={classes.answers}
         aria-label={say("source.doubt")}
-        value={answer}
+        value={answer ?? null}
         onChange={choose}
       >
         {answers.map((each) => (

@@ -1,5 +1,5 @@
 // Finds the entries of a directory that seem to have been deleted and made again: one has vanished, and a new one
-// has its login, its mail address or its card.
+// has its login or its mail address.
 import type { SourceName, UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
@@ -11,7 +11,7 @@ import type { FoundPerson } from "./source-person.ts";
 import type { ChangedPerson, KnownPerson } from "./sync-plan.ts";
 import type { SyncWriteDeps } from "./sync-writes.ts";
 
-type Deps = Pick<SyncWriteDeps, "accounting" | "secrets" | "clock">;
+type Deps = Pick<SyncWriteDeps, "accounting" | "clock">;
 
 interface Reading {
   readonly source: SourceName;
@@ -29,17 +29,14 @@ const maxGapMs = 90 * dayMs;
 
 type Traits = Readonly<Record<DoubtedEntry["shares"], readonly string[]>>;
 
-const readEntryTraits = ({ secrets }: Deps, { login, fields, cards = [] }: FoundPerson): Traits => ({
+const readEntryTraits = ({ login, fields }: FoundPerson): Traits => ({
   login: [login],
   email: fields.email ? [normalizeLogin(fields.email)] : [],
-  card: cards.map((card) => secrets.cardIndex(card)),
 });
 
-/** A leaver has no cards any more, but the source's record of them stays. */
-const readUserTraits = (source: SourceName, { login, email, cards, sources = [] }: User): Traits => ({
+const readUserTraits = (source: SourceName, { login, email }: User): Traits => ({
   login: [login.endsWith(`@${source}`) ? login.slice(0, -source.length - 1) : login],
   email: email ? [normalizeLogin(email)] : [],
-  card: [...cards, ...sources.flatMap((entry) => entry.cards ?? [])],
 });
 
 /** Users by their traits. Of several who share one, the last that was added counts. */
@@ -71,7 +68,7 @@ export function* resemblesPresentPerson(deps: Deps, { source, known, changed }: 
     if (user) present.add(user, readUserTraits(source, user));
     yield;
   }
-  return changed.some(({ isNew, person }) => isNew && present.list(readEntryTraits(deps, person)).length > 0);
+  return changed.some(({ isNew, person }) => isNew && present.list(readEntryTraits(person)).length > 0);
 }
 
 /**
@@ -138,14 +135,14 @@ export function* findRemadeEntries(
     if (doubt || clock.now() - came >= maxGapMs) continue;
     const entry = entries.get(id);
     const match = index
-      .list(entry ? readEntryTraits(deps, entry) : readUserTraits(source, user))
+      .list(entry ? readEntryTraits(entry) : readUserTraits(source, user))
       .find(({ user: { id, loginSince = 0 } }) => leavers.has(id) && vanished.has(id) && loginSince < came);
     if (match) pair(match.user.id, match.shares, { id, login, name });
   }
   for (const entry of vanished.size > 0 ? newcomers : []) {
     yield;
     const { id, login, fields } = entry;
-    const match = index.list(readEntryTraits(deps, entry)).find(({ user }) => vanished.has(user.id));
+    const match = index.list(readEntryTraits(entry)).find(({ user }) => vanished.has(user.id));
     if (match && !findAccount(deriveUserId(source, id)))
       pair(match.user.id, match.shares, { id, login, name: fields.name || login });
   }

@@ -1,5 +1,6 @@
 // The first half of a run: reads a source, and compares its people with those whom it gave before.
 import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
 import { listsEverybody, readsChanges, type Source, type SourceDoubt } from "#domain/people/user-source.ts";
 import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
@@ -44,7 +45,10 @@ export interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
 /** The most problems with individual users that are kept from one synchronisation. */
 export const maxProblems = 1_000;
 
-/** Changes do not show a deletion. So everybody is read where an entry may have been deleted and made again. */
+/**
+ * Changes do not show a deletion. So everybody is read where an entry may have been deleted and made again, or has
+ * the card of another.
+ */
 export async function compareSource(
   parts: RunParts,
   source: Source,
@@ -52,15 +56,33 @@ export async function compareSource(
 ): Promise<RunComparison | SourceProblem> {
   const { accounting } = parts;
   const { name } = source;
-  if (request.full || !readsChanges(source) || !accounting.query({ name: "every-box-updated" }))
-    return readAndCompare(parts, source, request);
+  if (request.full || !readsChanges(source)) return readAndCompare(parts, source, request);
   if (!request.answered && !listOpenDoubts(accounting, name).some(({ kind }) => kind === "person")) {
     const changes = await readAndCompare(parts, source, request);
     if (isSourceProblem(changes) || changes.isWhole) return changes;
     const reading = { source: name, known: changes.known, changed: changes.comparison.changed };
-    if (!(await finishInTurns(resemblesPresentPerson(parts, reading)))) return changes;
+    const mayAsk = accounting.query({ name: "every-box-updated" });
+    const mayHideDeletion =
+      (await finishInTurns(hasCardOfAnother(parts, name, changes))) ||
+      (mayAsk && (await finishInTurns(resemblesPresentPerson(parts, reading))));
+    if (!mayHideDeletion) return changes;
   }
   return readAndCompare(parts, source, { ...request, full: true });
+}
+
+/** Says whether a changed entry has a card that somebody else of the same source holds. */
+function* hasCardOfAnother(
+  { accounting, secrets }: RunParts,
+  source: Source["name"],
+  { comparison }: RunComparison,
+): LongWork<boolean> {
+  for (const { person } of comparison.changed)
+    for (const card of person.cards ?? []) {
+      const holder = accounting.query({ name: "user-by-card", indexes: [secrets.cardIndex(card)] });
+      if (holder?.sources?.some(({ name, id }) => name === source && id !== person.id)) return true;
+      yield;
+    }
+  return false;
 }
 
 async function readAndCompare(

@@ -25,9 +25,8 @@ export const sources: Translation<typeof english> = {
   "source.doubt": "Est-ce le même ?",
   "source.doubt.department": "Un département a disparu, un autre est apparu avec {n} de ses membres.",
   "source.doubt.group": "Un groupe a disparu, un autre est apparu avec {n} de ses membres.",
-  "source.doubt.login": "Une fiche a disparu, une autre est apparue avec le même identifiant.",
-  "source.doubt.email": "Une fiche a disparu, une autre est apparue avec la même adresse e-mail.",
-  "source.doubt.card": "Une fiche a disparu, une autre est apparue avec la même carte.",
+  "source.doubt.login": "Une fiche a été supprimée ou désactivée. Une nouvelle a le même identifiant.",
+  "source.doubt.email": "Une fiche a été supprimée ou désactivée. Une nouvelle a la même adresse e-mail.",
   "source.doubt.title": "Lecture de l'annuaire",
   "source.doubt.before": "Avant",
   "source.doubt.now": "Maintenant",
@@ -36,12 +35,12 @@ export const sources: Translation<typeof english> = {
   "source.doubt.meanwhile":
     "D'ici votre réponse, ces {n} personnes impriment comme avant. Le reste de l'annuaire est à jour.",
   "source.doubt.meanwhile.kept":
-    "D'ici votre réponse, cette personne imprime comme avant. La nouvelle fiche n'ouvre pas son compte.",
+    "D'ici votre réponse, l'ancien compte reste ouvert. La carte et le mot de passe de l'annuaire n'y donnent pas accès.",
   "source.doubt.meanwhile.left": "D'ici votre réponse, l'ancien compte reste fermé, avec son crédit.",
   "source.doubt.yes.hint": "Ces {n} personnes gardent leur budget, leurs droits et leurs prix.",
   "source.doubt.no.hint": "Elles passent dans le nouveau, qui n'a aucun réglage.",
   "source.doubt.person.yes": "Oui, c'est la même personne",
-  "source.doubt.person.yes.hint": "Un seul compte a le crédit, les cartes et l'historique.",
+  "source.doubt.person.yes.hint": "Un seul compte a le crédit, les cartes et l'historique. C'est définitif.",
   "source.doubt.person.no": "Non, c'est quelqu'un d'autre",
   "source.doubt.person.no.hint": "L'ancien compte est fermé, et le nouveau n'en reçoit rien.",
   "source.doubt.department.yes.act": "Renommer le département",
@@ -250,7 +249,7 @@ export const sources: Translation<typeof english> = {
   "cli.source.doubt":
     "« {now} » est-il le nouveau nom de « {unit} » ? Répondez par --same ou --other, et l'ancien nom.",
   "cli.source.doubt.person":
-    "{now} ({newLogin}) et {title} ({login}), est-ce la même personne ? Répondez par --same {login} ou --other {login}.",
+    "{now} ({newLogin}) et {title} ({login}), est-ce la même personne ? Répondez par --same {login} ou --other {login}. Un oui est définitif.",
   "cli.option.is-same": "Un département, un groupe ou un identifiant en doute qui est le même qu'avant",
   "cli.option.is-other": "Un département, un groupe ou un identifiant en doute qui n'est pas le même",
   "cli.source.awaits": "{n} personnes y manquent. Pour les fermer : quoin sources run {name} --leavers {n}",

@@ -101,7 +101,10 @@ export interface DirectoryCommands {
    * A user who was closed by hand is only marked as having left, so that they can return.
    */
   "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
-  /** Keeps a user whose entry has vanished, because a new one resembles it. `sync-person` and `leave-source` end that. */
+  /**
+   * Keeps a user whose entry has vanished, because a new one resembles it. `sync-person` and `leave-source` end that.
+   * The source's cards end meanwhile, since a stranger may hold them.
+   */
   "doubt-entry": {
     input: { source: SourceName; run: number; user: UserId; successor: SourceEntry };
     answer: User;
@@ -362,9 +365,7 @@ function doubtEntry(command: Command<"doubt-entry">, view: View): User | Refusal
   const successor = { ...command.successor, since: entry.successor?.since ?? view.at };
   // A run skips an entry whose digest is unchanged. Clear it, so that the old entry is read if it comes back.
   const sources = withSource(before, { ...entry, digest: "", successor });
-  const user = { ...before, sources };
-  view.put(keys.user(user.id), user);
-  return user;
+  return withdrawCards(view, command, { ...before, sources }, entry.cards ?? []);
 }
 
 function confirmEntry(command: Command<"confirm-entry">, view: View): User | Refusal {
@@ -465,10 +466,11 @@ function pickSourceFields(view: View, { source, fields }: Command<"sync-person">
 }
 
 /**
- * Adds the source's cards and removes those it no longer has. A card that belongs to another user stays with
- * them. A revoked one is left out, but stays the source's to remove if somebody gives it back.
+ * Adds the source's cards and removes those it no longer has. Another user's card stays with them, unless this source
+ * gave it. A revoked one is left out, but stays the source's to remove if somebody gives it back.
  */
-function syncCards(view: View, { source, cards }: Command<"sync-person">, user: User) {
+function syncCards(view: View, command: Command<"sync-person">, user: User) {
+  const { source, cards } = command;
   if (cards === undefined) return { all: user.cards, given: [], taken: 0 };
   const before = user.sources?.find(({ name }) => name === source)?.cards ?? [];
   const sourceCards = new Set(cards.map(({ index }) => index));
@@ -478,6 +480,7 @@ function syncCards(view: View, { source, cards }: Command<"sync-person">, user: 
   let taken = 0;
   for (const { index, ends } of cards) {
     if (all.includes(index) || isRevoked(user, [index])) continue;
+    withdrawPassedCard(view, command, index);
     if (view.get(keys.card(index)) || hasMaxCards(all)) {
       taken += 1;
       continue;
@@ -487,4 +490,32 @@ function syncCards(view: View, { source, cards }: Command<"sync-person">, user: 
   }
   const given = [...all, ...(user.revoked ?? [])].filter((card) => sourceCards.has(card));
   return { all, given, taken };
+}
+
+/** Takes a card from the user to whom the same source gave it before, whose account may stay open for a while. */
+function withdrawPassedCard(view: View, command: Command<"sync-person">, card: string): void {
+  const id = view.get(keys.card(card))?.user;
+  const holder = id === undefined ? undefined : view.get(keys.user(id));
+  const entry = holder?.sources?.find(({ name }) => name === command.source);
+  if (!holder || !entry?.cards?.includes(card)) return;
+  // Without a digest, the holder's entry is applied again, and gets the card back if it has it by then.
+  const others = entry.cards.filter((each) => each !== card);
+  const sources = withSource(holder, { ...entry, digest: "", cards: others });
+  withdrawCards(view, command, { ...holder, sources }, [card]);
+}
+
+/** Stores a user without these cards. They are not revoked, so the source may give them back. */
+function withdrawCards(
+  view: View,
+  command: Command<"sync-person"> | Command<"doubt-entry">,
+  before: User,
+  cards: readonly string[],
+): User {
+  const user = { ...before, cards: before.cards.filter((card) => !cards.includes(card)) };
+  view.put(keys.user(user.id), user);
+  for (const card of before.cards.filter((each) => cards.includes(each))) {
+    view.delete(keys.card(card));
+    appendAuditRow(view, command, "card removed", user.login);
+  }
+  return user;
 }

@@ -62,8 +62,9 @@ async function setUp(t: TestContext) {
 }
 
 test("a sync reports aliases and cards that already belong to other users", async (t) => {
-  const { sync } = await setUp(t);
-  assert.deepEqual(await sync("omar", { aliases: [email], cards: ["04a1b2c3"] }), []);
+  const { sync, must, find } = await setUp(t);
+  assert.deepEqual(await sync("omar", { aliases: [email] }), []);
+  await must({ name: "add-card", by, user: find("omar").id, index: index("04a1b2c3") });
   assert.deepEqual(await sync("nora", { aliases: ["ann", email, "nora", "n.k"], cards: ["04a1b2c3"] }), [
     "alias-twice ann (ann)",
     `alias-twice ${email} (omar)`,

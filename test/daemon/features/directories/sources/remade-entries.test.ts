@@ -94,11 +94,11 @@ async function setUp(t: TestContext, first: readonly ScriptedEntry[] = [zoe]) {
 const remade = {
   login: entry("new", "zoe", card),
   email: entry("new", "zlang", { ...mail, ...card }),
-  card: entry("new", "zlang", card),
 };
+const newHire = entry("new", "walt", card);
 
 for (const [shares, again] of Object.entries(remade))
-  test(`a person whose entry is made again with the same ${shares} prints as before, and keeps the account after a yes`, async (t) => {
+  test(`a person whose entry is made again with the same ${shares} keeps the account, and has the card again after a yes`, async (t) => {
     const { read, describe, before, answer, findOld, findAddress } = await setUp(t);
     // A reading of changes sees the new entry, and not the deletion.
     for (const full of [false, false, true]) {
@@ -106,7 +106,7 @@ for (const [shares, again] of Object.entries(remade))
       assert.partialDeepStrictEqual(doubts, [
         { kind: "person", entry: { login: "zoe", shares, hasLeft: false } },
       ]);
-      assert.deepEqual([counts?.added, counts?.left, await describe("zoe")], [0, 0, before]);
+      assert.deepEqual([counts?.added, counts?.left, await describe("zoe")], [0, 0, { ...before, cards: 0 }]);
     }
     assert.equal(findAddress(), undefined, "the mailbox may be a stranger's");
     assert.equal((await answer(true)).doubts, undefined);
@@ -151,13 +151,31 @@ test("an entry that comes after the old one has left gets an account, to which a
 test("an entry that came before the old one goes is asked about then, and a yes joins the two accounts", async (t) => {
   const { read, skip, describe, before, answer, preview } = await setUp(t);
   skip(dayMs);
-  assert.equal((await read([zoe, remade.card])).doubts, undefined);
-  assert.partialDeepStrictEqual((await read([remade.card])).doubts, [{ entry: { shares: "card" } }]);
-  assert.deepEqual(await describe("zoe"), before);
+  assert.equal((await read([zoe, remade.email])).doubts, undefined);
+  assert.partialDeepStrictEqual((await read([remade.email])).doubts, [{ entry: { shares: "email" } }]);
+  assert.deepEqual(await describe("zoe"), { ...before, cards: 0 });
   assert.doesNotMatch((await preview(true)).join(), /would be left/);
   assert.equal((await answer(true)).doubts, undefined);
   assert.partialDeepStrictEqual(await describe("zlang"), { balance: 30_000, cards: 1 });
-  assert.equal((await read([remade.card])).doubts, undefined);
+  assert.equal((await read([remade.email])).doubts, undefined);
+});
+
+const leavers = { deleted: [], disabled: [{ ...zoe, nsAccountLock: "true" }] };
+
+for (const [how, left] of Object.entries(leavers))
+  test(`the card of a ${how} entry goes to a new hire without a question`, async (t) => {
+    const { read, describe, findOld } = await setUp(t);
+    assert.equal((await read([...left, newHire], { full: false })).doubts, undefined);
+    assert.partialDeepStrictEqual(
+      [await describe("walt"), findOld()],
+      [{ balance: 0, cards: 1 }, { closed: true }],
+    );
+  });
+
+test("a reading of changes gives a deleted entry's card to somebody who was there before", async (t) => {
+  const { read, describe, findOld } = await setUp(t, [zoe, entry("new", "walt")]);
+  assert.equal((await read([newHire], { full: false })).doubts, undefined);
+  assert.deepEqual([(await describe("walt")).cards, findOld()?.closed], [1, true]);
 });
 
 test("a login that is given again months later raises no question", async (t) => {
@@ -171,10 +189,10 @@ test("the question ends when the old entry is back, and one that is restored aft
   const { read, describe, before, answer, findAddress } = await setUp(t);
   await read([remade.login]);
   assert.equal((await read([zoe])).doubts, undefined);
-  assert.equal(findAddress(), mail.mail);
-  await read([remade.card]);
+  assert.deepEqual([findAddress(), await describe("zoe")], [mail.mail, before]);
+  await read([remade.email]);
   await answer(true);
-  await read([remade.card, entry("old", "restored")]);
+  await read([remade.email, entry("old", "restored")]);
   assert.deepEqual(await describe("zlang"), before);
   assert.partialDeepStrictEqual(await describe("restored"), { balance: 0, cards: 0 });
 });

@@ -278,6 +278,17 @@ test("syncing a user list with new ids for the same logins creates no duplicate 
   assert.equal(accounting.query({ name: "user-count" }), 101);
 });
 
+test("a card that a list passes on changes hands at once, also while its holder's leaving is not confirmed", async (t) => {
+  const { read, accounting } = await setUp(t);
+  const findOwner = (card: string) =>
+    accounting.query({ name: "user-by-card", indexes: [index(card)] })?.login;
+  await read(rows(0, 60));
+  const { awaits } = await read(`${head}\nolga;Olga;C1002;99\np0;Person 0;C1001;0\np1;Person 1;C1000;1`);
+  assert.deepEqual([awaits, ["C1000", "C1001", "C1002"].map(findOwner)], [58, ["p1", "p0", "olga"]]);
+  await read(rows(0, 60));
+  assert.deepEqual(["C1000", "C1001", "C1002"].map(findOwner), ["p0", "p1", "p2"]);
+});
+
 test("if two synced directories list the same card, the first keeps it, and the second gets it once it is free", async (t) => {
   const { read, accounting } = await setUp(t);
   const letters = "letters" as SourceName;

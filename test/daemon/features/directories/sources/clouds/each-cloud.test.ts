@@ -35,6 +35,21 @@ test("Microsoft guests, rooms and shared mailboxes are not imported as users", {
   );
 });
 
+test("the card of somebody who is deleted at Microsoft opens only the account of its next holder", {
+  skip,
+}, async (t) => {
+  const { accounting, clouds, configure, read, logins } = await setUp(t, "entra");
+  const { directory } = clouds.microsoft;
+  const jose = directory.addUser("jose", { employeeId: "C0FFEE" });
+  await configure({ attributes: { cards: "employeeId" } });
+  await read();
+  directory.remove(jose);
+  directory.addUser("olga", { employeeId: "C0FFEE" });
+  const { doubts } = await read(false);
+  const holder = accounting.query({ name: "user-by-card", indexes: ["1.C0FFEE"] });
+  assert.deepEqual([doubts, holder?.login, logins()], [undefined, "olga", ["admin", "olga"]]);
+});
+
 test("Microsoft directory sync uses delta links to avoid a full read until something changes or the link expires", {
   skip,
 }, async (t) => {
