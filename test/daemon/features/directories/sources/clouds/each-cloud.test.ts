@@ -50,6 +50,25 @@ test("the card of somebody who is deleted at Microsoft opens only the account of
   assert.deepEqual([doubts, holder?.login, logins()], [undefined, "olga", ["admin", "olga"]]);
 });
 
+test("a removed card that Microsoft still lists stays dead when its owner's name or groups change", {
+  skip,
+}, async (t) => {
+  const { accounting, clouds, configure, read, named } = await setUp(t, "entra");
+  const { directory } = clouds.microsoft;
+  const dana = directory.addUser("dana", { employeeId: "C0FFEE" });
+  await configure({ attributes: { cards: "employeeId" } });
+  await read();
+  const index = "1.C0FFEE";
+  const findHolder = () => accounting.query({ name: "user-by-card", indexes: [index] });
+  await accounting.execute({ name: "remove-card", by, user: findHolder()?.id ?? assert.fail(), index });
+  directory.change(dana, { displayName: "Dana Ortiz" });
+  await read(false);
+  assert.deepEqual([named("dana")?.name, findHolder()], ["Dana Ortiz", undefined]);
+  directory.addGroup("Party", [dana]);
+  await read(false);
+  assert.deepEqual([named("dana")?.groups, findHolder()], [["Party"], undefined]);
+});
+
 test("Microsoft directory sync uses delta links to avoid a full read until something changes or the link expires", {
   skip,
 }, async (t) => {
