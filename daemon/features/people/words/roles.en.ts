@@ -68,7 +68,7 @@ export const roles = {
   "detail.delegation-end": "a date within the next 13 months",
   "delegation.title": "Who prints for whom",
   "delegation.hint": "Let somebody print waiting documents.[[ Their owner pays.]]",
-  "delegation.login": "User name",
+  "delegation.login": "Their login",
   "delegation.until": "Until",
   "delegation.until.day": "until {day}",
   "delegation.until.optional": "Until (optional)",
