@@ -31,6 +31,7 @@ export const pages = {
   "setup.code": "Code of this box",
   "setup.code.where": "On the box's label or screen, or where you started it.",
   "setup.name": "Your name",
+  "setup.login.hint": "Will you connect a directory? Choose a login that isn't in it.",
   "setup.password": `Password, ${minPasswordLength} characters or more`,
   "setup.begin": "Begin",
   "setup.token": "Or join other boxes with a token",

@@ -33,6 +33,7 @@ export const pages: Translation<typeof english> = {
   "setup.code": "Code du boîtier",
   "setup.code.where": "Sur l'étiquette ou l'écran du boîtier, ou là où vous l'avez démarré.",
   "setup.name": "Votre nom",
+  "setup.login.hint": "Si vous reliez un annuaire, choisissez un identifiant qui n'y figure pas.",
   "setup.password": `Mot de passe, ${minPasswordLength} caractères au moins`,
   "setup.begin": "Commencer",
   "setup.token": "Ou rejoindre d'autres boîtiers avec un jeton",

@@ -146,6 +146,7 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
           />
           <TextField
             label={say("sign-in.login")}
+            description={say("setup.login.hint")}
             autoComplete="username"
             isVerbatim
             {...bindField("login")}
