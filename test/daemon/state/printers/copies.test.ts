@@ -96,6 +96,19 @@ test("scans and faxes have their own prices, and copies default to the print pri
   assert.equal(bookCopies(world, "c4", { mono: 5, service: "scan" }).charged, 0);
 });
 
+test("copies, scans and faxes count for their maker's department, even if free, and for none without a maker", () => {
+  const world = withCopier();
+  world.must({ name: "change-user", by: operator, user: amelie, change: { department: "physics" } });
+  for (const service of ["copy", "scan", "fax"] as const) bookCopies(world, service, { mono: 1, service });
+  world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: {} } });
+  bookCopies(world, "free", { mono: 1, service: "scan" });
+  bookCopies(world, "unknown", { mono: 1, service: "scan", nobody: true });
+  assert.deepEqual(
+    jobs(world).map(({ report }) => report?.department),
+    ["physics", "physics", "physics", "physics", undefined],
+  );
+});
+
 test("copier pages reported twice are charged once", () => {
   const world = withCopier();
   bookCopies(world, "c1", { mono: 7 });
