@@ -70,7 +70,7 @@ export const firstRun = {
   "first-run.reader.plug.hint":
     "It will appear here. Without a reader, people type their code on the screen.",
   "first-run.reader.unknown": "Already plugged in? Try it",
-  "first-run.reader.plugged": "Plugged in",
+  "first-run.reader.plugged": "Connected",
   "first-run.reader.show": "Show a card",
   "first-run.reader.show.hint": "Any card. That is enough to install the reader.",
   "first-run.reader.read": "Card read",

@@ -71,7 +71,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.reader.plug": "Branchez-le sur le boîtier",
   "first-run.reader.plug.hint": "Il apparaîtra ici. Sans lecteur, chacun tape son code à l'écran.",
   "first-run.reader.unknown": "Déjà branché ? L'essayer",
-  "first-run.reader.plugged": "Branché",
+  "first-run.reader.plugged": "Connecté",
   "first-run.reader.show": "Présentez une carte",
   "first-run.reader.show.hint": "N'importe laquelle. Cela suffit pour installer le lecteur.",
   "first-run.reader.read": "Carte lue",

@@ -478,6 +478,6 @@ const toDeviceCondition = ({ name, kind, state, fault }: DriverCondition): Devic
 function logCondition(log: Log, { name: device, state, fault }: DriverCondition): void {
   const facts = { device, ...(fault && { fault: fault.code, detail: fault.detail }) };
   if (state === "ready") log.info("device ready", facts);
-  else if (state === "absent") log.warn("device not plugged in", facts);
+  else if (state === "absent") log.warn("device not connected", facts);
   else log.error("device does not work", { ...facts, error: fault?.cause });
 }

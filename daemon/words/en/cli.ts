@@ -231,7 +231,7 @@ export const cli = {
   "cli.doctor-devices": "Devices: {devices}.",
   "cli.doctor-drivers": "Available drivers: {drivers}.",
   "cli.device-ready": "{name} works",
-  "cli.device-absent": "{name} isn't plugged in",
+  "cli.device-absent": "{name} isn't connected",
   "cli.device-failed": "{name} doesn't work",
   "cli.terminal-keys": "0–9 keys · Enter prints · Backspace back · c card · q leave",
   "cli.terminal-card": "Card: {number}",

@@ -139,7 +139,7 @@ export const labels = {
   "device.display": "display",
   "device.other": "device",
   "device.ready": "ready",
-  "device.absent": "not plugged in",
+  "device.absent": "not connected",
   "device.failed": "doesn't work",
   "device.unknown": "unknown",
 

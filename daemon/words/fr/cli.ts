@@ -236,7 +236,7 @@ export const cli: Translation<typeof english> = {
   "cli.doctor-devices": "Appareils : {devices}.",
   "cli.doctor-drivers": "Pilotes disponibles : {drivers}.",
   "cli.device-ready": "{name} marche",
-  "cli.device-absent": "{name} n'est pas branché",
+  "cli.device-absent": "{name} n'est pas connecté",
   "cli.device-failed": "{name} ne marche pas",
   "cli.terminal-keys": "0–9 touches · Entrée imprime · Retour arrière revient · c carte · q quitte",
   "cli.terminal-card": "Carte : {number}",

@@ -143,7 +143,7 @@ export const labels: Translation<typeof english> = {
   "device.display": "afficheur",
   "device.other": "appareil",
   "device.ready": "prêt",
-  "device.absent": "non branché",
+  "device.absent": "non connecté",
   "device.failed": "ne marche pas",
   "device.unknown": "inconnu",
 

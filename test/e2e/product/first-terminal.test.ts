@@ -172,7 +172,7 @@ test(`a school gets reader, screen, copier and till, and a card prints within ${
   const { box, window, page } = run;
   const findStep = async () =>
     (await box.client.call("GET /api/v1/first-run/steps", {})).steps.find(({ step }) => step === "terminal");
-  await part(page, "Lecteur de cartes").getByText("Branché", { exact: true }).waitFor();
+  await part(page, "Lecteur de cartes").getByText("Connecté", { exact: true }).waitFor();
   await part(page, "Copieur").getByText("Non compté").waitFor();
   await show(window, "arrival");
   assert.deepEqual((await box.client.call("GET /api/v1/terminals", {})).terminals, []);

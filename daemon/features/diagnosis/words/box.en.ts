@@ -84,8 +84,9 @@ export const box = {
   "doctor.device-library.remedy": "Run npm install in Quoin's folder, then restart the box.",
   "doctor.device-package": "{name}: a component couldn't be loaded.",
   "doctor.device-package.remedy": "apt install {package}, then restart the box.",
-  "doctor.device-absent": "{name}: the device isn't plugged in.",
-  "doctor.device-absent.remedy": "Plug it in, or remove it under Devices.",
+  "doctor.device-absent": "{name}: the device isn't connected.",
+  "doctor.device-absent.remedy":
+    "Check its cable, its power and any network address. Or remove it under Devices.",
   "doctor.reviews": {
     one: "{n} print or copy to check from the last seven days.",
     other: "{n} prints or copies to check from the last seven days.",

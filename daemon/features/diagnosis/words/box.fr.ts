@@ -90,8 +90,9 @@ export const box: Translation<typeof english> = {
   "doctor.device-library.remedy": "Lancez npm install dans le dossier de Quoin, puis redémarrez le boîtier.",
   "doctor.device-package": "{name} : un composant n'a pas pu être chargé.",
   "doctor.device-package.remedy": "apt install {package}, puis redémarrez le boîtier.",
-  "doctor.device-absent": "{name} : l'appareil n'est pas branché.",
-  "doctor.device-absent.remedy": "Branchez-le, ou retirez-le sous Appareils.",
+  "doctor.device-absent": "{name} : l'appareil n'est pas connecté.",
+  "doctor.device-absent.remedy":
+    "Vérifiez son câble, son alimentation et son éventuelle adresse réseau. Ou retirez-le sous Appareils.",
   "doctor.reviews": {
     one: "{n} impression ou copie à vérifier depuis sept jours.",
     other: "{n} impressions ou copies à vérifier depuis sept jours.",

@@ -15,7 +15,7 @@ export const paymentDevices = {
   "payment-device.searching": "Looking for the acceptor and its hoppers…",
   "payment-device.by-hand": "Enter its addresses myself",
   "payment-device.starting": "Connecting…",
-  "payment-device.absent": "Check its cable and its power.",
+  "payment-device.absent": "Check its cable, its power and any network address.",
   "payment-device.takes": "Takes: {values}",
   "payment-device.gives": "Gives change in coins of {values}",
   "payment-device.gives.none": "Gives no change. Guests get a code for the rest.",

@@ -18,7 +18,7 @@ export const paymentDevices: Translation<typeof english> = {
   "payment-device.searching": "Recherche du monnayeur et de ses rendeurs…",
   "payment-device.by-hand": "Saisir ses adresses moi-même",
   "payment-device.starting": "Connexion en cours…",
-  "payment-device.absent": "Vérifiez son câble et son alimentation.",
+  "payment-device.absent": "Vérifiez son câble, son alimentation et son éventuelle adresse réseau.",
   "payment-device.takes": "Accepte : {values}",
   "payment-device.gives": "Rend la monnaie en pièces de {values}",
   "payment-device.gives.none": "Ne rend pas la monnaie. Les invités reçoivent un code pour le reste.",

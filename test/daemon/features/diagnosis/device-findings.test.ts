@@ -49,3 +49,25 @@ test("each device fault has a message and a remedy with no unfilled placeholder"
     assert.match(deviceFindings[3].remedy, /apt install udev/);
   }
 });
+
+test("a reader on the network that is out of reach is not said to be unplugged", async () => {
+  await using it = await startTestApi((box) => {
+    box.status = {
+      devices: [
+        {
+          name: "hall/network-line",
+          kind: "reader",
+          state: "absent",
+          fault: "gone",
+          problem: "192.0.2.7:4001",
+        },
+      ],
+    };
+  });
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": "en" },
+  });
+  const { sentence, remedy } = json.findings.find(({ code }: { code: string }) => code === "device-absent");
+  assert.doesNotMatch(`${sentence} ${remedy}`, /plug/i);
+  assert.match(remedy, /network/);
+});
