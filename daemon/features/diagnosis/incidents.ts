@@ -2,7 +2,7 @@
 import { type IncidentTexts, isIncidentMailDue } from "#domain/reports/mail-queue.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import { type FindingTopic, isAmong, topicOf } from "#words/finding-codes.ts";
+import { type FindingSet, type FindingTopic, isAmong, topicOf } from "#words/finding-codes.ts";
 import { type Language, languages, say } from "#words/index.ts";
 import { checkBox, checkSite } from "./checks.ts";
 import { explainFinding } from "./explanation.ts";
@@ -22,6 +22,8 @@ const linkSettleMs = 15_000;
 const linkTopics: ReadonlySet<FindingTopic> = new Set(["box", "cluster", "voters", "terminal"]);
 /** How long the effects of a cause may outlast it, until printers and servers have been asked again. */
 const afterEffectMs = 120_000;
+/** What any short outage of the network causes, such as the restart of a switch. */
+const effectsOfOutage: FindingSet = ["printer-unreachable", "device-absent"];
 /** A finding that begins this long after its possible cause is news, or has another. */
 const causeWindowMs = 600_000;
 
@@ -145,6 +147,8 @@ export class IncidentReporter {
       const id = identifyFinding(finding);
       const canCause = (other: FindingView): boolean => beganAt(finding) - beganAt(other) < causeWindowMs;
       if (hasOtherCause(this.#context, finding, findings, canCause)) this.#explainedAt.set(id, now);
+      // The box cannot see such an outage, so it waits as long as the effects of one would last.
+      else if (!before.has(id) && isAmong(finding.code, effectsOfOutage)) this.#explainedAt.set(id, now);
       // A cut explains only what is new after it, or a link that keeps failing would hold back every mail.
       // Clocks that differ are new after every cut, since only a link shows them.
       else if (!before.has(id) && finding.code !== "clocks-differ")

@@ -67,6 +67,8 @@ test("a stopped printer is not solved by going offline, being unknown or being r
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
   for (const [state, expected] of [
     ["stopped", /^hall .*$/],
+    ["unreachable", /^$/],
+    ["unreachable", /^$/],
     ["unreachable", /^hall doesn't answer.*$/],
     ["unknown", /^$/],
   ] as const) {
@@ -75,6 +77,25 @@ test("a stopped printer is not solved by going offline, being unknown or being r
   }
   world.must({ name: "remove-printer", by: operator, printer: hall, usedBy: [] });
   assert.equal(await nextMails(), "");
+});
+
+test("a printer and a reader that are out of reach are mailed only after two minutes", async (t) => {
+  const { fake, world, nextMails } = await setUp(t);
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
+  const mailsAfter = async (minutes: number, network: "up" | "down"): Promise<string> => {
+    const isUp = network === "up";
+    fake.conditions.set("hall", { name: "hall", state: isUp ? "idle" : "unreachable", reasons: [] });
+    fake.status = {
+      devices: [{ name: "hall/network-line", kind: "reader", state: isUp ? "ready" : "absent" }],
+    };
+    let mails = "";
+    for (let minute = 0; minute < minutes; minute++) mails += await nextMails();
+    return mails;
+  };
+  assert.equal(await mailsAfter(2, "down"), "");
+  assert.equal(await mailsAfter(3, "up"), "");
+  assert.match(await mailsAfter(3, "down"), /^.*Card reader .*\nhall doesn't answer\.$/);
+  assert.match(await mailsAfter(1, "up"), /^Solved: .*\nSolved: .*$/);
 });
 
 test("a broken printer is solved by its repair, and not by being put out of service", async (t) => {
