@@ -45,7 +45,7 @@ export const clouds = {
   "source.cloud.client": "Application (client) ID",
   "source.cloud.secret": "Value of the secret",
   "source.cloud.secret-ends": "End date of the secret",
-  "source.cloud.secret-ends.hint": "You are reminded 30 days before.",
+  "source.cloud.secret-ends.hint": "Enter it with each new secret, to be reminded 30 days before.",
   "source.cloud.certificate": "Choose a key and certificate (PEM) instead of a secret",
   "source.cloud.key": "Choose the key file",
   "source.cloud.key.kept": "A key is saved.",
@@ -68,7 +68,7 @@ export const clouds = {
     "This application or service account is switched off. Enable it at Microsoft or Google.",
   "source.problem.secret-wrong": "Microsoft refuses this secret. Copy its Value, not its Secret ID.",
   "source.problem.secret-expired":
-    "The secret has expired. At entra.microsoft.com, open App registrations › Certificates & secrets › New client secret. Enter its Value here.",
+    "The secret has expired. At entra.microsoft.com, open App registrations › Certificates & secrets › New client secret. Enter its Value here and save, then choose “Read now”.",
   "source.problem.secret-missing": "Enter the secret, or choose the key file.",
   "source.problem.certificate-refused":
     "This certificate is unusable or has expired. Give an RSA key with its certificate. Upload the certificate under Certificates & secrets.",

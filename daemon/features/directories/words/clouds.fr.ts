@@ -51,7 +51,7 @@ export const clouds: Translation<typeof english> = {
   "source.cloud.client": "ID d'application (client)",
   "source.cloud.secret": "Valeur du secret",
   "source.cloud.secret-ends": "Expiration du secret",
-  "source.cloud.secret-ends.hint": "Un rappel s'affiche 30 jours avant.",
+  "source.cloud.secret-ends.hint": "À saisir avec chaque nouveau secret, pour un rappel 30 jours avant.",
   "source.cloud.certificate": "Choisir une clé et son certificat (PEM) au lieu d'un secret",
   "source.cloud.key": "Choisir le fichier de clé",
   "source.cloud.key.kept": "Une clé est enregistrée.",
@@ -74,7 +74,7 @@ export const clouds: Translation<typeof english> = {
     "Cette application ou ce compte de service est désactivé. Réactivez-le chez Microsoft ou Google.",
   "source.problem.secret-wrong": "Microsoft refuse ce secret. Copiez sa Valeur, et non son ID.",
   "source.problem.secret-expired":
-    "Le secret a expiré. Sur entra.microsoft.com, ouvrez Inscriptions d'applications › Certificats & secrets › Nouveau secret client. Saisissez sa Valeur ici.",
+    "Le secret a expiré. Sur entra.microsoft.com, ouvrez Inscriptions d'applications › Certificats & secrets › Nouveau secret client. Saisissez sa Valeur ici, enregistrez, puis choisissez « Lire maintenant ».",
   "source.problem.secret-missing": "Saisissez le secret, ou choisissez le fichier de clé.",
   "source.problem.certificate-refused":
     "Ce certificat est inutilisable ou expiré. Fournissez une clé RSA avec son certificat. Chargez le certificat sous Certificats & secrets.",
