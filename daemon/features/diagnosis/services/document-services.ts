@@ -40,9 +40,11 @@ export const mail: ServiceEntry<DiagnosisContext> = {
 
 export const mailToPrint: ServiceEntry<DiagnosisContext> = {
   findings: ["mailbox-*"],
+  // Without an address, the ports take only scanners' mail.
   isOn: ({ config, mailbox }) =>
     mailbox.state() !== undefined ||
-    (config.mailToPrint.listen ?? config.mailToPrint.listenTls) !== undefined,
+    (config.mailToPrint.address !== undefined &&
+      (config.mailToPrint.listen ?? config.mailToPrint.listenTls) !== undefined),
   findLack: ({ config }) => (config.mailToPrint.address ? "service.lacks.mailbox" : undefined),
   listFacts: ({ config, mailbox }, language) => [
     ["service.fact.address", config.mailToPrint.address ?? say(language, "service.none")],

@@ -15,7 +15,8 @@ export const settingPlaces = {
   "security.approvals": "A second administrator's approval",
   "settings.version": "Version and licence",
   "settings.printing.what": "Allow printing from home or from Nextcloud. Flag duplicate documents.",
-  "settings.mail-to-print.hint": "Enter the address, then either a mailbox to read or a port to receive on.",
+  "settings.mail-to-print.hint":
+    "Enter the address, then either a mailbox to read or a port to receive on. Scans by mail need only the port.",
   "settings.log.what": "The box's events and errors, for troubleshooting.",
   "settings.log.read": "Read the log",
   "mail.oauth.untrusted":

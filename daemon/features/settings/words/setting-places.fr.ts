@@ -18,7 +18,8 @@ export const settingPlaces: Translation<typeof english> = {
   "security.approvals": "Accord d'un second administrateur",
   "settings.version": "Version et licence",
   "settings.printing.what": "Permettre d'imprimer de chez soi ou depuis Nextcloud. Signaler les doublons.",
-  "settings.mail-to-print.hint": "Indiquez l'adresse, puis la boîte à relever ou un port de réception.",
+  "settings.mail-to-print.hint":
+    "Indiquez l'adresse, puis la boîte à relever ou un port de réception. Pour les numérisations par e-mail, le port suffit.",
   "settings.log.what": "Les événements et les erreurs du boîtier, pour le dépannage.",
   "settings.log.read": "Lire le journal",
   "mail.oauth.untrusted":
