@@ -61,12 +61,7 @@ export function TestPrint({ person, printer, title, way }: Props) {
   return (
     <Stack gap="xs">
       <Text>{say(staysCharged ? "first-run.test.charged" : "first-run.test.hint", { printer: title })}</Text>
-      {way?.hint && <Text>{way.hint}</Text>}
-      {way?.changeCard && (
-        <Anchor component="button" type="button" ta="left" onClick={way.changeCard}>
-          {say("first-run.test.card.other")}
-        </Anchor>
-      )}
+      {way?.hint && <WayHint way={way} />}
       <Group gap="xs">
         {way && (
           <Button variant="default" disabled={!way.prepare || isUnderWay} onClick={() => print.mutate(true)}>
@@ -110,5 +105,19 @@ export function TestPrint({ person, printer, title, way }: Props) {
       )}
       <ProblemNotice error={print.error ?? jobError} />
     </Stack>
+  );
+}
+
+function WayHint({ way: { hint, changeCard } }: { readonly way: TerminalWay }) {
+  const { say } = useWords();
+  return (
+    <>
+      <Text>{hint}</Text>
+      {changeCard && (
+        <Anchor component="button" type="button" ta="left" onClick={changeCard}>
+          {say("first-run.test.card.other")}
+        </Anchor>
+      )}
+    </>
   );
 }
