@@ -60,6 +60,7 @@ export const reportsTab: MenuTab = {
       permissions: ["local.change"],
       service: "mail",
       help: "reports#mail",
+      fixes: [{ codes: ["leaver-report"], label: "admin.fix.report-mails" }],
       Page: lazySection(() => import("./mails.tsx").then((file) => file.ScheduledMailsPage)),
     },
   ],

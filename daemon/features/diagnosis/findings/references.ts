@@ -1,15 +1,14 @@
 // Finds the records that name something which no longer exists, or somebody who has left.
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
+import { isUserActive } from "#domain/people/user.ts";
 import type { DanglingName } from "#domain/references.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { fill, isKey, type Language } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 
-export async function checkReferences(
-  { accounting, scope }: Core,
-  language: Language,
-): Promise<FindingFacts[]> {
+export async function checkReferences(core: Core, language: Language): Promise<FindingFacts[]> {
+  const { accounting, scope, settings } = core;
   if (scope) return [];
   const {
     leavers = [],
@@ -23,12 +22,28 @@ export async function checkReferences(
     const leaver = accounting.query({ name: "user", id: name as UserId });
     return `${title} (${leaver?.name || leaver?.login})`;
   });
+  for (const { id, title = id, action, off } of accounting.query({ name: "rules" })?.rules ?? [])
+    if (action.do === "mail" && !off && isLeaversAddress(core, action.to))
+      rules.push(`${title} (${action.to})`);
+  const joinLeavers = (addresses: readonly string[]): string =>
+    joinNames([...new Set(addresses)].filter((address) => isLeaversAddress(core, address)));
+  const reportRecipients = accounting.query({ name: "report-mails" }).flatMap(({ to }) => to);
   const found = [
     { level: "needs", code: "leaver-rule", facts: { names: joinNames([...new Set(rules)]) } },
+    { level: "advice", code: "leaver-alerts", facts: { names: joinLeavers(settings.config.mail.anomalies) } },
+    { level: "advice", code: "leaver-report", facts: { names: joinLeavers(reportRecipients) } },
     { level: "needs", code: "name-needed", facts: { names: describeNames(language, needed) } },
     { level: "advice", code: "name-dangles", facts: { names: describeNames(language, leftOver) } },
   ] as const;
   return found.filter(({ facts }) => facts.names !== "");
+}
+
+/** Says whether only people who have left have this address. The box still mails to it, since it may be forwarded. */
+function isLeaversAddress({ accounting, clock }: Core, email: string): boolean {
+  const holders = accounting
+    .query({ name: "users-by-email", email, orClosed: true })
+    .map((user) => (user.joinedTo && accounting.query({ name: "user", id: user.joinedTo })) ?? user);
+  return holders.length > 0 && !holders.some((user) => isUserActive(user, clock.now()));
 }
 
 /** Writes each missing thing with the records that name it, as in: printer “hall” (rule “Long jobs”). */

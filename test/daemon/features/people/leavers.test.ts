@@ -26,6 +26,7 @@ async function startOffice() {
   return {
     [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
     world,
+    settings: deps.settings.config,
     query: deps.accounting.query,
     find,
     /** Reads a person from the directory, a second later. */
@@ -112,6 +113,33 @@ test("a budget whose head has left is reported until it has another", async () =
   assert.deepEqual(await office.listFindings(), ["leaver-head"]);
   setHead(jane);
   assert.deepEqual(await office.listFindings(), []);
+});
+
+test("a leaver's address is reported wherever the box mails to it, until somebody present has it", async (t) => {
+  await using office = await startOffice();
+  const { world } = office;
+  const sam = office.read("sam");
+  const to = "Sam@office.example";
+  t.mock.property(office.settings.mail, "anomalies", ["administrator", to, "help@lessor.example"]);
+  const mail = { id: "m1", report: "costs", span: "month", as: "csv", language: "en", zone: "UTC" } as const;
+  world.must({ name: "set-report-mail", by, mail: { ...mail, to: [to] } });
+  const rules = [{ id: "tell", title: "Long jobs", when: {}, action: { do: "mail", to } }] as const;
+  world.must({ name: "set-rules", by, rules, zone: "UTC" });
+  assert.deepEqual(await office.listFindings(), []);
+  office.leave(sam);
+  assert.deepEqual((await office.listFindings()).sort(), ["leaver-alerts", "leaver-report", "leaver-rule"]);
+  office.read("samuel", "sam");
+  assert.deepEqual(await office.listFindings(), []);
+});
+
+test("the address of a joined account is a leaver's only once the kept account is closed", async (t) => {
+  await using office = await startOffice();
+  const [from, into] = [office.read("lee"), office.read("cho")];
+  t.mock.property(office.settings.mail, "anomalies", ["lee@office.example"]);
+  office.world.must({ name: "join-users", by, from, into });
+  assert.deepEqual(await office.listFindings(), []);
+  office.leave(into);
+  assert.deepEqual(await office.listFindings(), ["leaver-alerts"]);
 });
 
 test("a newcomer does not approve in a leaver's place, and what still names the leaver is reported", async () => {

@@ -9,6 +9,7 @@ const mail = "/admin/mail";
 export const settingLinks = {
   "doctor.snmp-anywhere": settingUrl("snmp.networks"),
   "doctor.alerts-unaddressed": settingUrl("mail.anomalies"),
+  "doctor.leaver-alerts": settingUrl("mail.anomalies"),
   "doctor.device-cctalk-locked": settingUrl("devices.cctalkPin"),
   "doctor.library-away": settingGroupUrl("library"),
   "doctor.secret-exposed-setting": settingGroupUrl("library"),
