@@ -264,11 +264,13 @@ export const isAdministrator = (user: User): boolean =>
 export const isUserActive = (user: Pick<User, "closed" | "leavingSince" | "endsAt">, now: number): boolean =>
   !user.closed && user.leavingSince === undefined && (user.endsAt === undefined || now < user.endsAt);
 
-/** Whether an operator closed the account of somebody whom `source` has not dropped since. */
+/** Whether an operator closed or joined the account of somebody whom `source` has not dropped since. */
 export const isClosedByHand = (user: User, source: SourceName): boolean =>
   user.closed &&
   user.leavingSince === undefined &&
-  (user.endsAt === undefined || user.endsAt > (user.closedAt ?? user.endsAt)) &&
+  (user.joinedTo !== undefined ||
+    user.endsAt === undefined ||
+    user.endsAt > (user.closedAt ?? user.endsAt)) &&
   user.sources?.some(({ name }) => name === source) === true;
 
 /** The sources that the site has now. A user's record also names those that were removed. */

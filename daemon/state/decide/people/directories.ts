@@ -253,7 +253,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
   // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
   // same login next year would inherit the closed user's money.
   if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
-  if (known && (known.joinedTo || isClosedByHand(known, command.source))) return refuse("account-closed");
+  if (known && isClosedByHand(known, command.source)) return refuse("account-closed");
   const before = known ?? createSyncedUser(view, command, login);
   const cards = syncCards(view, command, before);
   const { source, aliases = [] } = command;
@@ -395,7 +395,7 @@ function keepAdministrator(view: View, before: User, source: SourceName): User {
 
 /**
  * Finds the existing user by the id derived from their directory entry or, with `adopts`, a local user with
- * the same login.
+ * the same login. A joined account never reopens, so its entry is a new person's once it has left and is back.
  */
 function findSyncedUser(
   view: View,
@@ -405,7 +405,11 @@ function findSyncedUser(
   const known = view.get(keys.user(view.get(keys.linked(id)) ?? id));
   // An old entry that is restored has no claim to the account that has gone to its successor.
   if (known?.sources?.some((entry) => entry.name === source && entry.id !== personId)) return undefined;
-  if (known || !adopts) return known;
+  if (known?.joinedTo && !isClosedByHand(known, source)) {
+    const sources = known.sources?.filter(({ name }) => name !== source);
+    view.put(keys.user(known.id), withoutEmpty<User>({ ...known, sources }, userFields));
+  } else if (known) return known;
+  if (!adopts) return undefined;
   const localUser = userOfLogin(view, login);
   if (
     !localUser ||

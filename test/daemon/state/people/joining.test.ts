@@ -189,7 +189,7 @@ test("a directory's account ends only once its entry is gone, and the entry neve
   const user = "u-paul" as UserId;
   const entry = {
     user,
-    returning: user,
+    returning: "u-paul-again" as UserId,
     personId: "1",
     digest: "d",
     login: "paul",
@@ -200,7 +200,27 @@ test("a directory's account ends only once its entry is gone, and the entry neve
   assert.equal(school.join(user), "cannot-join synced");
   world.must({ name: "leave-source", ...run, user });
   assert.equal(school.join(user), "joined");
-  assert.deepEqual(world.execute({ name: "sync-person", ...run, ...entry }), { refused: "account-closed" });
+  assert.equal(world.must({ name: "sync-person", ...run, ...entry }).user.id, entry.returning);
+  assert.deepEqual([school.user(user).closed, school.user(school.twin).logins], [true, undefined]);
+});
+
+test("an entry that stays in its directory after a joining gets no account until it has left and is back", () => {
+  for (const fields of [{}, { endsAt: 1 }]) {
+    const school = new TwoAccounts();
+    const { world } = school;
+    const run = { by, source: "school" as SourceName, run: 1 };
+    world.must({ name: "set-source", by, source: { name: run.source, kind: "directory" } });
+    world.must({ name: "begin-run", ...run, box, full: true });
+    const [user, returning] = ["u-paul" as UserId, "u-paul-again" as UserId];
+    const entry = { user, returning, personId: "1", digest: "d", login: "paul", fields, adopts: true };
+    const sync = { name: "sync-person", ...run, ...entry } as const;
+    world.must(sync);
+    world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+    assert.equal(school.join(user), "joined");
+    assert.deepEqual(world.execute(sync), { refused: "account-closed" });
+    world.must({ name: "leave-source", ...run, user });
+    assert.equal(world.must(sync).user.id, returning);
+  }
 });
 
 test("an administrator of one site joins only their own people, and a card keeps the limits of whoever added it", () => {

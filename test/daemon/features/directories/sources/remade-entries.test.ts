@@ -118,6 +118,26 @@ for (const [shares, again] of Object.entries(remade))
     assert.partialDeepStrictEqual(await read([again]), { counts: { added: 0, changed: 0, left: 0 } });
   });
 
+test("somebody who comes back after their account was joined gets a new one, and their login's documents", async (t) => {
+  const { it, read, describe, before } = await setUp(t);
+  const { world, deps } = it.box;
+  const findSender = (): UserId | undefined => {
+    const match = deps.accounting.query({ name: "sent-name", sent: "zoe" });
+    return match.fits === "one" ? match.user.id : undefined;
+  };
+  await read([{ ...zoe, nsAccountLock: "true" }], { full: true });
+  const leo = (await describe("leo")).id;
+  world.must({ name: "join-users", by: operator, from: before.id, into: leo });
+  assert.equal(findSender(), leo);
+  assert.partialDeepStrictEqual(await read([zoe], { full: true }), { counts: { added: 1 } });
+  const { id, balance, cards } = await describe("zoe");
+  assert.ok(id !== before.id && id !== leo);
+  assert.deepEqual([findSender(), balance, cards, (await describe("leo")).balance], [id, 0, 1, 30_000]);
+  assert.partialDeepStrictEqual(await read([zoe], { full: true }), { counts: { added: 0, changed: 0 } });
+  assert.partialDeepStrictEqual(await read([], { full: true }), { counts: { left: 1 } });
+  assert.deepEqual(world.breaches(), []);
+});
+
 test("a no closes the old account with its money, as its preview says, and is not asked again", async (t) => {
   const { it, read, describe, before, answer, preview, findOld } = await setUp(t);
   await read([remade.email]);
