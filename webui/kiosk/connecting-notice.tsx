@@ -1,4 +1,4 @@
-// Full-page notice shown while the kiosk is connecting or is not paired with a terminal.
+// Full-page notice shown while the kiosk is connecting, has lost its box or is not paired with a terminal.
 import { Loader } from "@mantine/core";
 import { Logo } from "#shared/layout/logo.tsx";
 import head from "./head.module.css";

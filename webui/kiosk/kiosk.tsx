@@ -1,6 +1,5 @@
 // Root of the kiosk, the touch screen beside a printer. It renders its terminal's current screen and sends
 // key presses to the box.
-import { IconCloudOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useRef, useState } from "react";
 import {
@@ -21,7 +20,6 @@ import { useLiveScreen } from "./live.ts";
 import { CurrentScreen } from "./screen.tsx";
 import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
 import { Simulation, useSimulation } from "./simulation/simulation.tsx";
-import cover from "./start/cover.module.css";
 import { bindingQuery, isUnbound } from "./start/pairing.ts";
 import { sanitizeText, useWording } from "./wording.ts";
 
@@ -32,7 +30,7 @@ export function Kiosk() {
   const { data, error } = useQuery(bindingQuery);
   if (isUnbound(error))
     return <ConnectionNotice title={say("kiosk.unbound")} hint={say("kiosk.unbound.hint")} />;
-  if (data) return <PairedKiosk view={data} />;
+  if (data) return <PairedKiosk key={data.terminal} view={data} />;
   if (error) return <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
   return <ConnectionNotice title={say("kiosk.connecting")} busy />;
 }
@@ -82,10 +80,11 @@ function KioskLayout({
   const baseScreen = isCountingDown ? screen.under : screen;
   const settling = useSettling(stageOf(screen));
   const help = useHelp(stageOf(baseScreen));
-  const isHelpShown = help.open && !isCountingDown;
+  const isHelpShown = help.open && !isCountingDown && !lost;
   return (
     <>
-      <div className={`${css.base} ${css.page}`} data-settling={settling} inert={lost || isHelpShown}>
+      {/* Without a connection the next person may have come. The page stays mounted to keep what was typed. */}
+      <div className={`${css.base} ${css.page}`} data-settling={settling} hidden={lost} inert={isHelpShown}>
         <div className={css.top}>
           <KioskHeader
             screen={baseScreen}
@@ -110,14 +109,7 @@ function KioskLayout({
         {view.simulated && simulation.open && <Simulation acted={simulation.toggle} />}
       </div>
       {isHelpShown && <HelpPanel screen={baseScreen} close={help.toggle} />}
-      {lost && (
-        <div className={`${css.base} ${cover.lost}`} role="alert">
-          <IconCloudOff aria-hidden />
-          <span>
-            <b>{say("kiosk.lost")}</b> {say("kiosk.lost.hint")}
-          </span>
-        </div>
-      )}
+      {lost && <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />}
     </>
   );
 }

@@ -5,11 +5,11 @@ import { apiHeaders, apiUrl } from "#shared/api.ts";
 import type { KioskScreen, KioskView } from "./screens.ts";
 import { reloadIfOutdated } from "./start/self-reload.ts";
 
-/** Reconnect after this much silence. The box sends at least an empty line every 15 seconds. */
-const silenceMs = 25_000;
+/** Reconnect after this much silence. The box sends at least an empty line every 5 seconds. */
+const silenceMs = 12_000;
 /** Reconnect delays. They start short because a box restarts within seconds. */
 const backoffMs = [250, 500, 1_000, 2_000, 4_000] as const;
-/** After this long without a connection, the screen hides the user's data. */
+/** After this long without a connection, the last screen is dropped, with what was typed on it. */
 const forgetMs = 30_000;
 
 export interface LiveScreen {
@@ -17,7 +17,7 @@ export interface LiveScreen {
   readonly printers?: KioskView["printers"];
   /** Number of card taps that this terminal had seen when the box sent `screen`. */
   readonly cards?: number;
-  /** The connection is lost, and `screen` is the last one received. */
+  /** The connection is lost, and `screen` is the last one received. It must not be shown. */
   readonly lost: boolean;
 }
 

@@ -195,8 +195,8 @@ export class BoxDevices implements Terminals {
     return this.#parts.running.view(terminal);
   }
 
-  follow(...args: Parameters<Terminals["follow"]>): ReturnType<Terminals["follow"]> {
-    return this.#parts.running.follow(...args);
+  follow(terminal: TerminalName, changed: () => void): ReturnType<Terminals["follow"]> {
+    return this.handle(terminal) && this.#parts.running.follow(terminal, changed);
   }
 
   nextCard(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined> {

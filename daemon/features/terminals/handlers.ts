@@ -131,7 +131,10 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "GET /api/v1/kiosk": (context, { terminal }) => buildKioskView(context, terminal),
 
   "GET /api/v1/kiosk/live": (context, { terminal, signal }) => {
+    const linked = context.accounting.query({ name: "screens", terminal });
     const draw = (): string | undefined => {
+      // The screen that was unlinked may be this one. Any other connects again.
+      if (linked.some(({ id }) => !context.accounting.query({ name: "screen", id }))) return undefined;
       const screen = context.terminals.view(terminal) as KioskScreen | undefined;
       return (
         screen &&

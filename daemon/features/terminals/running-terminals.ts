@@ -28,6 +28,8 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     TerminalName,
     { readonly set: string; readonly beside: readonly PrinterName[]; readonly handle: TerminalHandle }
   >();
+  /** Each function subscribes one screen to the session that its terminal has now. */
+  readonly #followers = new Set<() => void>();
   readonly #unfollow: () => void;
 
   constructor(parts: RunningTerminalsParts) {
@@ -71,12 +73,19 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     return this.handle(name)?.screen();
   }
 
-  follow(name: TerminalName, changed: () => void): (() => void) | undefined {
-    const unfollow = this.handle(name)?.follow(changed);
-    if (!unfollow) return undefined;
+  /** Follows the terminal and not one of its sessions, so the terminal may start later, or restart. */
+  follow(name: TerminalName, changed: () => void): () => void {
+    let unfollowSession = this.handle(name)?.follow(changed);
+    const followAgain = (): void => {
+      unfollowSession?.();
+      unfollowSession = this.handle(name)?.follow(changed);
+      changed();
+    };
+    this.#followers.add(followAgain);
     const unfollowPrinters = this.#parts.monitor.follow(changed);
     return () => {
-      unfollow();
+      this.#followers.delete(followAgain);
+      unfollowSession?.();
       unfollowPrinters();
     };
   }
@@ -108,6 +117,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
       this.#running.delete(name);
     }
     for (const terminal of configured.values()) if (!this.#running.has(terminal.name)) this.#start(terminal);
+    for (const followAgain of this.#followers) followAgain();
   }
 
   #start(terminal: Terminal): void {

@@ -10,7 +10,7 @@ import type { TerminalsContext } from "./service.ts";
 const maxFollowers = 32;
 
 /** Interval of the empty heartbeat line, by which both ends detect a dead connection. */
-const heartbeatMs = 15_000;
+const heartbeatMs = 5_000;
 
 const followerCounts = new WeakMap<TerminalsContext["terminals"], number>();
 

@@ -25,7 +25,7 @@ export interface Terminals {
    */
   view(terminal: TerminalName): object | undefined;
   /**
-   * Calls `changed` whenever the screen or a printer's condition changes. Returns a function that
+   * Calls `changed` whenever the screen, the set-up or a printer's condition changes. Returns a function that
    * unsubscribes, or undefined if the terminal is not running.
    */
   follow(terminal: TerminalName, changed: () => void): (() => void) | undefined;

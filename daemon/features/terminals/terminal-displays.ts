@@ -8,7 +8,7 @@ import type { RunningTerminals } from "./running-terminals.ts";
 
 interface DisplayParts {
   readonly config: Pick<Config, "language">;
-  readonly accounting: Pick<Accounting, "follow" | "query">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly running: Pick<RunningTerminals, "screen" | "follow" | "handle">;
 }
 
@@ -23,25 +23,12 @@ export function followLines(
   terminal: TerminalName,
   show: Show,
 ): () => void {
-  let stop: (() => void) | undefined;
   const draw = (): void => {
     const id = running.handle(terminal)?.signedIn();
     const language = chooseLanguage({ config, accounting }, id && accounting.query({ name: "user", id }));
     show(running.screen(terminal, language)?.twoLines ?? ["", ""]);
   };
-  const subscribe = (): void => {
-    stop?.();
-    stop = running.follow(terminal, draw);
-    draw();
-  };
-  // When a terminal's configuration changes, the terminal gets a new session, so subscribe to its screen
-  // again.
-  const unfollow = accounting.follow((fact) => {
-    if (fact.kind === "config") subscribe();
-  });
-  subscribe();
-  return () => {
-    unfollow();
-    stop?.();
-  };
+  const stop = running.follow(terminal, draw);
+  draw();
+  return stop;
 }

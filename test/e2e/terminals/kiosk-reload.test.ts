@@ -1,7 +1,9 @@
-// Tests that a terminal's screen reloads itself, since nobody else does.
+// Tests that a terminal's screen looks after itself, since nobody else does: it reloads, and hides what is stale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onePagePdf } from "#test/bench/one-page.ts";
 import { needs } from "#test/setup/tools.ts";
+import { printJob } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { startHall } from "../support/hall.ts";
@@ -34,4 +36,29 @@ test("a screen reloads itself when it cannot draw, and when its box serves a new
     await waitForIdleScreen();
     assert.equal(await page.evaluate("window.isOld"), undefined);
   }
+});
+
+test("a screen hides a person's name and titles for as long as its stream is broken", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await printJob(box.ready.ipp, onePagePdf(), "amelie", "Salary review");
+  const { page, card } = await openKioskScreen(t, box, { size: { width: 800, height: 480 }, language: "en" });
+  await page.locator("[data-settling=false]").waitFor();
+  await page.addInitScript(`{
+    const ask = window.fetch;
+    window.line = new AbortController();
+    window.fetch = (url, options) =>
+      ask(url, String(url).endsWith("/kiosk/live") ? { ...options, signal: line.signal } : options);
+  }`);
+  await page.reload();
+  await card();
+  const title = page.getByText("Salary review").first();
+  await title.waitFor();
+  await page.evaluate("line.abort()");
+  await page.getByText(/^(Reconnecting|Reconnexion)$/).waitFor();
+  assert.doesNotMatch(await page.evaluate<string>("document.body.innerText"), /Salary review|Amélie/);
+  await page.evaluate("window.line = new AbortController()");
+  await title.waitFor();
 });

@@ -403,11 +403,11 @@ test("an unpaired screen shows instructions, and one that loses its box reconnec
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   const { host } = new URL(box.ready.http);
   await box.kill();
-  await page.getByRole("alert").waitFor();
-  await page.getByRole("alert").getByText("Reconnexion").waitFor();
+  const notice = page.getByRole("heading", { name: "Reconnexion" });
+  await notice.waitFor();
   await picture("lost-800");
   await restartBoxProcess(t, box.data, { args: ["--http", host] });
-  await page.getByRole("alert").waitFor({ state: "detached" });
+  await notice.waitFor({ state: "detached" });
   await page.getByRole("button", { name: "1", exact: true }).click();
   await page.getByRole("heading", { name: "Votre code" }).waitFor();
 });
