@@ -1,5 +1,5 @@
 // What a change does: whom it harms, and a line for each kind of record that it changes.
-import type { QueueName, UserId } from "./ids.ts";
+import type { QueueName, TerminalName, UserId } from "./ids.ts";
 import type { Obstacle, PagePayer } from "./limits/print-terms.ts";
 import type { Money } from "./money/money.ts";
 import type { AuditValue } from "./reports/audit-changes.ts";
@@ -22,6 +22,8 @@ export type HarmFacts =
    * printer or, with `lacksCleared`, a confidential one that keeps only printers which are not cleared.
    */
   | { readonly kind: "documents"; readonly queue: QueueName; readonly lacksCleared?: true }
+  /** A terminal would lose its last printer. Only a preview has this harm: afterwards it is a finding. */
+  | { readonly kind: "terminal"; readonly terminal: TerminalName }
   /** Money could no longer be spent: that of people who leave, or that of the `budget` with this title. */
   | { readonly kind: "money"; readonly budget?: string }
   /** With `behind`, these people are also in the harm `cannot-print` with this obstacle. */
@@ -42,7 +44,15 @@ export type HarmFacts =
     };
 
 /** Worst first. */
-export const harmKinds = ["cannot-print", "password", "documents", "money", "payer", "price"] as const;
+export const harmKinds = [
+  "cannot-print",
+  "password",
+  "documents",
+  "terminal",
+  "money",
+  "payer",
+  "price",
+] as const;
 
 export type Harm = HarmFacts & {
   /** The number of people, of whom `people` names the first. */

@@ -38,7 +38,7 @@ export function withPreviewHandlers(routes: Routes, handlers: HandlerTable): Han
 /** Each costs a whole preview. */
 const maxRemediesTried = 3;
 
-const isStranding = ({ kind }: HarmView): boolean => kind === "cannot-print" || kind === "documents";
+const isStranding = ({ kind }: HarmView): boolean => ["cannot-print", "documents", "terminal"].includes(kind);
 const keyOf = ({ sentence, details }: HarmView): string => [sentence, ...details].join();
 
 const toPreview =

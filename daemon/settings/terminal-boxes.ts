@@ -24,7 +24,13 @@ export interface TerminalPart {
 
 const deviceSetting = z.object({ driver: z.string(), profile: z.string().exactOptional() });
 const terminalsSetting = z
-  .array(z.object({ name: z.string(), devices: z.array(deviceSetting).default([]) }))
+  .array(
+    z.object({
+      name: z.string(),
+      printers: z.array(z.string()).default([]),
+      devices: z.array(deviceSetting).default([]),
+    }),
+  )
   .catch([]);
 
 /** Reads another box's terminals from the settings that it has reported. */
@@ -59,3 +65,20 @@ export function listTerminalParts(sources: Sources): TerminalPart[] {
 /** Returns the box of a terminal's devices, or else of its copier. */
 export const findTerminalBox = (sources: Sources, terminal: string): BoxId | undefined =>
   listTerminalParts(sources).find((part) => part.terminal === terminal)?.box;
+
+/** A settings file may set a terminal up without a printer, for a copier or a coin slot alone. */
+export function isMeantWithoutPrinter(sources: Sources, terminal: string): boolean {
+  const isMeant = ({
+    name,
+    printers,
+  }: {
+    readonly name: string;
+    readonly printers: readonly string[];
+  }): boolean => name === terminal && printers.length === 0;
+  return (
+    sources.config.terminals.some(isMeant) ||
+    sources.accounting
+      .query({ name: "boxes" })
+      .some(({ id }) => recallTerminalSettings(sources, id).some(isMeant))
+  );
+}

@@ -245,6 +245,8 @@ export type Screen =
       };
       /** The box is cut off, so the list may lack what other boxes hold. */
       readonly cutOff?: true;
+      /** The terminal has no printer, so the list is empty whatever is waiting. */
+      readonly noPrinter?: true;
       /** Print was pressed with nothing selected. */
       readonly unchosen?: true;
       /** The open copier is shown in the list's place. */

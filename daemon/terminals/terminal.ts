@@ -282,15 +282,17 @@ class TerminalShell implements TerminalHandle {
   screen(): Screen {
     const screen = this.#warnOfCopies(buildScreen(this.#session, this.#parts.clock.monotonic()));
     const slot = this.#visit?.person.guest ? this.#walkUp?.coins : undefined;
-    const shown = screen.state === "idle" ? { ...screen, ...this.#offers() } : this.#markCutOff(screen);
+    const shown =
+      screen.state === "idle" ? { ...screen, ...this.#offers() } : this.#markIncompleteList(screen);
     if (!slot && this.#slot && this.#walkUp?.coins && "order" in shown) return { ...shown, takesCoins: true };
     const phones = this.#walkUp?.takesPhones ? ({ takesPhones: true } as const) : {};
     return withWaysToPay(shown, this.#walkUp?.offer, slot && { slot, ...phones });
   }
 
-  #markCutOff(screen: Screen): Screen {
-    const isCutOff = this.#parts.cutOff.since() !== undefined;
-    return screen.state === "list" && isCutOff ? { ...screen, cutOff: true } : screen;
+  #markIncompleteList(screen: Screen): Screen {
+    if (screen.state !== "list") return screen;
+    if (this.#parts.terminal.printers.length === 0) return { ...screen, noPrinter: true };
+    return this.#parts.cutOff.since() === undefined ? screen : { ...screen, cutOff: true };
   }
 
   /** Somebody who has opened the copier is told to wait instead. */

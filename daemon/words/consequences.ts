@@ -107,6 +107,15 @@ function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): 
         details: harm.total === 0 ? [] : [say(language, "harm.documents.queue", { queue: harm.queue })],
         remedy: { label: say(language, "harm.documents.fix"), path: "/admin/jobs" },
       };
+    case "terminal":
+      return {
+        sentence: say(language, "harm.terminal", { terminal: harm.terminal }),
+        details: [],
+        remedy: {
+          label: say(language, "harm.terminal.fix"),
+          path: `/admin/devices?open=${encodeURIComponent(harm.terminal)}`,
+        },
+      };
     case "money": {
       const { budget } = harm;
       const amount = format(harm.total);

@@ -112,7 +112,7 @@ function PayerKeys({ screen: { copyPayers, copied, copier, payer } }: Props) {
 }
 
 /** Nothing prints from here, so the prices and the way to the list take the places of the two other keys. */
-export function CopierKeys({ screen: { copyPrices, jobs, slot, coins, credit, chosen } }: Props) {
+export function CopierKeys({ screen: { copyPrices, jobs, noPrinter, slot, coins, credit, chosen } }: Props) {
   const { say, money } = useWording();
   const press = usePress();
   const { mono, color } = copyPrices ?? {};
@@ -145,7 +145,9 @@ export function CopierKeys({ screen: { copyPrices, jobs, slot, coins, credit, ch
         <IconList aria-hidden />
         <span className={frame.lines}>
           <b>{say("kiosk.result.list")}</b>{" "}
-          <span>{jobs === 0 ? say("kiosk.copier.list.none") : say("kiosk.copier.list", { n: jobs })}</span>
+          {!noPrinter && (
+            <span>{jobs === 0 ? say("kiosk.copier.list.none") : say("kiosk.copier.list", { n: jobs })}</span>
+          )}
         </span>
       </TouchButton>
     </KeyBar>

@@ -32,6 +32,7 @@ const neverRecorded: FindingSet = [
   "no-queue",
   "price-missing",
   "queue-without-printer",
+  "terminal-without-printer",
   "printer-never-asked",
   "test-failed",
   "codes-short",

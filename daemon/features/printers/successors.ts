@@ -13,9 +13,12 @@ export function listSuccessors({ accounting }: Core, { params, query, language }
   const listNeighbours = (records: readonly { readonly printers: readonly string[] }[]) =>
     new Set(records.flatMap(({ printers }) => (printers.includes(removed.name) ? printers : [])));
   const [atTerminal, inQueue] = [listNeighbours(terminals), listNeighbours(queues)];
+  // A printer beside another terminal stands elsewhere.
+  const besideTerminals = new Set(terminals.flatMap(({ printers }) => printers));
   const rateNearness = ({ name, place, groups = [] }: Printer): number =>
-    (place && place === removed.place ? 8 : 0) +
-    (atTerminal.has(name) ? 4 : 0) +
+    (place && place === removed.place ? 16 : 0) +
+    (atTerminal.has(name) ? 8 : 0) +
+    (atTerminal.size > 0 && !besideTerminals.has(name) ? 4 : 0) +
     (groups.some((group) => removed.groups?.includes(group)) ? 2 : 0) +
     (inQueue.has(name) ? 1 : 0);
   return accounting

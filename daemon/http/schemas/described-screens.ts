@@ -341,6 +341,7 @@ const plainScreens = [
     allRows: z.array(listedJob).exactOptional(),
     unlisted: z.int().describe("The number of jobs that are too many to list."),
     cutOff: optionalFlag,
+    noPrinter: optionalFlag,
     payer,
     chosen: z.int(),
     choosable: z.int(),

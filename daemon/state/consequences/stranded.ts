@@ -1,4 +1,4 @@
-// Finds the documents that could no longer be printed after a change, and the money that could no longer be spent.
+// Finds what a change strands: documents that could not be printed, terminals without a printer, and money.
 import type { HarmFacts } from "#domain/consequences.ts";
 import { type PrinterName, type QueueName, type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
@@ -57,6 +57,19 @@ export function* findStrandedDocuments(
     const prospect = rateProspect(after, job, after.at);
     if (prospect < 2 && prospect < rateProspect(before, job, after.at))
       harms.add(factsOf(job.queue), { user: owner && before.get(keys.user(owner)), amount: 1 });
+  }
+}
+
+export function findStrandedTerminals(
+  { before, after, changed, isPast }: ComparedStates,
+  inScope: InScope,
+  harms: HarmList,
+): void {
+  if (isPast || !inScope(undefined)) return;
+  for (const key of changed.values().filter((each) => each.startsWith("/q/terminal/"))) {
+    const terminal = after.get(key as `/q/terminal/${string}`);
+    if (terminal?.printers.length === 0 && before.get(keys.terminal(terminal.name))?.printers.length)
+      harms.add({ kind: "terminal", terminal: terminal.name }, {});
   }
 }
 

@@ -36,13 +36,12 @@ export function listPage(screen: ScreenOf<"list">, viewer: PanelViewer): PanelPa
     photocopyKey(screen, viewer),
     screen.coins?.returnable && ({ label: say("kiosk.coins.return"), action: { on: "give-back" } } as const),
   ].filter((key) => typeof key === "object");
+  const gap = screen.noPrinter ? "screen.list.no-printer" : screen.cutOff && "screen.list.cut-off";
   if (rows.length === 0)
     return {
-      heading: say("kiosk.list.none"),
+      heading: say(screen.noPrinter ? "kiosk.printer.none" : "kiosk.list.none"),
       sentences: [
-        screen.cutOff
-          ? say("screen.list.cut-off")
-          : origin && say("screen.list.fetch", { address: shortAddressText(language, origin) }),
+        gap ? say(gap) : origin && say("screen.list.fetch", { address: shortAddressText(language, origin) }),
         screen.ownerlessCopies && say("photocopy.ownerless.list"),
       ],
       choices: others,

@@ -59,6 +59,12 @@ export function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
   const words = wordingOf(viewer);
   const obstacle = [noCopiesSentence(words, screen), colorSentence(words, screen)].join(" ").trim();
   const noCopies = obstacle ? ["", ...wrapToCells(obstacle, textColumns)] : [];
+  if (screen.noPrinter)
+    return [
+      say(language, "kiosk.printer.none"),
+      ...wrapToCells(say(language, "screen.list.no-printer"), textColumns),
+      ...noCopies,
+    ];
   if (screen.jobs === 0) {
     const address = viewer.origin && shortAddressText(language, viewer.origin);
     const hint = screen.cutOff

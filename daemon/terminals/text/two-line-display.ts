@@ -389,6 +389,8 @@ function listPages(screen: ScreenOf<"list">, viewer: Viewer): TwoLines[] {
   const copier = [...(screen.forCopies ? [] : open), ...copierKeyPages(screen.copier?.key, viewer), ...again];
   const first = screen.forCopies ? open : [];
   const address = viewer.origin && shortAddressText(language, viewer.origin);
+  if (screen.noPrinter)
+    return [...first, ...sentencePages(say(language, "kiosk.printer.none")), ...copier, ...credit];
   if (screen.jobs === 0)
     return [
       ...first,

@@ -50,6 +50,8 @@ export const consequences = {
   "harm.empty-queue.done": "The queue {queue} has no printer left",
   "harm.uncleared-queue": "The queue {queue} would have no printer left for confidential documents",
   "harm.uncleared-queue.done": "The queue {queue} has no printer left for confidential documents",
+  "harm.terminal": "The terminal {terminal} would have no printer left",
+  "harm.terminal.fix": "Add a printer to the terminal",
   "harm.replace": "Replace {old} with {name}",
   "harm.credit": {
     one: "{amount} would be left in a closed account",

@@ -55,6 +55,8 @@ export const consequences: Translation<typeof english> = {
   "harm.empty-queue.done": "La file {queue} n'a plus d'imprimante",
   "harm.uncleared-queue": "La file {queue} n'aurait plus d'imprimante pour les documents confidentiels",
   "harm.uncleared-queue.done": "La file {queue} n'a plus d'imprimante pour les documents confidentiels",
+  "harm.terminal": "Le terminal {terminal} n'aurait plus d'imprimante",
+  "harm.terminal.fix": "Ajouter une imprimante au terminal",
   "harm.replace": "Remplacer {old} par {name}",
   "harm.credit": {
     one: "Il resterait {amount} sur un compte fermé",

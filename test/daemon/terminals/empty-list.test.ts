@@ -5,8 +5,10 @@ import { neverCutOff } from "#domain/boxes/offline-status.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { createTerminal } from "#terminals/terminal.ts";
 import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
+import { drawPanelHtml } from "./panel-viewer.ts";
 import { terminalName } from "./service-entries.ts";
 
 test("an empty list says that documents may be missing, for as long as the box is cut off", async () => {
@@ -26,4 +28,26 @@ test("an empty list says that documents may be missing, for as long as the box i
   assert.match(draw(), /Nothing to print in your name.*Network outage/);
   since = undefined;
   assert.doesNotMatch(draw(), /Network outage/);
+});
+
+test("a terminal without a printer says so, and not that the person has no document", async () => {
+  const service = new MemoryService();
+  service.user({ login: "hugo", card: "H1", release: "manual" });
+  const terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers: [] },
+    service,
+    cutOff: neverCutOff,
+    clock: new ManualClock(),
+    log: { warn: () => undefined, error: () => undefined },
+  });
+  await terminal.card("H1");
+  const viewer = { language: "en", currency: "EUR" } as const;
+  for (const text of [
+    drawTextScreen(terminal.screen(), viewer).join(" "),
+    drawTwoLinePages(terminal.screen(), viewer).flat().join(" "),
+    drawPanelHtml(terminal.screen(), "en"),
+  ]) {
+    assert.match(text, /No printer here/);
+    assert.doesNotMatch(text, /Nothing to print|No document/);
+  }
 });

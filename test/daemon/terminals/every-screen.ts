@@ -158,7 +158,7 @@ export const screens: readonly Screen[] = [
       return { state: "told", message, place: 19, of: 20, busy: false, jobs: jobs * 100, ...sampleHeader };
     }),
   ),
-  ...[{}, { cutOff: true } as const].map(
+  ...[{}, { cutOff: true } as const, { noPrinter: true } as const].map(
     (outage): Screen => ({
       state: "list",
       rows: [],

@@ -27,6 +27,7 @@ const causes: Readonly<Record<string, Cause>> = {
   "no-default-queue": lacks("GET /queues", (queue) => queue.default),
   "no-price": lacks("GET /prices", ({ name }) => name === "default"),
   "queue-without-printer": has("GET /queues", ({ printers }) => printers.length === 0),
+  "terminal-without-printer": has("GET /terminals", ({ printers }) => printers.length === 0),
   "printer-without-queue": async (site, { subject }) =>
     !(await list(site, "GET /queues")).some(({ printers }) => printers.includes(subject)),
   "printer-stopped": has("GET /printers", ({ state }) => state === "stopped"),

@@ -11,7 +11,11 @@ export const devicePages: readonly ConsolePage[] = [
     permissions: ["printers.see"],
     help: "terminals#places",
     fixes: [
-      { codes: ["terminal-unserved", "terminal-split"], label: "admin.fix.terminal", at: terminalUrl },
+      {
+        codes: ["terminal-unserved", "terminal-split", "terminal-without-printer"],
+        label: "admin.fix.terminal",
+        at: terminalUrl,
+      },
       { codes: ["device-*"], label: "admin.fix.device", at: terminalUrl },
       { codes: ["copier-*"], label: "admin.fix.copier", at: copierUrl },
     ],

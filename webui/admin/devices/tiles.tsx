@@ -86,6 +86,7 @@ export function useTilesOf(allPrinters: readonly PrinterView[]): (place: DeviceP
           terminal.screens > 0
             ? say("admin.terminal.screens", { n: terminal.screens })
             : say("devices.no-screen"),
+        ...(terminal.printers.length === 0 && { tone: "needs", label: say("devices.no-printer") }),
         ...(terminal.split && { tone: "needs", label: say("devices.split") }),
       });
     for (const device of terminal?.devices ?? [])

@@ -103,7 +103,8 @@ function describePrintKey(screen: SessionState, remedy: Remedy | undefined, word
       price: priceOrOfferedText(wording, remedy),
       sends: { on: "print", total: remedy.price, remedy: remedy.change.way },
     };
-  if (screen.state === "list" && screen.jobs === 0) return { note: say("kiosk.print.nothing") };
+  if (screen.state === "list" && screen.jobs === 0)
+    return screen.noPrinter ? {} : { note: say("kiosk.print.nothing") };
   if (screen.order) return describeOrder(screen.order, wording);
   if (screen.state === "price-changed")
     return { note: say("kiosk.print.anyway"), price: priceText(screen.total), sends: "#" };

@@ -123,14 +123,15 @@ export function EmptyList({
   const wording = useWording();
   const { say } = wording;
   const { origin } = new URL(portal);
+  const gap = screen.noPrinter ? "screen.list.no-printer" : screen.cutOff && "screen.list.cut-off";
   return (
     <div className={tiles.body}>
       <div className={tiles.beside}>
-        {!screen.cutOff && <PortalCode portal={`${origin}/me`} />}
+        {!gap && <PortalCode portal={`${origin}/me`} />}
         <div>
-          <Heading quiet>{say("kiosk.list.none")}</Heading>
-          <p className={css.text}>{say(screen.cutOff ? "screen.list.cut-off" : "kiosk.list.none.hint")}</p>
-          {!screen.cutOff && <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>}
+          <Heading quiet>{say(screen.noPrinter ? "kiosk.printer.none" : "kiosk.list.none")}</Heading>
+          <p className={css.text}>{say(gap ?? "kiosk.list.none.hint")}</p>
+          {!gap && <p className={tiles.address}>{shortAddressText(wording.language, origin)}</p>}
         </div>
       </div>
       {screen.usable && (

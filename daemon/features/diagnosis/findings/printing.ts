@@ -13,6 +13,7 @@ import { sumBy } from "#domain/sum.ts";
 import { listOverruns, listUnexplainedTotals } from "#features/printers/index.ts";
 import { deviceFacts, deviceFindingCode, listLoneReaders } from "#features/terminals/index.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
+import { isMeantWithoutPrinter } from "#settings/terminal-boxes.ts";
 import { formatCount, formatMoney } from "#words/format.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
@@ -211,6 +212,7 @@ function isPress({ accounting, books }: Core, printer: PrinterName): boolean {
   return last !== undefined && orders.some(({ job }) => firstPartOf(job) === firstPartOf(last));
 }
 
+/** Reports the queues and terminals that lack a printer, and the printers that lack a queue. */
 export function* checkQueues(core: Core): Iterable<FindingFacts> {
   const allPrinters = core.accounting.query({ name: "printers" });
   const names = allPrinters.map((printer) => printer.name);
@@ -224,6 +226,9 @@ export function* checkQueues(core: Core): Iterable<FindingFacts> {
         facts: { name: queue.name },
       };
   }
+  for (const { name, printers } of core.accounting.query({ name: "terminals" }))
+    if (printers.length === 0 && !isMeantWithoutPrinter(core, name))
+      yield { level: "needs", code: "terminal-without-printer", subject: name, facts: { name } };
   const queued = new Set(allQueues.flatMap(({ printers }) => printers));
   for (const { name, uri } of allQueues.length === 0 ? [] : allPrinters) {
     // The box sends nothing to a printer that it knows only from a print log, so that printer needs no queue.

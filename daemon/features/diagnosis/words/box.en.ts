@@ -28,6 +28,8 @@ export const box = {
   "doctor.no-default-queue.remedy": "Choose one in the console.",
   "doctor.queue-without-printer": "The queue {name} has no printer.",
   "doctor.queue-without-printer.remedy": "Give it a printer in the console.",
+  "doctor.terminal-without-printer": "The terminal {name} has no printer.",
+  "doctor.terminal-without-printer.remedy": "Give it a printer in the console, or remove it.",
   "doctor.printer-without-queue": "{name} isn't in any queue.",
   "doctor.printer-without-queue.remedy":
     "Add it to a queue in the console. A print room's press needs none: print an order on it.",

@@ -31,6 +31,8 @@ export const box: Translation<typeof english> = {
   "doctor.no-default-queue.remedy": "Choisissez-en une dans la console.",
   "doctor.queue-without-printer": "La file {name} n'a pas d'imprimante.",
   "doctor.queue-without-printer.remedy": "Donnez-lui une imprimante dans la console.",
+  "doctor.terminal-without-printer": "Le terminal {name} n'a pas d'imprimante.",
+  "doctor.terminal-without-printer.remedy": "Donnez-lui une imprimante dans la console, ou retirez-le.",
   "doctor.printer-without-queue": "{name} n'est dans aucune file.",
   "doctor.printer-without-queue.remedy":
     "Ajoutez-la à une file dans la console. La presse d'une reprographie s'en passe : imprimez-y une commande.",

@@ -33,6 +33,7 @@ export const terminalConsole = {
   "devices.box.choose": "Choose a box",
   "devices.run-by": "The box {box} runs this terminal.",
   "devices.split": "On several boxes",
+  "devices.no-printer": "No printer",
   "devices.part.devices": "devices",
   "devices.part.copier": "copier",
   "devices.part.till": "till",

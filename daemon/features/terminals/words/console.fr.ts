@@ -37,6 +37,7 @@ export const terminalConsole: Translation<typeof english> = {
   "devices.box.choose": "Choisir un boîtier",
   "devices.run-by": "Le boîtier {box} gère ce terminal.",
   "devices.split": "Sur plusieurs boîtiers",
+  "devices.no-printer": "Aucune imprimante",
   "devices.part.devices": "appareils",
   "devices.part.copier": "copieur",
   "devices.part.till": "caisse",

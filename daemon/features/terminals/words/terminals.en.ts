@@ -18,6 +18,7 @@ export const terminal = {
   "screen.credit.budget": "Budget {name}",
   "screen.credit": "Credit {credit}",
   "screen.list.none": "Nothing to print in your name.",
+  "screen.list.no-printer": "Collect your documents at another printer.",
   "screen.list.cut-off": "Network outage. Documents sent from elsewhere may be missing here until it ends.",
   "screen.list.fetch": "Just sent a document? Open {address} on the same device.",
   "screen.address": "{host}/me",

@@ -21,6 +21,7 @@ export const terminal: Translation<typeof english> = {
   "screen.credit.budget": "Budget {name}",
   "screen.credit": "Crédit {credit}",
   "screen.list.none": "Aucun document à votre nom.",
+  "screen.list.no-printer": "Récupérez vos documents à une autre imprimante.",
   "screen.list.cut-off":
     "Coupure du réseau. Les documents envoyés d'ailleurs peuvent manquer ici tant qu'elle dure.",
   "screen.list.fetch": "Vous venez d'en envoyer un ? Ouvrez {address} sur le même appareil.",

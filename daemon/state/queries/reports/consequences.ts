@@ -11,7 +11,11 @@ import { listCreditLines } from "#state/consequences/credit-line.ts";
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
 import { findLostPasswords } from "#state/consequences/lost-passwords.ts";
-import { findStrandedDocuments, findStrandedMoney } from "#state/consequences/stranded.ts";
+import {
+  findStrandedDocuments,
+  findStrandedMoney,
+  findStrandedTerminals,
+} from "#state/consequences/stranded.ts";
 import { PersonKinds } from "#state/people/person-kinds.ts";
 import { SampleSite } from "#state/release/sample-site.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -69,6 +73,7 @@ function* findConsequences(
   yield* findHarmedPeople(states, scope?.reach ?? "everywhere", harms);
   yield* findLostPasswords(states, scope?.reach ?? "everywhere", harms);
   yield* findStrandedDocuments(states, inScope, harms);
+  findStrandedTerminals(states, inScope, harms);
   yield* findStrandedMoney(states, inScope, harms);
   return {
     harms: harms.list(),

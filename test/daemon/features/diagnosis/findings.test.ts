@@ -16,7 +16,7 @@ import { fakeThreeBoxes } from "./three-boxes.ts";
 /** Leaves out the steps of the setup, and what depends on the parts of LibreOffice that this machine has. */
 const listCodes = async (context: DiagnosisContext): Promise<string[]> =>
   (await listFindings(context, "en")).flatMap(({ level, code }) =>
-    code.startsWith("no-") || code === "office-incomplete" ? [] : [`${level} ${code}`],
+    /^(no-|terminal-without-printer$|office-incomplete$)/.test(code) ? [] : [`${level} ${code}`],
   );
 
 const fullSpool = { level: "needs", code: "spool-full", sentence: "Full.", remedy: "Empty it." } as const;

@@ -191,3 +191,30 @@ test("a confidential queue that loses its last cleared printer is reported, and 
     },
   ]);
 });
+
+test("a terminal that would lose its last printer is offered one that stands beside no other terminal", async () => {
+  await using it = await startSite();
+  await change(it, "PUT printers/arts", { uri: "folder:/srv/arts", place: "Second floor" });
+  await change(it, "PUT printers/new", { uri: "folder:/srv/new", title: "New" });
+  await change(it, "PUT queues/posters", { mode: "pull", printers: ["arts", "hall", "new"] });
+  await change(it, "PUT terminals/arts", { printers: ["arts"] });
+  assert.partialDeepStrictEqual((await preview(it.web, "leaveQueues=true")).harms, [
+    {
+      sentence: "The terminal arts would have no printer left",
+      remedy: { path: "/admin/devices?open=arts", query: { successor: "new" } },
+    },
+  ]);
+  assert.deepEqual((await preview(it.web, "successor=new")).harms, []);
+});
+
+test("a terminal that has lost its last printer is a problem until it gets another", async () => {
+  await using it = await startSite();
+  const isReported = async (): Promise<boolean> =>
+    (await ask(it.web, "GET findings")).text.includes("The terminal arts has no printer.");
+  await change(it, "DELETE printers/annex");
+  assert.equal(await isReported(), false);
+  await change(it, "DELETE printers/arts?leaveQueues=true");
+  assert.equal(await isReported(), true);
+  await change(it, "PUT terminals/arts", { printers: ["hall"] });
+  assert.equal(await isReported(), false);
+});
