@@ -16,8 +16,11 @@ const accountsSql = (["top-up", "online-payment", "pay-out"] as const)
   .map((name) => `'${movements[name].account}'`)
   .join();
 
-/** Coins that a hopper did not give are credited again. They are no payment, but change that was not returned. */
-const isUndispensedSql = "row.id GLOB 'coin.*.rest/*'";
+/**
+ * Coins that a hopper did not give are credited again, and so is a pay-out that is taken back. They are no payment,
+ * but money that was not returned.
+ */
+const lessensReturnedSql = `(row.id GLOB 'coin.*.rest/*' OR account = '${movements["pay-out"].account}')`;
 
 const scopeSql = `(account IN (SELECT value FROM json_each(:tills, '$.own')) OR ${buildScopeSql(
   "iif(account IN (SELECT value FROM json_each(:tills, '$.others')), NULL, row.json ->> 'user')",
@@ -31,9 +34,9 @@ const scopeSql = `(account IN (SELECT value FROM json_each(:tills, '$.own')) OR 
 export function sumPayments(books: BooksFile, query: PaymentsQuery): { lines: PaymentLine[]; upTo: number } {
   const { users, departments, department, tills = {}, after = 0 } = query;
   const select = `SELECT account, (SELECT key FROM json_each(row.json, '$.till.forms') WHERE value <> 0) AS form,
-      sum(amount < 0 AND NOT ${isUndispensedSql}) AS payments,
-      sum(iif(${isUndispensedSql}, 0, max(-amount, 0))) AS taken,
-      sum(iif(${isUndispensedSql}, amount, max(amount, 0))) AS returned
+      sum(amount < 0 AND NOT ${lessensReturnedSql}) AS payments,
+      sum(iif(${lessensReturnedSql}, 0, max(-amount, 0))) AS taken,
+      sum(iif(${lessensReturnedSql}, amount, max(amount, 0))) AS returned
     FROM (SELECT * FROM leg WHERE account GLOB 'till.*' UNION ALL SELECT * FROM leg WHERE account IN (${accountsSql})) AS leg
       CROSS JOIN row ON row.seq = leg.seq
     WHERE currency = 'money' AND amount <> 0 AND kind IN ('top-up', 'adjustment') AND ${buildRangeSql("row", "seq")}

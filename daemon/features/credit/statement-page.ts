@@ -1,6 +1,8 @@
 // Reads one page of a user's statement, for an operator.
 import type { Core } from "#core.ts";
-import { type RowId, userAccount } from "#domain/ids.ts";
+import { defined } from "#domain/defined.ts";
+import { type RowId, rowId, takeBackCommandId, userAccount } from "#domain/ids.ts";
+import { isSettlement } from "#domain/money/settlement.ts";
 import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
@@ -24,10 +26,18 @@ export async function readStatementPage(
   const rows = core.books.statement(account, { limit: limit + 1, joined: user.joinedFrom, ...before });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
+  const newest = after === undefined && user.closed ? page[0] : undefined;
+  const ownersOfUndoable = new Map<string, string>(
+    page
+      .filter((row) => isSettlement(row, row === newest))
+      .filter(({ id }) => !core.books.entry(rowId(takeBackCommandId(id), 0)))
+      .map((row) => [row.id, row.user]),
+  );
   const displayRows = toStatementRows(core, language, page, ...listOwnAccounts(user)).map((row) => ({
     ...row,
     by: actorName(core, row.by),
     ...jobDetailsOf(core, row),
+    ...defined({ undoFor: ownersOfUndoable.get(row.id) }),
   }));
   return {
     login: user.login,

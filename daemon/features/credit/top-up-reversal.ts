@@ -1,20 +1,38 @@
-// Undoes payments that an operator has just booked by mistake, so that they leave the takings and the VAT too.
+// Undoes payments and settlements that an operator booked by mistake, so that they leave the takings and the VAT too.
 
 import type { Core } from "#core.ts";
 import { callerNameOf } from "#domain/access/actor.ts";
-import { type CommandId, requestCommandId, type UserId, undoIdOf } from "#domain/ids.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import {
+  type CommandId,
+  type RowId,
+  requestCommandId,
+  takeBackCommandId,
+  type UserId,
+  undoIdOf,
+} from "#domain/ids.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import type { TopUpReversal } from "./routes/top-ups.ts";
 
-/** Takes back what the caller's own request with this idempotency key booked for the users. */
-export function takeBackTopUps(
+/** Takes back what the caller's own request with this idempotency key booked for the users, or one row. */
+export async function takeBackTopUps(
   core: Core,
-  { key, users, reason }: TopUpReversal,
+  { key, row, users, reason }: TopUpReversal,
   { by, language }: Omit<ActRequest, "id">,
-): Promise<BulkResultView> {
+): Promise<BulkResultView | Refusal> {
   const { accounting } = core;
+  const nameOf = (id: UserId): string => accounting.query({ name: "user", id })?.name ?? id;
+  if (row !== undefined) {
+    if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
+    const reversal = { by, id: takeBackCommandId(row as RowId), row: row as RowId, reason };
+    const takeBackRow = async (user: UserId): Promise<Refusal | undefined> => {
+      const outcome = await accounting.execute({ name: "take-back-top-up", user, ...reversal });
+      return isRefusal(outcome) ? outcome : undefined;
+    };
+    return applyToEach(core, language, users as UserId[], takeBackRow, nameOf);
+  }
+  if (key === undefined) return badInput("key", "key");
   const request = requestCommandId(callerNameOf(by), key);
   const takeBack = async (user: UserId, payment: CommandId): Promise<Refusal | undefined> => {
     const reversal = { by, id: undoIdOf(payment), user, reason };
@@ -26,6 +44,5 @@ export function takeBackTopUps(
     const refusal = await takeBack(user, `${request}.${user}` as CommandId);
     return refusal?.refused === "no-such-thing" ? takeBack(user, request) : refusal;
   };
-  const nameOf = (id: UserId): string => accounting.query({ name: "user", id })?.name ?? id;
   return applyToEach(core, language, users as UserId[], act, nameOf);
 }

@@ -13,7 +13,7 @@ interface StatementLine {
 }
 
 type MovementLabel =
-  `money.${(typeof kinds)[number] | PaymentMeans | UnpaidOrigin | AdjustmentPurpose | "reinstated"}`;
+  `money.${(typeof kinds)[number] | PaymentMeans | UnpaidOrigin | AdjustmentPurpose | "reinstated" | "pay-out-undone"}`;
 
 /**
  * Returns the key of the text that labels a line. An unknown kind counts as an adjustment. A payment reversal
@@ -22,5 +22,6 @@ type MovementLabel =
 export function movementLabelOf({ kind, amount, means, origin, purpose }: StatementLine): MovementLabel {
   if (origin) return `money.${origin}`;
   if (means === "reversal" && amount > 0) return "money.reinstated";
+  if (purpose === "pay-out" && amount > 0) return "money.pay-out-undone";
   return `money.${purpose ?? means ?? kinds.find((each) => each === kind) ?? "adjustment"}`;
 }

@@ -1,6 +1,9 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
-import { Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
+import { useState } from "react";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
@@ -8,24 +11,72 @@ import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { nameActor } from "#words/actors.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { ReasonForm } from "../parts/inputs/reason-form.tsx";
+import { assertUndone } from "../parts/lists/bulk-result.ts";
+import { usePermissions } from "../parts/permissions.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
 
 const maxRows = 1000;
 
 export function AccountStatement({ of }: { readonly of: string }) {
-  const { say } = useWords();
+  const words = useWords();
+  const { say } = words;
+  const may = usePermissions();
+  const [rowToUndo, setRowToUndo] = useState<StatementRow>();
+  const close = (): void => setRowToUndo(undefined);
   const { data, error } = useApi("GET /api/v1/ledger/statements/{login}", {
     params: { login: of },
     query: { limit: maxRows },
   });
+  const undoColumn: Column<StatementRow> = {
+    key: "undo",
+    head: say("payouts.undo"),
+    act: true,
+    show: (row) =>
+      row.undoFor !== undefined && (
+        <Button size="xs" variant="default" onClick={() => setRowToUndo(row)}>
+          {say("payouts.undo")}
+        </Button>
+      ),
+  };
+  const offersUndo = may("money.correct") && data?.rows.some(({ undoFor }) => undoFor !== undefined);
   return (
-    <DataTable
-      name={say("admin.statement.of", { login: of })}
-      columns={buildColumns}
-      rows={data?.rows}
-      error={error}
-      keyOf={({ id }) => id}
-      empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
+    <>
+      <DataTable
+        name={say("admin.statement.of", { login: of })}
+        columns={offersUndo ? [...buildColumns(words), undoColumn] : buildColumns}
+        rows={data?.rows}
+        error={error}
+        keyOf={({ id }) => id}
+        empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
+      />
+      <Aside title={say("payouts.undo")} close={close}>
+        {rowToUndo && <UndoForm row={rowToUndo} done={close} />}
+      </Aside>
+    </>
+  );
+}
+
+function UndoForm({
+  row: { id, amount, undoFor = "" },
+  done,
+}: {
+  readonly row: StatementRow;
+  readonly done: () => void;
+}) {
+  const words = useWords();
+  const { say, money } = words;
+  const undo = useAction(async (reason: string) => {
+    const body = { row: id, users: [undoFor], reason };
+    assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]);
+  }, done);
+  return (
+    <ReasonForm
+      label={say("admin.credit.reason")}
+      description={say("payouts.undo.hint", { amount: `${amount < 0 ? "+" : ""}${money(-amount)}` })}
+      submit={say("payouts.undo")}
+      action={undo}
     />
   );
 }

@@ -37,6 +37,10 @@ export const statementRow = z
       .describe("Title of the print job, if this ledger row is the charge for one."),
     printer: z.string().exactOptional(),
     refunded: moneyOut.exactOptional(),
+    undoFor: z
+      .string()
+      .exactOptional()
+      .describe("The id of the row's user, if an operator can take the row back."),
   })
   .meta({ id: "StatementRow" });
 export type StatementRow = z.output<typeof statementRow>;

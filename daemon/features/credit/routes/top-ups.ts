@@ -7,7 +7,13 @@ import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
 const params = z.object({ login: typedLogin });
 
 const reversal = z.strictObject({
-  key: z.string().min(8).max(128).describe("The Idempotency-Key of the request to undo."),
+  key: z.string().min(8).max(128).exactOptional().describe("The Idempotency-Key of the request to undo."),
+  row: z
+    .string()
+    .min(1)
+    .max(400)
+    .exactOptional()
+    .describe("Instead of `key`: the id of a statement's row that has `undoFor`."),
   users: z.array(z.string().min(1).max(64)).min(1).max(maxActTargets),
   reason: text,
 });
@@ -50,8 +56,8 @@ export const topUpRoutes = defineRoutes("people", {
   },
   "POST /api/v1/top-ups/reversals": {
     summary: {
-      en: "Reverse top-ups that the caller booked without a till, with their VAT",
-      fr: "Annuler des encaissements que l'appelant a saisis sans caisse, avec leur TVA",
+      en: "Reverse top-ups that the caller booked without a till, or a pay-out or write-off, with their VAT",
+      fr: "Annuler des encaissements que l'appelant a saisis sans caisse, un reversement ou une perte, avec leur TVA",
     },
     permission: "money.correct",
     ...usualSafeguards,

@@ -2,6 +2,7 @@
 
 export const payOuts = {
   "money.pay-out": "credit paid back",
+  "money.pay-out-undone": "pay-out canceled",
   "money.card-sale": "card purchase",
   "menu.leavers": "People who left",
   "admin.page.pay-outs": "Credit of people who left",
@@ -12,6 +13,8 @@ export const payOuts = {
   "payouts.act": "Record {amount} as paid back",
   "payouts.done": { one: "{n} person paid back: {amount}.", other: "{n} people paid back: {amount}." },
   "payouts.failed": "{name}: {sentence}",
+  "payouts.undo": "Undo this entry",
+  "payouts.undo.hint": "The balance changes by {amount}, with today's date.",
   "cli.help.payout": "Credit of people who left",
   "cli.help.payout.list": "List it, for the accountant",
   "cli.help.payout.record": "Record that someone got their credit back",

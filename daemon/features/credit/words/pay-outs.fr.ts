@@ -5,6 +5,7 @@ import type { payOuts as english } from "./pay-outs.en.ts";
 
 export const payOuts: Translation<typeof english> = {
   "money.pay-out": "crédit remboursé",
+  "money.pay-out-undone": "remboursement annulé",
   "money.card-sale": "achat d'une carte",
   "menu.leavers": "Départs",
   "admin.page.pay-outs": "Crédit des personnes parties",
@@ -18,6 +19,8 @@ export const payOuts: Translation<typeof english> = {
     other: "{n} personnes remboursées : {amount}.",
   },
   "payouts.failed": "{name} : {sentence}",
+  "payouts.undo": "Annuler cette écriture",
+  "payouts.undo.hint": "Le solde change de {amount}, à la date du jour.",
   "cli.help.payout": "Le crédit des personnes parties",
   "cli.help.payout.list": "Le lister, pour le comptable",
   "cli.help.payout.record": "Noter qu'une personne a été remboursée",

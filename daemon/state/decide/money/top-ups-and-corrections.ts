@@ -1,24 +1,36 @@
 // Decides payments, corrections and grants made by an administrator or at a till.
 
 import { defined } from "#domain/defined.ts";
-import { type CommandId, rowId, type TillName, type UserId, undoIdOf, userAccount } from "#domain/ids.ts";
+import {
+  type CommandId,
+  type RowId,
+  rowId,
+  type TillName,
+  takeBackCommandId,
+  type UserId,
+  undoIdOf,
+  userAccount,
+} from "#domain/ids.ts";
 import type { Account } from "#domain/money/account.ts";
 import { splitCorrection } from "#domain/money/correction.ts";
 import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "#domain/money/grant.ts";
 import { movementOfRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
+import { isSettlement } from "#domain/money/settlement.ts";
 import type { PayForm } from "#domain/money/till.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isSameMovement } from "../repeated-commands.ts";
 import { findHeir } from "../users.ts";
-import { moveCredit, moveCreditWithRow } from "./movement.ts";
-import { findMoneyRow } from "./rows.ts";
+import { type MovementRequest, moveCredit, moveCreditWithRow } from "./movement.ts";
+import { findMoneyRow, hasRow } from "./rows.ts";
 import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
 import { markCarriedOver, markNewDebt, taxPayment, taxReversal } from "./vat.ts";
+import { takeBackWriteOff } from "./write-offs.ts";
 
 export interface CreditCommands {
   /**
@@ -53,10 +65,17 @@ export interface CreditCommands {
   /**
    * Reverses the payment that the command `payment` booked without a till, and its VAT. The command's id is
    * derived from the payment, so that happens only once. A named list reverses only a `part`, which follows the
-   * amount reversed `before`, and has ids of its own.
+   * amount reversed `before`, and has ids of its own. With `row` instead of `payment`, it reverses the row that
+   * settled an account: see `isSettlement`.
    */
   "take-back-top-up": {
-    input: { user: UserId; payment: CommandId; reason: string; part?: { before: number; amount: Money } };
+    input: {
+      user: UserId;
+      payment?: CommandId;
+      row?: RowId;
+      reason: string;
+      part?: { before: number; amount: Money };
+    };
     answer: { balance: Money };
   };
   /**
@@ -92,7 +111,7 @@ export const creditCommands: CommandTable<CreditCommands> = {
     repeat: (command, row) => isSameMovement(command, row, "top-up", command.amount),
   },
   adjust: {
-    decide: adjust,
+    decide: (command, view) => bookCorrection(command, view),
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -103,7 +122,7 @@ export const creditCommands: CommandTable<CreditCommands> = {
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
-    repeat: (command, row) => isSameMovement(command, row, "top-up"),
+    repeat: (command, row) => isSameMovement(command, row, command.row ? row.kind : "top-up"),
   },
   "carry-over": {
     decide: carryOver,
@@ -161,12 +180,14 @@ function topUp(command: Command<"top-up">, view: View): CreditCommands["top-up"]
 /** Reverses a payment that went through no till. Refused if the user's own money no longer covers it. */
 function takeBackTopUp(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
   const { user, id, part } = command;
+  if (command.payment === undefined) return takeBackSettlement(command, view);
   if (!part && id !== undoIdOf(command.payment)) return badInput("id", "key");
   const payment = view.past(command.payment)[0]?.id ?? rowId(command.payment, 0);
   const paid = findMoneyRow(view, payment);
   const amount = paid?.legs[0]?.amount ?? 0;
   if (paid?.user !== user || movementOfRow(paid) !== "top-up" || paid.suspense || amount <= 0)
     return notFound("receipt", payment);
+  if (hasRow(view, takeBackCommandId(payment))) return refuse("cannot-undo");
   const { before, amount: reversed } = part ?? { before: 0, amount };
   if (before < 0 || reversed <= 0 || before + reversed > amount) return badInput("amount", "positive");
   const vat = taxReversal(view, { user, payment, before, after: before + reversed });
@@ -177,21 +198,58 @@ function takeBackTopUp(command: Command<"take-back-top-up">, view: View): { bala
   });
 }
 
+/** Books the opposite of a row that settled an account, with its VAT, even if the account is closed. */
+function takeBackSettlement(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
+  const { row: corrects, user: owner } = command;
+  if (corrects === undefined || command.id !== takeBackCommandId(corrects)) return badInput("id", "key");
+  if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  const row = findMoneyRow(view, corrects);
+  const leg = row?.legs[0];
+  if (!row || !leg || row.user !== owner) return notFound("receipt", corrects);
+  const user = view.get(keys.user(owner));
+  const account = view.get(keys.account(userAccount(owner)));
+  if (!user || !account || user.erasedAt !== undefined) return refuse("cannot-undo", { erased: 1 });
+  if (!isSettlement(row, user.closed && leg.n === account.n)) return refuse("cannot-undo");
+  const reversal = { ...command, amount: money(-leg.amount) };
+  const movement = movementOfRow(row);
+  if (movement === "correction") return bookCorrection(reversal, view, corrects);
+  if (movement === "write-off") {
+    // A refund may have undone some of it already.
+    const amount = money(Math.min(leg.amount, account.writtenOff?.amount ?? 0));
+    if (amount <= 0) return refuse("cannot-undo", { moved: user.name });
+    const names = { ...takeBackWriteOff(view, owner, amount, row.at), corrects };
+    return moveCredit({ ...command, amount: money(-amount) }, view, { movement, names, limit: "none" });
+  }
+  const [before, after] = movement === "pay-out" ? [-leg.amount, 0] : [0, leg.amount];
+  return moveCredit(reversal, view, {
+    movement: movement === "pay-out" ? movement : "top-up",
+    names: { ...taxReversal(view, { user: owner, payment: corrects, before, after }), corrects },
+    limit: "none",
+  });
+}
+
 function carryOver(command: Command<"carry-over">, view: View): { balance: Money } | Refusal {
   if (command.amount === 0) return badInput("amount", "not-zero");
   const names = markCarriedOver(view, command.user, command.amount);
   return moveCredit(command, view, { movement: "carry-over", names });
 }
 
-function adjust(command: Command<"adjust">, view: View): { balance: Money } | Refusal {
+/** `corrects` is the row of a correction that this one takes back. */
+function bookCorrection(
+  command: MovementRequest & { readonly own?: true },
+  view: View,
+  corrects?: RowId,
+): { balance: Money } | Refusal {
   const { user, amount, own } = command;
   if (amount === 0) return badInput("amount", "not-zero");
   const account = computeCurrentCredit(view, user, view.today)?.account;
   const split = account && !own ? splitCorrection(account, amount, view.today) : undefined;
   const rowFields = split && split.grants.length > 0 ? { grants: split.grants } : {};
   // A failed sale is refunded even if the buyer's visit has ended since.
-  const limit = own && amount > 0 && command.by.kind === "box" ? { limit: "none" as const } : {};
-  const moved = moveCredit(command, view, { movement: "correction", names: rowFields, ...limit });
+  const isFailedSale = own && amount > 0 && command.by.kind === "box";
+  const limit = isFailedSale || corrects ? { limit: "none" as const } : {};
+  const names = { ...rowFields, ...defined({ corrects }) };
+  const moved = moveCredit(command, view, { movement: "correction", names, ...limit });
   if (isRefusal(moved) || !account) return moved;
   const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
   markNewDebt(view, account, after);

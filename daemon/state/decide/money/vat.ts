@@ -117,13 +117,15 @@ interface Reversal {
 
 /**
  * Returns the VAT for reversing a payment, or for undoing such a reversal. The rate comes from the payment's
- * ledger row, or from the correcting entry if that row was corrected.
+ * ledger row, or from the correcting entry if that row was corrected. A pay-out counts as a payment that was
+ * reversed whole.
  */
 export function taxReversal(view: View, { user, payment, before, after }: Reversal): RowVat {
   const paid = findMoneyRow(view, payment);
   const corrected = findCorrectedVat(view, payment);
+  const sign = paid?.means === "pay-out" ? -1 : 1;
   const taxed = mergeVat([...listVat(paid ?? {}), ...corrected])
-    .map((vat) => ({ amount: grossOf([vat]), permille: vat.permille }))
+    .map((vat) => ({ amount: money(sign * grossOf([vat])), permille: vat.permille }))
     .filter(({ amount }) => amount > 0);
   // A payment without VAT was either not taxed yet, or taxed at 0 %.
   const isExempt = paymentRateAt(view.get(keys.vat), paid?.at ?? view.at) === 0;

@@ -1,6 +1,6 @@
 // Undoes the write-off of a debt when the cause of the debt is undone, for example when the charge is
 // refunded. Otherwise the user would both be forgiven the debt and receive the same amount as credit.
-import { userAccount } from "#domain/ids.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
 import { type Account, debtOf, ownBalance, takeMoney } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { contraAccountOf, movements } from "#domain/money/movement.ts";
@@ -53,6 +53,24 @@ function reclaimFromAccount(view: View, user: User, { before, after, causedAt }:
   return undoWriteOff(view, user, account, { atMost: money(returned - cancelled), causedAt });
 }
 
+function withLessWrittenOff({ writtenOff, ...rest }: Account, amount: Money): Account {
+  const remaining = money((writtenOff?.amount ?? 0) - amount);
+  return writtenOff && remaining > 0 ? { ...rest, writtenOff: { ...writtenOff, amount: remaining } } : rest;
+}
+
+/** Records that an amount is no longer written off, and returns the VAT of the row that is about to take it. */
+export function takeBackWriteOff(
+  view: View,
+  user: UserId,
+  amount: Money,
+  causedAt: number,
+): ReturnType<typeof markTaxedDebit> {
+  const key = keys.account(userAccount(user));
+  const account = view.get(key);
+  if (account) view.put(key, withLessWrittenOff(account, amount));
+  return markTaxedDebit(view, user, ...takeWrittenOff(view, user, amount, causedAt));
+}
+
 /** Makes the user bear again what was written off, and returns the updated account. */
 export function undoWriteOff(
   view: View,
@@ -60,16 +78,11 @@ export function undoWriteOff(
   account: Account,
   { atMost, causedAt }: { readonly atMost: Money; readonly causedAt: number },
 ): Account {
-  const { writtenOff, ...rest } = account;
+  const { writtenOff } = account;
   if (!writtenOff || atMost <= 0) return account;
   const amount = money(Math.min(writtenOff.amount, atMost));
-  const vat = markTaxedDebit(view, user.id, ...takeWrittenOff(view, user.id, amount, causedAt));
-  const remaining = money(writtenOff.amount - amount);
-  const reclaimed = takeMoney(
-    remaining > 0 ? { ...rest, writtenOff: { ...writtenOff, amount: remaining } } : rest,
-    amount,
-    [],
-  );
+  const vat = takeBackWriteOff(view, user.id, amount, causedAt);
+  const reclaimed = takeMoney(withLessWrittenOff(account, amount), amount, []);
   view.put(keys.account(reclaimed.id), reclaimed);
   view.append(`write-off.${reclaimed.id}.${reclaimed.n}`, {
     kind: movements["write-off"].kind,

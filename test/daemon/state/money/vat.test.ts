@@ -309,6 +309,25 @@ test("importing a balance records no VAT, and spending it does only if top-ups w
   }
 });
 
+test("a pay-out that is taken back bears its VAT again, and the credit is not taxed a second time", () => {
+  const world = setUp();
+  payAtTill(world, 5);
+  setRule(world, 200);
+  payAtTill(world, 12);
+  setRule(world, 100);
+  payAtTill(world, 11);
+  const payOut = { name: "pay-out", by, user: amelie, amount: euros(28), reason: "Leaves" } as const;
+  world.must({ ...payOut, id: id() });
+  const row = world.rows.at(-1)?.id as RowId;
+  setRule(world, 55);
+  const undo = { name: "take-back-top-up", by, user: amelie, row, reason: "Bounced" } as const;
+  assert.ok("refused" in world.execute({ ...undo, id: id() }), "another id could take it back twice");
+  assert.equal(world.must({ ...undo, id: takeBackCommandId(row) }).balance, euros(28));
+  assert.deepEqual(vatByRate(world), { 100: 1, 200: 2 });
+  world.must({ ...payOut, id: id() });
+  assert.deepEqual(vatByRate(world), {});
+});
+
 test("a payment made without a till is reversed once, at its original VAT rate", () => {
   const world = setUp();
   setRule(world, 200);
