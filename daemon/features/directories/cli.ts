@@ -100,6 +100,7 @@ async function preview({ client, say }: Context, name: string): Promise<Output> 
     ...added.names.map((each) => `+ ${each}`),
     renamed?.names.map((each) => `~ ${each}`),
     ...left.names.map((each) => `- ${each}`),
+    left.n > 0 && say("source.closing"),
     ...refused.map(({ row, why }) => `${row} · ${why}`),
   ];
   return { value, lines };
@@ -126,6 +127,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     warnOfSkippedRows(context, run.counts?.refused ?? 0);
     const lines = [
       say("cli.source.done", { read, added, changed, left }),
+      left > 0 && say("source.closing"),
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
       run.doubts?.map(({ name: unit, title, now, entry }) =>
         entry

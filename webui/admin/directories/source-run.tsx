@@ -62,6 +62,7 @@ export function SourceLastRun({ source, ask }: { readonly source: SourceView; re
         {run?.endedAt !== undefined && <RelativeTime at={run.endedAt} />}
         {run?.counts && !run.problem && <Text size="sm">{say("source.counts", run.counts)}</Text>}
       </Group>
+      {(run?.counts?.left ?? 0) > 0 && <Text size="sm">{say("source.closing")}</Text>}
       {run?.problem && (
         <ErrorAlert>
           {run.problem.sentence}
@@ -140,6 +141,7 @@ function SyncPreview({ preview, source }: { readonly preview: SourcePreview; rea
             )}
           </Text>
           <NameList {...preview[part]} />
+          {part === "left" && <Text size="sm">{say("source.closing")}</Text>}
         </div>
       ))}
       {renamed && (
@@ -185,7 +187,7 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
     <Alert color="red" title={say("source.brake", { n: leavers })}>
       <Stack gap="xs" align="flex-start">
         <Text size="sm">
-          {say("source.brake.hint")} {say("source.brake.credit")}
+          {say("source.brake.hint")} {say("source.brake.credit")} {say("source.closing")}
         </Text>
         {left && <NameList {...left} />}
         <Group gap="xs">

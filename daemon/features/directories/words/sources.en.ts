@@ -123,6 +123,7 @@ export const sources = {
   "source.preview.added": { one: "{n} person to add", other: "{n} people to add" },
   "source.preview.changed": { one: "{n} person to update", other: "{n} people to update" },
   "source.preview.left": { one: "{n} person would leave", other: "{n} people would leave" },
+  "source.closing": "Closed accounts lose their waiting documents and roles, even if reopened later.",
   "source.preview.nothing": "Everyone is up to date.",
   "source.brake": {
     one: "{n} person is missing in the directory",

@@ -126,6 +126,7 @@ export const sources: Translation<typeof english> = {
   "source.preview.added": { one: "{n} personne à ajouter", other: "{n} personnes à ajouter" },
   "source.preview.changed": { one: "{n} personne à mettre à jour", other: "{n} personnes à mettre à jour" },
   "source.preview.left": { one: "{n} personne partirait", other: "{n} personnes partiraient" },
+  "source.closing": "Un compte fermé perd ses documents en attente et ses rôles, même s'il rouvre.",
   "source.preview.nothing": "Tout le monde est à jour.",
   "source.brake": {
     one: "{n} personne manque dans l'annuaire",
