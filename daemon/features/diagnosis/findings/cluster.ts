@@ -13,7 +13,10 @@ import { type FindingFacts, joinNames } from "./finding.ts";
 export const nameBoxes = ({ accounting }: Core, ids: readonly string[]): string =>
   joinNames(accounting.query({ name: "boxes" }).flatMap(({ id, name }) => (ids.includes(id) ? [name] : [])));
 
-/** To have lost the spare voter is urgent. A lone voter that never had one is left to the precautions. */
+/**
+ * To have lost the spare voter is urgent. A lone voter that never had one is left to the precautions, and so is
+ * one whose administrator has declined three.
+ */
 export function* checkFaultTolerance(context: DiagnosisContext): Iterable<FindingFacts> {
   const { cutOffSince, mayFail, mayFailAtBest, unlinked } = context.cluster.contact();
   if (unlinked.length > 0)
@@ -23,7 +26,8 @@ export function* checkFaultTolerance(context: DiagnosisContext): Iterable<Findin
   const members = boxes.filter(({ removed }) => !removed);
   const voters = members.filter(({ role }) => role === "voter").length;
   const hadSpare = boxes.filter(({ role, revoked }) => role === "voter" || revoked).length >= votersNeeded;
-  if (voters === 0 || (voters === 1 && (members.length < votersNeeded || !hadSpare))) return;
+  const isDeclined = context.accounting.query({ name: "declined-steps" }).includes("three-voters");
+  if (voters === 0 || (voters === 1 && (members.length < votersNeeded || !hadSpare || isDeclined))) return;
   yield { level: hadSpare && mayFailAtBest === 0 ? "needs" : "advice", code: "cluster-fragile" };
 }
 

@@ -33,7 +33,7 @@ export const findings = {
     "Correct the clock that is wrong, or switch that box off. Until then no period is closed, no limit starts again, and no credit expires. No old data is deleted.",
   "doctor.cluster-fragile": "If a main box fails now, all boxes may be cut off.",
   "doctor.cluster-fragile.remedy":
-    "Three main boxes must reach each other. Bring one back, or add one under Boxes.",
+    "Three main boxes must reach each other. Bring back any that is away, or make more under Boxes.",
   "doctor.voters-unlinked": "These main boxes don't all reach each other: {names}.",
   "doctor.voters-unlinked.remedy": "Check their addresses, and the firewalls between them.",
   "doctor.terminal-unserved": "No box serves the terminal {name}.",

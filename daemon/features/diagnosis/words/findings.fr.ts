@@ -36,7 +36,7 @@ export const findings: Translation<typeof english> = {
     "Corrigez l'horloge qui est fausse, ou éteignez ce boîtier. D'ici là, aucune période n'est clôturée. Aucune limite ne repart à zéro et aucun crédit n'expire. Les anciennes données sont gardées.",
   "doctor.cluster-fragile": "Si un boîtier principal tombe en panne, tous risquent d'être isolés.",
   "doctor.cluster-fragile.remedy":
-    "Il faut trois boîtiers principaux reliés entre eux. Rétablissez-en un, ou ajoutez-en un sous Boîtiers.",
+    "Il faut trois boîtiers principaux reliés entre eux. Si l'un est absent, rétablissez-le. Sinon, désignez-en d'autres sous Boîtiers.",
   "doctor.voters-unlinked": "Ces boîtiers principaux ne sont pas tous reliés entre eux : {names}.",
   "doctor.voters-unlinked.remedy": "Vérifiez leurs adresses et les pare-feu qui les séparent.",
   "doctor.terminal-unserved": "Aucun boîtier ne dessert le terminal {name}.",

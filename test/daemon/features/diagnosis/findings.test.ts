@@ -58,6 +58,19 @@ test("a silent voter and the lost spare vote are findings and gauges, and its te
   assert.deepEqual(await listCodes(deps), ["needs cluster-fragile"]);
 });
 
+test("a site that went back to one voter and declined three has no alarm, unlike one that lost a voter", async () => {
+  const { deps, world, setBox, setContact, loseAttic } = fakeThreeBoxes();
+  const isFragile = async (): Promise<boolean> => (await listCodes(deps)).includes("needs cluster-fragile");
+  for (const id of ["attic", "library"]) setBox(id, { role: "observer", revoked: ["01"] });
+  setContact({ mayFail: 0, mayFailAtBest: 0 });
+  assert.equal(await isFragile(), true);
+  world.must({ name: "decline-first-step", by: operator, step: "three-voters", declined: true });
+  assert.equal(await isFragile(), false);
+  for (const id of ["attic", "library"]) setBox(id);
+  loseAttic();
+  assert.equal(await isFragile(), true);
+});
+
 const giveMoney = (deps: DiagnosisContext): DiagnosisContext => ({
   ...deps,
   books: { ...deps.books, hasMoney: () => true },
