@@ -231,7 +231,9 @@ test("the console explains each cluster action before running it, from creation 
   await checkSimilarScreen(first, "boxes-came");
   await row(page, "box2").getByRole("link").click();
   await press(page, "En faire un boîtier principal");
-  await page.getByText("Il y aura 2 boîtiers principaux. Aucun ne pourra tomber en panne.").waitFor();
+  await page
+    .getByText("Il y aura 2 boîtiers principaux. Une seule panne pourra isoler tous les boîtiers.")
+    .waitFor();
   await checkSimilarScreen(first, "boxes-promote");
   await press(page, "Faire de box2 un boîtier principal");
   await page.getByText("box2 redémarre et devient un boîtier principal.").waitFor(longTimeout);

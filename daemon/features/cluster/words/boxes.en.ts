@@ -108,7 +108,7 @@ export const boxes = {
     one: "{then}, of which {n} can fail.",
     other: "{then}, of which {n} can fail at the same time.",
   },
-  "boxes.then.none": "{then}. None of them can fail.",
+  "boxes.then.none": "{then}. A single failure could cut off all boxes.",
 
   "boxes.leave": "Leave the cluster",
   "boxes.leave.of": "Take {name} out of the cluster",

@@ -114,7 +114,7 @@ export const boxes: Translation<typeof english> = {
     one: "{then}, dont {n} pourra tomber en panne.",
     other: "{then}, dont {n} pourront tomber en panne en même temps.",
   },
-  "boxes.then.none": "{then}. Aucun ne pourra tomber en panne.",
+  "boxes.then.none": "{then}. Une seule panne pourra isoler tous les boîtiers.",
 
   "boxes.leave": "Quitter l'ensemble",
   "boxes.leave.of": "Retirer {name} de l'ensemble",
