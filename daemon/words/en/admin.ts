@@ -249,7 +249,7 @@ export const admin = {
   "admin.job.refund": "Refund {amount}",
   "admin.job.refund.pages": { one: "Refund {n} page", other: "Refund {n} pages" },
   "admin.job.refund.color": "Colour pages among them",
-  "admin.job.refund.pages.hint": "They go back to the quotas that counted them.",
+  "admin.job.refund.pages.hint": "They go back to their quotas. Enter 0 to refund money only.",
   "admin.job.refunded-pages": { one: "{n} page", other: "{n} pages" },
   "admin.job.refund.amount": "Amount to refund",
   "admin.job.refund.hint": "Once only, VAT included",

@@ -254,7 +254,8 @@ export const admin: Translation<typeof english> = {
   "admin.job.refund": "Rembourser {amount}",
   "admin.job.refund.pages": { one: "Rembourser {n} page", other: "Rembourser {n} pages" },
   "admin.job.refund.color": "Dont en couleur",
-  "admin.job.refund.pages.hint": "Elles reviennent dans les quotas concernés.",
+  "admin.job.refund.pages.hint":
+    "Elles reviennent dans les quotas. Saisissez 0 pour ne rembourser que de l'argent.",
   "admin.job.refunded-pages": { one: "{n} page", other: "{n} pages" },
   "admin.job.refund.amount": "Montant à rembourser",
   "admin.job.refund.hint": "Une seule fois, TVA comprise",
