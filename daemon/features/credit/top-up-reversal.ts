@@ -10,7 +10,7 @@ import {
   type UserId,
   undoIdOf,
 } from "#domain/ids.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import type { TopUpReversal } from "./routes/top-ups.ts";
@@ -25,12 +25,12 @@ export async function takeBackTopUps(
   const nameOf = (id: UserId): string => accounting.query({ name: "user", id })?.name ?? id;
   if (row !== undefined) {
     if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
+    const [user, ...others] = users as UserId[];
+    if (user === undefined || others.length > 0) return notFound("receipt", row);
     const reversal = { by, id: takeBackCommandId(row as RowId), row: row as RowId, reason };
-    const takeBackRow = async (user: UserId): Promise<Refusal | undefined> => {
-      const outcome = await accounting.execute({ name: "take-back-top-up", user, ...reversal });
-      return isRefusal(outcome) ? outcome : undefined;
-    };
-    return applyToEach(core, language, users as UserId[], takeBackRow, nameOf);
+    const outcome = await accounting.execute({ name: "take-back-top-up", user, ...reversal });
+    // A refusal is the whole answer, so that the request can wait for a password or a second administrator.
+    return isRefusal(outcome) ? outcome : { done: [user], failed: [] };
   }
   if (key === undefined) return badInput("key", "key");
   const request = requestCommandId(callerNameOf(by), key);

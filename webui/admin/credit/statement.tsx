@@ -2,8 +2,7 @@
 import { Button, Text } from "@mantine/core";
 import { useState } from "react";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
-import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { useApiAction } from "#shared/actions.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
@@ -13,7 +12,6 @@ import { nameActor } from "#words/actors.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { ReasonForm } from "../parts/inputs/reason-form.tsx";
-import { assertUndone } from "../parts/lists/bulk-result.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
 
@@ -65,12 +63,12 @@ function UndoForm({
   readonly row: StatementRow;
   readonly done: () => void;
 }) {
-  const words = useWords();
-  const { say, money } = words;
-  const undo = useAction(async (reason: string) => {
-    const body = { row: id, users: [undoFor], reason };
-    assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]);
-  }, done);
+  const { say, money } = useWords();
+  const undo = useApiAction(
+    "POST /api/v1/top-ups/reversals",
+    (reason: string) => ({ body: { row: id, users: [undoFor], reason } }),
+    done,
+  );
   return (
     <ReasonForm
       label={say("admin.credit.reason")}

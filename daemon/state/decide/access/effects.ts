@@ -262,9 +262,11 @@ export const readRow: Reader<"/k/row/"> = ({ after: row }, _view, by) => {
   const moved = own?.amount ?? 0;
   // An operator, not a printer, decides on a charge that clears suspense or corrects an old row.
   const isChargedLater = row.kind === "charge" && row.corrects !== undefined && row.movedFrom === undefined;
+  // Nothing shows that the money of a pay-out that is taken back has returned.
+  const mayGive = nature === "gift" || movement === "pay-out";
   return when(nature !== "proven" || isChargedLater, {
     moved,
-    given: nature === "gift" ? Math.max(0, moved) : 0,
+    given: mayGive ? Math.max(0, moved) : 0,
     ...(row.user === nobody ? { subject: budgetOwnerOf(row.purse)?.name ?? "" } : { user: row.user }),
   });
 };

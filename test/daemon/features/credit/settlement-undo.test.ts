@@ -7,7 +7,7 @@ import { isMoneyRow } from "#domain/money/ledger.ts";
 import { postRow } from "#domain/money/postings.ts";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
 import { type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
-import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 
 const amount = 50_000;
@@ -24,8 +24,8 @@ async function addLeaver(it: ServedBox, owes = false) {
     id,
     people: [{ id, amount }],
     statement: async (): Promise<StatementRow[]> => (await must(web, `GET /ledger/statements/${id}`)).rows,
-    undo: (row: StatementRow | undefined, caller = web) =>
-      must(caller, "POST /top-ups/reversals", { row: row?.id, users: [id], reason: "Bounced" }),
+    undo: async (row: StatementRow | undefined, caller = web) =>
+      (await ask(caller, "POST /top-ups/reversals", { row: row?.id, users: [id], reason: "Bounced" })).json,
     owed: async (): Promise<number> =>
       (await must(web, "GET /pay-outs")).total - (await must(web, "GET /debts")).total,
   };
@@ -45,7 +45,7 @@ test("a leaver's pay-out is taken back once, by any operator, and leaves the tak
   const rows = await statement();
   assert.deepEqual(rows.map(movementLabelOf), ["money.pay-out-undone", "money.pay-out", "money.top-up"]);
   assert.ok(rows.every(({ undoFor }) => undoFor === undefined));
-  for (const row of [rows[0], payment]) assert.equal((await undo(row)).failed.length, 1);
+  for (const row of [rows[0], payment]) assert.equal((await undo(row)).code, "cannot-undo");
 
   const books = new BooksFile(":memory:");
   t.after(() => books.close());
@@ -89,6 +89,23 @@ test("a pay-out stays once the person is erased, and the refusal says why", asyn
   await must(it.web, "POST /pay-outs", { people, reference: reason });
   const [payOut] = await statement();
   await must(it.web, `DELETE /users/${id}/data`);
-  assert.match((await undo(payOut)).failed[0].sentence, /erased/);
+  assert.match((await undo(payOut)).detail, /erased/);
   assert.equal(await owed(), 0);
+});
+
+test("taking back a large pay-out waits for a second administrator", async () => {
+  await using site = await startWithTwoAdministrators();
+  const { it, boss, other } = site;
+  const large = 400_000;
+  const { id } = await must(boss, "POST /users", { login: "lea" });
+  await must(boss, "POST /users/lea/top-ups", { amount: large, reason });
+  await must(boss, "DELETE /users/lea");
+  await must(boss, "POST /pay-outs", { people: [{ id, amount: large }], reference: reason });
+  await site.switchOnApprovals();
+  const [payOut] = (await must(boss, `GET /ledger/statements/${id}`)).rows;
+  const { json } = await ask(boss, "POST /top-ups/reversals", { row: payOut.id, users: [id], reason });
+  assert.equal(json.code, "approval-needed");
+  assert.equal((await must(it.web, "GET /pay-outs")).total, 0);
+  assert.equal(await site.judge(other), undefined);
+  assert.equal((await must(it.web, "GET /pay-outs")).total, large);
 });
