@@ -110,7 +110,10 @@ test("the console can make VAT due on payments, at a decimal rate", { skip, time
   assert.equal(rule.permille, 55);
 });
 
-test("the console records a former user's remaining credit as paid out", { skip, timeout }, async () => {
+test("the console records a former user's remaining credit as paid out, and undoes that", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "hugo", name: "Hugo Petit", card: "04A1B2" });
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "hugo" }, query: {} });
@@ -118,6 +121,7 @@ test("the console records a former user's remaining credit as paid out", { skip,
   await page.getByRole("link", { name: "Hugo Petit" }).click();
   await page.getByText(say("fr", "admin.account.closed.hint")).waitFor();
   await picture("leaver");
+  const leaversPage = page.url();
   await page.getByRole("link", { name: say("fr", "visitors.refund"), exact: true }).click();
   await page.getByRole("checkbox", { name: /Hugo Petit/ }).check();
   await page.getByLabel(say("fr", "payouts.reference")).fill("SEPA 118");
@@ -127,6 +131,15 @@ test("the console records a former user's remaining credit as paid out", { skip,
   assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
   await page.getByPlaceholder("Filtrer la liste").clear();
   await page.getByText(fill("fr", "payouts.none", {})).waitFor();
+
+  await page.goto(leaversPage);
+  const undo = { name: say("fr", "payouts.undo") };
+  await page.getByRole("button", undo).click();
+  await page.getByRole("dialog").getByLabel(say("fr", "admin.credit.reason")).fill("Virement rejeté");
+  await picture("pay-out-undo");
+  await page.getByRole("dialog").getByRole("button", undo).click();
+  await page.getByText(new RegExp(say("fr", "money.pay-out-undone"), "i")).waitFor();
+  assert.equal((await box.client.call("GET /api/v1/pay-outs", {})).total, 50_000);
 });
 
 test("credit offered to a new guest is not the guest's own money", { skip, timeout }, async () => {
