@@ -46,15 +46,20 @@ export async function callRenewalRoute<Answer>({
   let cancel = (): void => undefined;
   let close = (): void => undefined;
   try {
+    const plain = connectTcp({ host: hostOf(address), port: portOf(address), blockList });
+    let current = plain;
+    close = () => void current.destroy();
+    cancel = clock.after(timeoutMs, () => current.destroy(new Error(`no answer within ${timeoutMs} ms`)));
+    // Node crashes if it changes to a name's next address under a TLS socket.
+    await once(plain, "connect");
     const socket = connect({
-      socket: connectTcp({ host: hostOf(address), port: portOf(address), blockList }),
+      socket: plain,
       key,
       cert: certificate,
       minVersion: "TLSv1.3",
       rejectUnauthorized: false, // the certificate is checked below, before anything is sent
     });
-    close = () => void socket.destroy();
-    cancel = clock.after(timeoutMs, () => socket.destroy(new Error(`no answer within ${timeoutMs} ms`)));
+    current = socket;
     await once(socket, "secureConnect");
     const from = readCredential(socket.getPeerX509Certificate(), ca);
     if (!from) throw new Error("it belongs to another cluster");

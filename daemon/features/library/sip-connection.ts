@@ -1,4 +1,5 @@
 // Holds one short conversation with a library system. No connection is reused, so a late answer reaches nobody else.
+import { once } from "node:events";
 import { connect, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { type Config, type LibraryServer, parseClientCertificate } from "#config/index.ts";
@@ -57,31 +58,36 @@ async function talkOnce<T>(
   const address = `${host}:${port}`;
   const tls = isEncrypted && { ...loadSiteAuthorities(), ...parseClientCertificate(certificate) };
   const plain = connect({ host, port, blockList: guard.atWeb(port) });
-  const socket = tls
-    ? connectTls({ ...tls, socket: plain, host, ...(isIP(host) ? {} : { servername: host }) })
-    : plain;
+  let socket = plain;
   const cancel = clock.after(deadline - clock.monotonic(), () =>
     socket.destroy(new ConnectionError({ problem: "silent", host: address, detail: "ETIMEDOUT" })),
   );
   const lost = { problem: "lost", host: address, detail: "ECONNRESET" } as const;
-  const lines = readLines(socket);
+  const fail = (error: unknown): never => {
+    throw error instanceof LibraryError
+      ? error
+      : new ConnectionError(classifyConnectionError(error, address) ?? lost);
+  };
+  let lines: ReturnType<typeof readLines> | undefined;
   let sequence = 0;
   const send: Conversation["send"] = async (request, charset = "utf-8") => {
     const bytes = encodeAs(charset, request);
     const line = Buffer.concat([hasChecksums ? addChecksum(bytes, ++sequence) : bytes, Buffer.from("\r")]);
+    lines ??= readLines(socket);
     for (let resends = 0; resends <= maxResends; resends++) {
       socket.write(line);
-      const { value } = await lines.next().catch((error: unknown) => {
-        throw error instanceof LibraryError
-          ? error
-          : new ConnectionError(classifyConnectionError(error, address) ?? lost);
-      });
+      const { value } = await lines.next().catch(fail);
       if (value === undefined) throw new ConnectionError(lost);
       if (!value.startsWith("96")) return Buffer.from(value, "latin1");
     }
     throw new LibraryError("garbled");
   };
   try {
+    if (tls) {
+      // Node crashes if it changes to a name's next address under a TLS socket.
+      await once(plain, "connect").catch(fail);
+      socket = connectTls({ ...tls, socket: plain, host, ...(isIP(host) ? {} : { servername: host }) });
+    }
     if (user !== "") {
       const answer = String(await send(loginRequest(user, password, location)));
       if (!answer.startsWith("941")) throw new LibraryError(answer.startsWith("940") ? "account" : "garbled");

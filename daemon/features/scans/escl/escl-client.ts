@@ -1,7 +1,7 @@
 // An eSCL (HTTP) scanner client: reads the scanner's capabilities, starts a scan job and fetches its pages.
 import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
-import { connect as connectTls, type TLSSocket } from "node:tls";
+import { connect as connectTls } from "node:tls";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { readAtMost } from "#runtime/network/whole-body.ts";
@@ -246,24 +246,24 @@ export class EsclScanner {
     const port = portOf(url);
     const host = hostname.replace(/^\[|\]$/g, "");
     const plain = connectPlain({ host, port, blockList: this.#parts.closed(port) });
-    const socket = isSecure
-      ? connectTls({
-          socket: plain,
-          ...(isIP(host) === 0 ? { servername: host } : {}),
-          rejectUnauthorized: false,
-        })
-      : plain;
-    await new Promise<void>((resolve, reject) => {
-      const abort = (): void => reject(new Error("the scanner did not answer in time"));
-      signal.addEventListener("abort", abort, { once: true });
-      for (const each of new Set<Socket>([plain, socket])) each.on("error", reject);
-      socket.once(isSecure ? "secureConnect" : "connect", resolve);
-    }).catch((error: unknown) => {
-      plain.destroy();
-      throw error;
-    });
-    const { fingerprint256 } = isSecure ? (socket as TLSSocket).getPeerCertificate() : { fingerprint256: "" };
-    if (!isSecure || (await this.#parts.accept(`${hostname}:${port}`, fingerprint256))) return socket;
+    const waitFor = (socket: Socket, event: string): Promise<void> =>
+      new Promise<void>((resolve, reject) => {
+        const abort = (): void => reject(new Error("the scanner did not answer in time"));
+        signal.addEventListener("abort", abort, { once: true });
+        for (const each of new Set([plain, socket])) each.on("error", reject);
+        socket.once(event, resolve);
+      }).catch((error: unknown) => {
+        plain.destroy();
+        throw error;
+      });
+    // Node crashes if it changes to a name's next address under a TLS socket.
+    await waitFor(plain, "connect");
+    if (!isSecure) return plain;
+    const name = isIP(host) === 0 ? { servername: host } : {};
+    const socket = connectTls({ socket: plain, ...name, rejectUnauthorized: false });
+    await waitFor(socket, "secureConnect");
+    const { fingerprint256 } = socket.getPeerCertificate();
+    if (await this.#parts.accept(`${hostname}:${port}`, fingerprint256)) return socket;
     socket.destroy();
     throw new Error("the scanner shows another certificate than before");
   }

@@ -1,5 +1,6 @@
 // Tests how patrons sign in, with the real decisions and a library system on a socket.
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
@@ -291,6 +292,23 @@ test("the test names a wrong account, a port of the box and a certificate that i
   assert.partialDeepStrictEqual((await library.test()).problem, { problem: "certificate-name" });
   assert.deepEqual(secure.requests, []);
   set({ url: secure.url });
+  assert.equal(await enter(), "Zoé Lang");
+  await secure.close();
+  assert.partialDeepStrictEqual((await library.test()).problem, { problem: "refused" });
+});
+
+test("a library system whose name has two addresses is reached by TLS at the second, or is refused at both", async (t) => {
+  const { library, set, enter, server } = await setUp(t);
+  const identity = createSelfSigned("ec", ["localhost"]);
+  const secure = await startLibrarySystem(server, identity);
+  t.after(() => secure.close());
+  setSiteAuthorities([identity.cert]);
+  t.after(() => setSiteAuthorities([]));
+  const addresses = ["127.0.0.2", "127.0.0.1"].map((address) => ({ address, family: 4 }));
+  t.mock.method(dns, "lookup", (_host: string, _options: object, found: (...all: unknown[]) => void) =>
+    process.nextTick(found, null, addresses),
+  );
+  set({ ...sipAccount, url: secure.url });
   assert.equal(await enter(), "Zoé Lang");
   await secure.close();
   assert.partialDeepStrictEqual((await library.test()).problem, { problem: "refused" });
