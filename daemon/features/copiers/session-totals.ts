@@ -52,7 +52,7 @@ export function unbookedPagesOf(
   return record.unbooked.filter((each) => each.user === user && each.at >= since);
 }
 
-/** The colour pages count alone only if nothing else is offered. */
+/** Says whether any of an offer is left. Its colour pages decide only if it has no other limit. */
 const hasRoom = ({ pages, sheets, amount, color = 0 }: OfferRoom): boolean =>
   (pages ?? sheets ?? amount ?? color) > 0;
 
