@@ -61,8 +61,8 @@ export function* checkLeavers({ accounting, scope }: Core): Iterable<FindingFact
     if (leftSource !== undefined)
       yield { level: "needs", code: "leaver-role", subject: login, facts: { person: name || login } };
   const titles = accounting.query({ name: "budgets" }).flatMap(({ owner }) => {
-    const { manager, title = owner.name } = accounting.query({ name: "budget", owner }) ?? {};
-    return manager && accounting.query({ name: "user", id: manager })?.closed ? title : [];
+    const { manager, stopped, title = owner.name } = accounting.query({ name: "budget", owner }) ?? {};
+    return manager && !stopped && accounting.query({ name: "user", id: manager })?.closed ? title : [];
   });
   if (titles.length > 0) yield { level: "advice", code: "leaver-head", facts: { names: joinNames(titles) } };
 }

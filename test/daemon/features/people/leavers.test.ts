@@ -101,7 +101,7 @@ test("an administrator who leaves the directory keeps only the console, and is r
   assert.deepEqual(office.world.breaches(), []);
 });
 
-test("a budget whose head has left is reported until it has another", async () => {
+test("a budget whose head has left is reported until it has another, or has ended", async () => {
   await using office = await startOffice();
   const [john, jane] = [office.read("john"), office.read("jane")];
   const setHead = (manager: UserId) =>
@@ -112,6 +112,9 @@ test("a budget whose head has left is reported until it has another", async () =
   office.leave(john);
   assert.deepEqual(await office.listFindings(), ["leaver-head"]);
   setHead(jane);
+  assert.deepEqual(await office.listFindings(), []);
+  office.leave(jane);
+  setBudget(office.world, { kind: "activity", name: "grant" }, { lastDay: "2020-01-01" });
   assert.deepEqual(await office.listFindings(), []);
 });
 
