@@ -210,6 +210,8 @@ export const auditActs = {
   "join token made": { thing: "boxes" },
   "join token ended": { thing: "boxes" },
   "box joined": { thing: "boxes", detail: "text" },
+  "promotion asked": { thing: "boxes" },
+  "demotion asked": { thing: "boxes" },
   "box role": { thing: "boxes", detail: "words" },
   "box promoted": { thing: "boxes" },
   "post handed over": { thing: "boxes" },

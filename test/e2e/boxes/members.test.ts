@@ -111,10 +111,21 @@ test("a user's balance stays correct when a cluster is recovered after losing it
   const voters = (await boxes.view(0)).boxes.filter(({ role }) => role === "voter");
   assert.equal(voters.length, 2, "the box that answered shows the promotion at once");
   await waitForRole(boxes, 1, "voter", 2); // the box may still be starting
+  // It shows its new role as it starts, but acts on it only once its own copy of the state has the record.
+  const listActsElsewhere = () => boxes.at(1).client.call("GET /api/v1/cluster/main-boxes");
+  await untilEqualInCluster(
+    "box2 acts as a main box",
+    async () => (await listActsElsewhere()).acts.length,
+    0,
+  );
   await runSuccessfully(boxes, 1, "cluster", "demote", "box1");
   await waitForRole(boxes, 0, "observer", 1);
   // wait until the cluster's shared state also records that only one voter is left
   await waitForRole(boxes, 1, "voter", 1);
+  assert.match(
+    await runSuccessfully(boxes, 1, "audit", "changes"),
+    /asked to stop using box1 as a main box[\s\S]*asked to make box2 a main box/,
+  );
   assert.match((await runCommand(boxes, 0, "cluster", "token")).text, /on a main box/, "it lets nobody in");
   await pay(boxes, 1);
   await waitUntilVerified(boxes, 1);

@@ -177,6 +177,8 @@ export const auditActs = {
   "audit.act.join token made": "{by} made a token for a box to join.",
   "audit.act.join token ended": "{by} ended a token for a box to join.",
   "audit.act.box joined": "{by} added the box {subject} to the cluster.",
+  "audit.act.promotion asked": "{by} asked to make {subject} a main box.",
+  "audit.act.demotion asked": "{by} asked to stop using {subject} as a main box.",
   "audit.act.box role": "{by} recorded a new role for the box {subject}.",
   "audit.act.box promoted": "{by} made {subject} a main box.",
   "audit.act.post handed over": "{by} gave the new box {subject} what was set up for the old one.",

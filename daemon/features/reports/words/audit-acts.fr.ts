@@ -178,6 +178,8 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.join token made": "{by} a créé un jeton pour ajouter un boîtier.",
   "audit.act.join token ended": "{by} a annulé un jeton d'ajout de boîtier.",
   "audit.act.box joined": "{by} a ajouté le boîtier {subject} à l'ensemble.",
+  "audit.act.promotion asked": "{by} a demandé que {subject} devienne un boîtier principal.",
+  "audit.act.demotion asked": "{by} a demandé que {subject} ne soit plus un boîtier principal.",
   "audit.act.box role": "{by} a noté le nouveau rôle du boîtier {subject}.",
   "audit.act.box promoted": "{by} a fait de {subject} un boîtier principal.",
   "audit.act.post handed over":
