@@ -95,7 +95,7 @@ export interface MoneyRow extends RowBase {
   readonly movedFrom?: Purse;
   /**
    * On a charge that was moved to the establishment, and so takes no money: what its pages cost. On a refund to the
-   * establishment that counted its colour pages, from level 6: what the refunded pages cost. Otherwise the average holds.
+   * establishment, from level 6: what the refunded pages cost, if that is known. Otherwise the average holds.
    */
   readonly price?: Money;
   readonly reservation?: ReservationId;

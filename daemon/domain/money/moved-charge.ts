@@ -42,9 +42,9 @@ export function withoutRefund(
 ): CountedCharge {
   if (!refund) return charge;
   const { whole, counted } = charge;
-  const { pages = 0, colorPages = 0, offered, legs } = refund;
+  const { pages = 0, colorPages = 0, offered, legs, price } = refund;
   const amount = legs[0]?.amount ?? 0;
-  const use = refundedUse(counted, rows, whole, { pages, colorPages, amount });
+  const use = refundedUse(counted, rows, whole, { pages, colorPages, amount, price });
   return {
     whole: {
       user: whole.user,
@@ -101,6 +101,13 @@ export function listPriceOfCharge({ charge, ending }: ChargeRows, { paid }: Refu
 /** Returns a charge's price lines without the one for offered pages. Empty if the charge has none. */
 export const listedLinesOf = ({ charge }: ChargeRows): readonly PriceLine[] =>
   (charge?.lines ?? []).filter(({ offered }) => offered === undefined);
+
+/** Returns the price lines of a job that the establishment pays. A moved charge has none, but one before it may. */
+export const findUnchargedLines = (
+  history: readonly MoneyRow[],
+  ending: JobRow | undefined,
+): readonly PriceLine[] =>
+  history.map((charge) => listedLinesOf({ charge })).find((lines) => lines.length > 0) ?? ending?.lines ?? [];
 
 export interface ChargedSides extends Pick<Refundable, "pages" | "colorPages"> {
   readonly sheets: number;

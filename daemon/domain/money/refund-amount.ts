@@ -226,14 +226,14 @@ export function refundedOffer(
 
 /**
  * Returns how much usage a refund gives back to quotas. A money quota sometimes counts an amount that the
- * user was never charged. Such an amount is given back to the quota in proportion to the refunded pages.
- * The value of offered pages comes back with those pages.
+ * user was never charged. Of such an amount the quota gets back the refund's `price`, or else the share of
+ * the refunded pages. The value of offered pages comes back with those pages.
  */
 export function refundedUse(
   { use: counted, offered = noUse }: Omit<CountedUse, "quotas">,
   { charge }: ChargeRows,
   whole: Refundable,
-  refund: RefundedPages & { amount: number },
+  refund: RefundedPages & { amount: number; price?: number | undefined },
 ): QuotaUse {
   const ofPages = (all: number): number =>
     refund.pages === 0 && whole.pages > 0 ? 0 : shareOf(all, refund.pages, whole.pages);
@@ -246,7 +246,7 @@ export function refundedUse(
       counted.amount,
       refund.amount +
         refundedOffer(offered, whole, refund).amount +
-        ofPages(Math.max(0, counted.amount - offered.amount - charged)),
+        (refund.price ?? ofPages(Math.max(0, counted.amount - offered.amount - charged))),
     ),
   };
 }

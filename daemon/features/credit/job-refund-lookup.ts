@@ -6,9 +6,10 @@ import { defined } from "#domain/defined.ts";
 import { type JobId, type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
 import { isGrantExpired, splitRefundToGrants, sumOfGrants } from "#domain/money/grant.ts";
 import type { Actor, JobRow, MoneyRow } from "#domain/money/ledger.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
 import {
   defaultMoveReason,
+  findUnchargedLines,
   isOwnerless,
   listPriceOfCharge,
   movedChargeId,
@@ -140,8 +141,12 @@ export function summarizeJobMoney(
   const { movedFrom, reason = "" } = charge ?? {};
   if (ending && isOwnerless(ending) && !charge)
     return { movable: { charge: chargeIdOf(ending), purse: "establishment", amount: ending.price ?? 0 } };
+  const isUncharged = ending && open && payerOfCharge(open) === "establishment";
+  const lines = isUncharged
+    ? findUnchargedLines(context.books.chargesOfJob(ending.job), ending)
+    : charge?.lines;
   return {
-    ...(charge?.lines ? { lines: listPriceLines(context, charge) } : {}),
+    ...(lines ? { lines: listPriceLines(context, { lines, ...defined({ job: ending?.job }) }) } : {}),
     ...(refunds.length > 0 ? { givenBack: sum(({ legs }) => legs[0]?.amount) } : {}),
     ...(pagesGivenBack > 0 ? { pagesGivenBack } : {}),
     ...(open && open.whole.paid > 0
@@ -156,17 +161,30 @@ export function summarizeJobMoney(
 /** What an operator wants to refund. Without an amount or pages it is the whole charge. */
 type RefundBody = Call<Contract["PUT /api/v1/jobs/{job}/refund"]>["body"];
 
+interface RefundPlan {
+  readonly found: JobCharge;
+  readonly pages: number | undefined;
+  readonly amount: Money;
+  /** The amount that was asked for, where the establishment paid and so no money moves. */
+  readonly price?: Money;
+}
+
 /**
  * Finds the charge that an operator wants to refund and computes the amount. Returns undefined if the job has
  * no such charge.
  */
-export function planRefund(core: Core, id: JobId, body: RefundBody) {
+export function planRefund(core: Core, id: JobId, body: RefundBody): RefundPlan | undefined {
   const ending = core.books.endedJob(id);
   const found = (ending ? chargesOfJob(core, ending) : []).find(
     (each) => (body.charge ?? each.id) === each.id,
   );
   if (!found) return undefined;
   const pages = body.pages ?? body.colorPages;
+  if (body.amount && payerOfCharge(found) === "establishment") {
+    const listed = { ...found.whole, paid: listPriceOfCharge(found, found.whole) };
+    const share = refundedPages(listed, { amount: Math.min(listed.paid, body.amount) }).pages;
+    return { found, pages: pages ?? Math.max(1, share), amount: zero, price: money(body.amount) };
+  }
   const price =
     pages === undefined ? found.whole.paid : priceOfPages(found, found.whole, pages, body.colorPages);
   return { found, pages, amount: money(body.amount ?? price) };
@@ -184,10 +202,10 @@ export async function refundJob(
 ) {
   const plan = planRefund(core, id, body);
   if (!plan) return refuse("job-not-possible", { uncharged: name });
-  const { found, pages, amount } = plan;
+  const { found, pages, amount, price } = plan;
   const { whole, charge } = found;
   const { colorPages, reason } = body;
-  const size = defined({ pages, colorPages, order: orderOfCharge(charge) });
+  const size = defined({ pages, colorPages, price, order: orderOfCharge(charge) });
   const command = {
     name: "refund",
     by,

@@ -84,7 +84,10 @@ export function jobDetailsOf(
 }
 
 /** Lists a charge's price lines. */
-export function listPriceLines({ books }: Pick<Core, "books">, row: MoneyRow | undefined): PriceLine[] {
+export function listPriceLines(
+  { books }: Pick<Core, "books">,
+  row: Pick<MoneyRow, "lines" | "job"> | undefined,
+): PriceLine[] {
   const { lines = [], job } = row ?? {};
   const service = usualPaper() === "letter" && job ? books.endedJob(job)?.service : undefined;
   return lines.map((line) => ({ ...line, size: toShownSize(line.size, service) }));

@@ -12,7 +12,12 @@ import { checkRefundSize, colorRangeOf, priceOfPages, refundedPages } from "#wor
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Charge = NonNullable<JobMoney["refundablePages"]> &
-  Required<Pick<JobMoney, "lines">> & { readonly paid: number; readonly lapsed: number };
+  Required<Pick<JobMoney, "lines">> & {
+    readonly paid: number;
+    readonly lapsed: number;
+    /** The establishment paid. `paid` is then the job's price, and a refund needs a page. */
+    readonly isUncharged: boolean;
+  };
 
 /** Formats a refund's amount and pages, omitting whichever is zero. */
 export const formatRefund = (
@@ -27,8 +32,12 @@ export const formatRefund = (
 
 /** Refund form. Renders nothing if no page was printed or the job was already refunded. */
 export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
-  const { id, refundable: paid = 0, refundablePages: pages, lines = [], lapsed = 0 } = job;
-  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines, lapsed }} />;
+  const { charges } = useWords();
+  const { id, refundable = 0, refundablePages: pages, lines = [], lapsed = 0, movable } = job;
+  if (!pages) return null;
+  const isUncharged = charges && movable?.purse === "establishment";
+  const whole = { ...pages, paid: isUncharged ? movable.amount : refundable, lines, lapsed, isUncharged };
+  return <RefundForm key={pages.charge} job={id} whole={whole} />;
 }
 
 /** The counts and the amount are absent until the user types them. */
@@ -44,26 +53,34 @@ interface RefundValues {
  * other is calculated from it.
  */
 function calculateRefundSize(form: Fields<RefundValues>, whole: Charge) {
-  const { paid } = whole;
+  const { paid, isUncharged } = whole;
   const { typedPages, typedColor, typedAmount } = form.values;
   const derived = refundedPages(whole, {
     amount: typedAmount ? Math.min(paid, typedAmount.amount ?? 0) : paid,
     ...(typedPages === undefined ? {} : { pages: Number(typedPages) }),
   });
-  const { pages } = derived;
+  const min = isUncharged ? 1 : 0;
+  const pages = Math.max(min, derived.pages);
   const range = colorRangeOf(whole, pages);
   const colorPages = Math.max(range.min, Math.min(range.max, Number(typedColor ?? derived.colorPages)));
   const price = priceOfPages({ charge: whole }, whole, pages, colorPages);
   const amount = typedAmount ? typedAmount.amount : price;
-  const isValid = amount !== undefined && !checkRefundSize(whole, amount, { pages, colorPages });
+  const isValid =
+    amount !== undefined &&
+    amount >= (typedAmount ? min : 0) &&
+    !checkRefundSize(whole, amount, { pages, colorPages });
   const isDerived = typedPages === undefined && typedColor === undefined;
   return {
     pages,
     amount,
     isValid,
     /** If the user typed no page counts, omit them and let the box derive them. */
-    body: { amount: amount ?? 0, charge: whole.charge, ...(isDerived ? {} : { pages, colorPages }) },
-    pagesField: { ...form.getInputProps("typedPages"), value: typedPages ?? pages, min: 0, max: whole.pages },
+    body: {
+      amount: isUncharged && !typedAmount ? 0 : (amount ?? 0),
+      charge: whole.charge,
+      ...(isDerived ? {} : { pages, colorPages }),
+    },
+    pagesField: { ...form.getInputProps("typedPages"), value: typedPages ?? pages, min, max: whole.pages },
     colorField: {
       ...form.getInputProps("typedColor"),
       value: typedColor === "" ? "" : colorPages,
@@ -102,7 +119,7 @@ function RefundForm({ job, whole }: { readonly job: string; readonly whole: Char
       {whole.pages > 0 && (
         <NumberInput
           label={say("refunds.decide.pages")}
-          description={say("admin.job.refund.pages.hint")}
+          description={paid > 0 && !whole.isUncharged && say("admin.job.refund.pages.hint")}
           {...countInputProps}
           {...size.pagesField}
         />

@@ -38,7 +38,7 @@ import { type AuditRow, type JobRow, type MoneyRow, type Row, withActivity } fro
 import { type Money, zero } from "#domain/money/money.ts";
 import {
   activityMoveId,
-  listedLinesOf,
+  findUnchargedLines,
   listMovedCharges,
   listPriceOfCharge,
   payerOfCharge,
@@ -57,7 +57,7 @@ import {
   refundedUse,
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
@@ -79,7 +79,8 @@ import { findCorrectedVat, taxRefund, toPaidPart } from "./vat.ts";
 export interface RefundCommands {
   /**
    * Refunds all or part of a charge, once, under its `refundCommandId`. `pages` defaults to the same share as
-   * the money. `order` is set if the charge was for an order.
+   * the money. `order` is set if the charge was for an order. Where the establishment paid, no money moves, and
+   * `price` may say what the refunded pages cost.
    */
   refund: {
     input: {
@@ -89,6 +90,7 @@ export interface RefundCommands {
       reason: string;
       pages?: number;
       colorPages?: number;
+      price?: Money;
       order?: OrderId;
     };
     answer: { balance: Money };
@@ -135,8 +137,10 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
   const refused = checkRefundSize(isOwner ? refundable : { ...refundable, paid: zero }, amount, pages);
   if (refused) return refused;
   if (!isOwner) return refuse("job-not-possible");
+  const price = priceUnchargedRefund(view, command, rows, { ...refundable, refunded: pages.pages });
+  if (isRefusal(price)) return price;
   const counted = countedUseOf(view, rows);
-  const use = counted ? refundedUse(counted, rows, refundable, { ...pages, amount }) : noUse;
+  const use = counted ? refundedUse(counted, rows, refundable, { ...pages, amount, price }) : noUse;
   const offered = refundedOffer(counted?.offered, refundable, { ...pages, amount });
   const changes = countUnreservedQuotaUse(view, {
     use: mapUse((measure) => -use[measure]),
@@ -148,9 +152,7 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
     ...pages,
     ...toOfferedField(offered),
     ...(quotas.length > 0 ? { quotas } : {}),
-    ...defined({
-      price: priceUnchargedRefund(view, command, rows, { ...refundable, refunded: pages.pages }),
-    }),
+    ...defined({ price }),
   };
   return bookRefund({ ...command, user: payer }, view, { rows, paid: refundable.paid, fields });
 }
@@ -158,21 +160,22 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
 /** Prices the colour and black pages that come back of a job which the establishment paid, as if a person had. */
 function priceUnchargedRefund(
   view: View,
-  { reservation, colorPages }: Command<"refund">,
+  { reservation, colorPages, price }: Command<"refund">,
   rows: ChargeRows,
   { refunded, ...whole }: Refundable & { readonly refunded: number },
-): Money | undefined {
+): Money | Refusal | undefined {
+  const isUncharged = payerOfCharge(rows) === "establishment";
+  const paid = listPriceOfCharge(rows, whole);
+  if (price !== undefined) {
+    if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+    const total = isUncharged ? paid : zero;
+    return price > 0 && price <= total ? price : badInput("amount", "most-money", { total });
+  }
   const isPartOfOneColor = refunded < whole.pages && !isMixed(whole);
   if (colorPages === undefined && !isPartOfOneColor) return undefined;
-  if (payerOfCharge(rows) !== "establishment" || !isEveryBoxUpdated(view)) return undefined;
-  // A charge that was moved to the establishment has no lines, but one before it may.
-  const lines =
-    listMovedCharges(rows.charge, (row) => findMoneyRow(view, row))
-      .map((charge) => listedLinesOf({ charge }))
-      .find((each) => each.length > 0) ??
-    findJobEndRow(view, jobOfCharge(reservation))?.lines ??
-    [];
-  const paid = listPriceOfCharge(rows, whole);
+  if (!isUncharged || !isEveryBoxUpdated(view)) return undefined;
+  const history = listMovedCharges(rows.charge, (row) => findMoneyRow(view, row));
+  const lines = findUnchargedLines(history, findJobEndRow(view, jobOfCharge(reservation)));
   return priceOfPages({ charge: { lines } }, { ...whole, paid }, refunded, colorPages);
 }
 
@@ -338,11 +341,12 @@ function withCorrections(view: View, charge: MoneyRow): MoneyRow {
 }
 
 function isSameRefund(command: Command<"refund">, row: MoneyRow): boolean {
-  const { pages = row.pages, colorPages = row.colorPages, amount } = command;
+  const { pages = row.pages, colorPages = row.colorPages, price = row.price, amount } = command;
   return (
     row.movedTo === undefined &&
     pages === row.pages &&
     colorPages === row.colorPages &&
+    price === row.price &&
     isSameMovement(command, row, "refund", amount)
   );
 }

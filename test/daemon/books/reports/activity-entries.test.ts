@@ -10,8 +10,7 @@ import type { DocumentFacts } from "#domain/jobs/document.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { movedChargeId } from "#domain/money/moved-charge.ts";
-import type { RefundedPages } from "#domain/money/refund-amount.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
 import { sumItems } from "#domain/reports/activity-statement.ts";
 import { costOf, pagesOf } from "#domain/reports/report.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
@@ -167,7 +166,11 @@ test("a job that moves to a budget is one entry there, without a refund, and its
 });
 
 /** Formats the refund's item, after so many of the folder's pages were refunded. */
-function refundFolder(world: World, reservation: ReservationId, size: Partial<RefundedPages>): string[] {
+function refundFolder(
+  world: World,
+  reservation: ReservationId,
+  size: Parameters<typeof refund>[3],
+): string[] {
   assert.equal(isRefusal(refund(world, reservation, 0, size)), false);
   return readItems(world.rows).filter((item) => item.includes("refund"));
 }
@@ -178,9 +181,21 @@ test("the establishment is credited the colour and black pages of a refund as a 
     [{ pages: 1, colorPages: 0 }, 7_100],
     [{ pages: 4, colorPages: 1 }, 25_400],
     [{ pages: 1 }, 6_350],
+    [{ pages: 1, colorPages: 0, price: money(20_100) }, 20_100],
   ] as const) {
     const world = createFirm("establishment");
     assert.deepEqual(refundFolder(world, printFolder(world), size), [`mill refund 0 ? -${amount}`]);
+  }
+});
+
+test("a price is taken off only where the establishment paid, and never more than the job cost", () => {
+  for (const [pays, price, total] of [
+    ["establishment", 25_401, 25_400],
+    ["credit", 100, 0],
+  ] as const) {
+    const world = createFirm(pays);
+    const outcome = refund(world, printFolder(world), 0, { pages: 1, price: money(price) });
+    assert.deepEqual(outcome, badInput("amount", "most-money", { total: money(total) }));
   }
 });
 

@@ -95,7 +95,7 @@ export function print(world: World, mono: number, color = 0, more: Partial<Job> 
 export const isRefused = (world: World, pages: number): boolean =>
   isRefusal(tryRelease(world, sendJob(world, pages)));
 
-type RefundSize = Pick<Command<"refund">, "pages" | "colorPages" | "order">;
+type RefundSize = Pick<Command<"refund">, "pages" | "colorPages" | "price" | "order">;
 
 export const refund = (world: World, reservation: ReservationId, amount: number, size: RefundSize = {}) =>
   world.execute({
