@@ -163,7 +163,7 @@ export const problems = {
   "refused.charge-not-movable.unnamed": "Nobody was charged for these pages. Say who made them.",
   "refused.charge-not-movable.same": "That payer already pays for this job. Choose another one.",
   "refused.charge-not-movable.establishment":
-    "A charge can't be moved to the establishment. Refund it instead.",
+    "The establishment doesn't pay for this person. Refund the charge instead.",
   "refused.charge-not-movable.gone": "This charge was already refunded or moved. Look at the job again.",
   "refused.budget-reached.payer": "The budget of “{payer}” lacks {missing}. Nothing was moved.",
   "refused.account-limit-reached.payer": "The credit of {payer} lacks {missing}. Nothing was moved.",

@@ -171,7 +171,8 @@ export const problems: Translation<typeof english> = {
   "refused.charge-not-movable": "Personne n'a payé cette impression : il n'y a rien à réimputer.",
   "refused.charge-not-movable.unnamed": "Personne n'a payé ces pages. Indiquez qui les a faites.",
   "refused.charge-not-movable.same": "Ce payeur paie déjà cette impression. Choisissez-en un autre.",
-  "refused.charge-not-movable.establishment": "Un débit ne se réimpute pas à l'établissement. Remboursez-le.",
+  "refused.charge-not-movable.establishment":
+    "L'établissement ne paie pas pour cette personne. Remboursez le débit.",
   "refused.charge-not-movable.gone": "Ce débit a déjà été remboursé ou réimputé. Rouvrez l'impression.",
   "refused.budget-reached.payer": "Il manque {missing} au budget de « {payer} ». Rien n'a été réimputé.",
   "refused.account-limit-reached.payer": "Il manque {missing} au crédit de {payer}. Rien n'a été réimputé.",

@@ -187,3 +187,39 @@ test("a screen asks for every document's activity before any prints, and takes a
   const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { ended: "true", activity: "2406" } });
   assert.equal(jobs.length, 3);
 });
+
+test("a job that its owner paid by mistake goes to the establishment, and a typed amount comes off it", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const before = (await fetchEndedJobs(box)).length;
+  const job = await send("amelie");
+  await box.quoin("job", "release", job, "--printer", "hall", "--activity", "2407");
+  await waitForEndedJobs(box, before + 1);
+  await box.client.call("PUT /api/v1/payers/{kind}/{name}", {
+    params: { kind: "user", name: "amelie" },
+    body: { pays: "establishment" },
+  });
+  const { page, picture } = await consoleOn(`/admin/jobs/ended?open=${job}`);
+  await page.getByRole("button", { name: say("fr", "move.open") }).click();
+  await page.getByRole("radio", { name: /établissement/i }).check();
+  await picture("move-to-establishment");
+  await page.getByRole("button", { name: /^Réimputer 0,10/ }).click();
+  await page.getByText(/réimputé/).waitFor();
+  await page.getByLabel(say("fr", "refunds.decide.pages")).fill("1");
+  await page.getByRole("button", { name: /^Rembourser 0,05/ }).waitFor();
+  await page.getByLabel(say("fr", "admin.job.refund.amount")).fill("0,07");
+  await page.getByLabel(say("fr", "admin.credit.reason")).fill("Feuille déchirée");
+  await picture("refund-to-establishment");
+  await page.getByRole("button", { name: /^Rembourser 0,07/ }).click();
+  const readCost = async () => {
+    const query = { by: "activity", activity: "2407" } as const;
+    const report = await box.client.call("GET /api/v1/reports/{report}", {
+      params: { report: "costs" },
+      query,
+    });
+    return report.total.values[0];
+  };
+  await untilEqual("the activity's cost", readCost, 300);
+});

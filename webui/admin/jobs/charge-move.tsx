@@ -34,8 +34,8 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     onSuccess: () => setOpen(false),
     retries: true,
   });
-  const budgets = (data?.purses ?? []).filter(({ purse }) => purse !== "credit" && purse !== "establishment");
-  const payers = [{ purse: "credit" as const, title: undefined }, ...budgets].filter(
+  const others = (data?.purses ?? []).filter(({ purse }) => purse !== "credit");
+  const payers = [{ purse: "credit" as const, title: undefined }, ...others].filter(
     ({ purse }) => purse !== movable?.purse,
   );
   const wanted = chosen ?? (isOwnerless && data?.purses[0]?.purse);

@@ -46,7 +46,7 @@ import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { findPayerUnder } from "#state/money/moved-payer.ts";
-import { isBudgetMember } from "#state/money/purse-choice.ts";
+import { isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
 import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { copierNamed, priceCopies } from "#state/prices/copy-pricing.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -226,8 +226,8 @@ function judgeAsOwn(command: Command, view: View, job: JobRow): Pick<Source, "ro
 }
 
 /**
- * A budget must have the person as a member, unless the job is moved to its activity. An operator may charge credit
- * where the person may not choose it.
+ * A budget or the establishment must be one of the person's payers, unless the job is moved to an activity. An
+ * operator may charge credit where the person may not choose it.
  */
 function checkPayer(view: View, { user, rows }: Source, command: Command): Purse | Refusal {
   const { purse, activity } = command;
@@ -236,7 +236,10 @@ function checkPayer(view: View, { user, rows }: Source, command: Command): Purse
     if (unknown) return unknown;
     if (purse !== findPayerUnder(view, user, payerOfCharge(rows), activity))
       return refuse("charge-not-movable", { gone: 1 });
-  } else if (purse === "establishment") return refuse("charge-not-movable", { establishment: 1 });
+  } else if (purse === "establishment") {
+    if (!listOwnPurses(view, user).includes(purse)) return refuse("charge-not-movable", { establishment: 1 });
+    if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  }
   if (isSamePayer(user.id, purse, payerOfCharge(rows))) return refuse("charge-not-movable", { same: 1 });
   const owner = budgetOwnerOf(purse);
   if (!owner) return user.closed && purse === "credit" ? refuse("account-closed") : purse;

@@ -111,6 +111,19 @@ test("repeating a request to move a charge to another payer does nothing, even a
   assert.equal(world.rows.length, count);
 });
 
+test("a charge moves to the establishment and back, if that pays for its person", () => {
+  const world = createBudgetSchool(15_000);
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
+  const before = balancesOf(world);
+  const own = print(world, 8, 0, ownCredit);
+  const charged = balancesOf(world);
+  const moved = move(world, own, "establishment");
+  assert.deepEqual(balancesOf(world), before);
+  assert.partialDeepStrictEqual(lastMoneyRow(world), { purse: "establishment", price: 4_000 });
+  move(world, moved, "credit");
+  assert.deepEqual(balancesOf(world), charged);
+});
+
 test("a charge cannot be moved to a payer without funds, a budget that its user may not use, or its current payer", () => {
   const world = createBudgetSchool(15_000);
   allocate(world, theatre, 50_000);

@@ -11,7 +11,7 @@ import {
   type Report,
   refusalOf,
 } from "./observations.ts";
-import { isMemberOf, settingsAt } from "./payers.ts";
+import { listPurses, settingsAt } from "./payers.ts";
 import { termsDuring } from "./quota-terms.ts";
 import { applyMove, type Records } from "./records.ts";
 
@@ -55,7 +55,7 @@ export class MovedChargeCheck implements Check {
     if ((charge.purse ?? "credit") !== purse || charge.user !== before.user || charge.purse === before.purse)
       this.#report(`row ${id} charges ${charge.purse ?? "credit"} of ${charge.user}, and ${purse} was asked`);
     const settings = [at - 1, at].map((moment) => settingsAt(this.#records, user, moment));
-    if (purse !== "credit" && !settings.some((each) => isMemberOf(each, purse)))
+    if (purse !== "credit" && !settings.some((each) => listPurses(each, undefined, purse).length > 0))
       this.#report(`row ${id} charges ${purse}, of which ${user} is no member`);
     if (listPriceOf(after) !== listPriceOf(before))
       this.#report(`row ${id} is worth ${listPriceOf(after)}, and its job ${listPriceOf(before)}`);

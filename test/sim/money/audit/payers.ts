@@ -65,7 +65,7 @@ function listSetPayers({ profile, own, ofGroups, pays }: Settings): readonly Pre
 }
 
 /** Tells whether the person belongs to a budget's department or activity, or has it as a payer. */
-export function isMemberOf(settings: Settings, budget: string): boolean {
+function isMemberOf(settings: Settings, budget: string): boolean {
   const { profile, pays } = settings;
   const units = [`department:${profile.department}`, ...profile.activities.map((name) => `activity:${name}`)];
   const named = listSetPayers(settings).map(({ purse }) => purse);
@@ -73,7 +73,11 @@ export function isMemberOf(settings: Settings, budget: string): boolean {
 }
 
 /** Lists the purses that may pay for a job of this activity. Empty if its choice is not allowed. */
-function listPurses(settings: Settings, activity: string | undefined, choice: string | undefined): string[] {
+export function listPurses(
+  settings: Settings,
+  activity: string | undefined,
+  choice: string | undefined,
+): string[] {
   const { profile, pays } = settings;
   const all = listSetPayers(settings);
   const set = all.filter(({ rank }) => all.every((other) => other.rank <= rank));

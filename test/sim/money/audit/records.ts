@@ -83,9 +83,9 @@ export interface Refund {
 /** Returns a job's row as it would be if the payer of this moved charge had paid from the start. */
 export function applyMove(ending: JobRow, move: MoneyRow | undefined): JobRow {
   if (!move) return ending;
-  const { purse, activity, counted } = move;
+  const { purse, activity, counted, price } = move;
   const charged = 0 - changeOfPurse(move);
-  return { ...ending, charged, purse, activity, offered: counted?.offered } as JobRow;
+  return { ...ending, charged, purse, price, activity, offered: counted?.offered } as JobRow;
 }
 
 export class Records implements Check {
