@@ -203,6 +203,7 @@ export async function refundJob(
   const plan = planRefund(core, id, body);
   if (!plan) return refuse("job-not-possible", { uncharged: name });
   const { found, pages, amount, price } = plan;
+  if (price && !core.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
   const { whole, charge } = found;
   const { colorPages, reason } = body;
   const size = defined({ pages, colorPages, price, order: orderOfCharge(charge) });
@@ -220,7 +221,7 @@ export async function refundJob(
   if (isRefusal(outcome))
     return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
   return {
-    givenBack: amount,
+    givenBack: price ?? amount,
     pages: refundedPages(whole, command).pages,
     ...measureLapsed(core, found, amount),
     ...outcome,

@@ -140,7 +140,7 @@ const moneyRow = z.object({
   movedFrom: purse.exactOptional().describe("On a charge that was moved: its former payer."),
   price: moneyOut
     .exactOptional()
-    .describe("On a charge that was moved to the establishment: what its pages cost."),
+    .describe("On a move or a refund to the establishment: what its pages cost."),
   reservation: optionalString,
   job: optionalString,
   lines: z.array(priceLine).exactOptional(),

@@ -6,7 +6,7 @@ export const chargeMoves = {
   "move.ownerless.hint": "This person's prices and quotas apply. Missing credit becomes a debt.",
   "cli.option.recharge-login": "Who made copies that were charged to nobody",
   "move.payer": "New payer",
-  "move.payer.hint": "Only the budgets that the person is a member of are listed.",
+  "move.payer.hint": "Only those that may pay for this person are listed.",
   "move.hint": "The present payer gets everything back. Offered pages count only where the person pays.",
   "move.act": "Move {amount}",
   "move.activity.open": "Move to another activity",
@@ -28,5 +28,5 @@ export const chargeMoves = {
   "move.audit": "moved to another payer",
   "cli.help.job.recharge": "Move a job's charge to another payer",
   "cli.option.recharge-purse":
-    "`credit`, an activity such as `activity:2417`, or a budget such as `department:Physics`",
+    "`credit`, `establishment`, an activity such as `activity:2417`, or a budget such as `department:Physics`",
 } as const;

@@ -7,7 +7,7 @@ export const chargeMoves = {
     "Les tarifs et quotas de cette personne s'appliquent. Le crédit manquant devient une dette.",
   "cli.option.recharge-login": "Qui a fait des copies que personne n'a payées",
   "move.payer": "Nouveau payeur",
-  "move.payer.hint": "Seuls les budgets dont la personne est membre sont proposés.",
+  "move.payer.hint": "Seuls ceux qui peuvent payer pour cette personne sont proposés.",
   "move.hint": "Le payeur actuel récupère tout. Les pages offertes ne comptent que si la personne paie.",
   "move.act": "Réimputer {amount}",
   "move.activity.open": "Déplacer vers une autre activité",
@@ -32,5 +32,5 @@ export const chargeMoves = {
   "move.audit": "réimputation",
   "cli.help.job.recharge": "Réimputer le débit d'une impression à un autre payeur",
   "cli.option.recharge-purse":
-    "`credit`, une activité comme `activity:2417`, ou un budget comme `department:Physique`",
+    "`credit`, `establishment`, une activité comme `activity:2417`, ou un budget comme `department:Physique`",
 } as const;

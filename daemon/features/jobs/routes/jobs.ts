@@ -395,7 +395,7 @@ export const jobRoutes = defineRoutes("jobs", {
     body: z.strictObject({
       purse: purse
         .exactOptional()
-        .describe("The credit of the job's owner, or a budget of which they are a member."),
+        .describe("The credit of the job's owner, or a budget or the establishment that may pay for them."),
       activity: movedActivity.describe(
         "In place of `purse`: any activity, or an empty text for none. The payer follows from it.",
       ),

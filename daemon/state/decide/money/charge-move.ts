@@ -25,6 +25,7 @@ import { ownPartOf } from "#domain/money/charge-funding.ts";
 import { type JobRow, type MoneyRow, tallyReportedSides } from "#domain/money/ledger.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import {
+  findUnchargedLines,
   isOwnerless,
   listedLinesOf,
   listMovedCharges,
@@ -165,7 +166,7 @@ function findSource(command: Command, view: View): Source | Refusal {
       ? judgeAsOwn(command, view, found.ending)
       : { rows: found, lines: listedLinesOf(found) };
   if (isRefusal(own)) return own;
-  const { rows, lines } = own;
+  const { rows } = own;
   const whole = refundableOf(rows);
   const job = findJobEndRow(view, jobOfCharge(reservation));
   const refund = findRefundBeforeMove(command, view);
@@ -179,6 +180,7 @@ function findSource(command: Command, view: View): Source | Refusal {
   const { use = noUse, offered, quotas = [] } = countedUseOf(view, rows) ?? {};
   const counted = { use: { ...use, amount: use.amount || listed }, ...toOfferedField(offered), quotas };
   const history = listMovedCharges(rows.charge, (row) => findMoneyRow(view, row));
+  const lines = rows.charge?.purse === "establishment" ? findUnchargedLines(history, job) : own.lines;
   if (!refund) return { user, rows, history, whole, job, listed, lines, counted };
   const rest = withoutRefund(rows, { whole, counted }, refund);
   return { user, rows, history, job, ...rest, listed: rest.whole.paid, lines: [] };
