@@ -163,6 +163,15 @@ export function checkNamedAccount(
   return "refused" in choice ? choice : undefined;
 }
 
+/**
+ * Returns the purse that was chosen for a job, or else the one that its sender typed and may use. A typed purse is
+ * stored in the job's `activity`, so whatever writes an activity there must save this as the job's `purse`.
+ */
+export function findChosenPurse(view: KeyReader, user: User, named: NamedAccount): Purse | undefined {
+  if (named.purse !== undefined) return named.purse;
+  return checkNamedAccount(view, user, named) ? undefined : findNamedAccount(view, user, named).purse;
+}
+
 /** An account of other people is refused like an unknown one, so that nobody learns a title by trying codes. */
 function findTypedAccount(view: KeyReader, user: User, typed: string): FoundAccount {
   const because = (reason: "unknown" | "ambiguous" | "isClosed"): FoundAccount => {

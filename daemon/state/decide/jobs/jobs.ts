@@ -29,7 +29,12 @@ import { badInput, type Refusal, type RefusalCode, refuse } from "#domain/refusa
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { rememberActivity } from "#state/money/activities.ts";
-import { findPurseOutsideActivities, type NamedAccount } from "#state/money/purse-choice.ts";
+import {
+  findChosenPurse,
+  findNamedAccount,
+  findPurseOutsideActivities,
+  type NamedAccount,
+} from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import {
@@ -253,16 +258,24 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
   return changed;
 }
 
-/** The answer "no activity" is stored as the purse that then pays, and a later activity takes that back. */
+/**
+ * A new activity leaves the payer that was chosen. The answer "no activity" is stored as the purse that then pays,
+ * and a later activity takes that back.
+ */
 function changeAccount(view: View, job: Job, { activity, purse }: Command<"change-job">): NamedAccount {
   const owner = activity === undefined ? undefined : ownerOfJob(view, job);
   const outside = owner && findPurseOutsideActivities(view, owner);
-  if (outside && activity === noActivity) return { purse: purse || outside };
+  const answer: NamedAccount =
+    owner && activity !== noActivity ? findNamedAccount(view, owner, { activity }) : {};
+  // A script can type a payer in place of an activity, which replaces the one that was typed before.
+  const isPayer = answer.purse !== undefined && answer.activity === undefined;
+  const chosen = owner && !isPayer ? findChosenPurse(view, owner, job) : job.purse;
   // The budget of the former activity would keep the job under that one.
-  const budget = activity === undefined ? undefined : budgetOwnerOf(job.purse);
+  const budget = activity === undefined ? undefined : budgetOwnerOf(chosen);
   const isOfFormer =
     budget?.kind === "activity" && !isSameBudget(budget, { kind: "activity", name: activity ?? "" });
-  const kept = job.purse === outside || isOfFormer ? undefined : job.purse;
+  const kept = chosen === outside || isOfFormer ? undefined : chosen;
+  if (outside && activity === noActivity) return { purse: (purse ?? kept) || outside };
   return { activity: activity ?? job.activity, purse: (purse ?? kept) || undefined };
 }
 

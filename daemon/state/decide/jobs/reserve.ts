@@ -27,7 +27,7 @@ import type { Money } from "#domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type Saving, savingOf } from "#domain/reports/saving.ts";
 import { waitsForActivity } from "#state/money/offered-activities.ts";
-import { chargesNothing } from "#state/money/purse-choice.ts";
+import { chargesNothing, findChosenPurse } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { epochOf } from "../boxes/allowances.ts";
@@ -168,7 +168,10 @@ function reserveJob(command: Command<"reserve">, view: View): ReservationAnswer 
   const comesWithPayer =
     priced.choice?.because !== "activity" && priced.quote.purse === `activity:${priced.activity}`;
   const activity = comesWithPayer ? undefined : priced.activity;
-  const released = { ...job, ticket, ...defined({ activity }) };
+  // The activity takes the place of a typed payer, who must still pay if the job has to wait again.
+  const replacesPayer = activity !== undefined && priced.choice?.because !== "activity";
+  const purse = replacesPayer && priced.payer ? findChosenPurse(view, priced.payer, job) : undefined;
+  const released = { ...job, ticket, ...defined({ activity, purse }) };
   view.put(keys.job(job.id), toPrintingJob(released, reservation, command.ahead));
   return { id, holds: held.holds, quote: priced.quote };
 }

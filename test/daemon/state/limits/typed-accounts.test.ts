@@ -1,14 +1,16 @@
 // Tests the account that a sender types in a print dialog: how it is found, and when the job waits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { JobId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
+import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { Rehearsal } from "#state/release/release-explanation.ts";
 import { keys } from "#state/storage/keys.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { amelie, asAmelie, createSchool, hall, operator } from "../school.ts";
+import { amelie, asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
-import { lastJobRow } from "./budget-fixtures.ts";
+import { lastJobRow, letters, setBudget, setPayer, theatre } from "./budget-fixtures.ts";
 import { changeAmelie, print, release, sendJob, settle, tryRelease } from "./counted-jobs.ts";
 
 const accounts = [
@@ -105,4 +107,77 @@ test("a word for the own credit keeps its meaning in a department of that name w
   world.must({ name: "set-payer", by: operator, owner, setting: { pays: "establishment" } });
   print(world, 1, 0, { activity: "personnel" });
   assert.deepEqual([lastJobRow(world)?.charged, lastJobRow(world)?.purse], [500, undefined]);
+});
+
+/** The establishment pays for Amélie, who may also choose her credit or the budget of her department. */
+function createFirm(activities: string[]): World {
+  const world = createSchool();
+  changeAmelie(world, { department: letters.name, activities, asksActivity: true });
+  setBudget(world, letters, { unlimited: true });
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
+  return world;
+}
+
+const answer = (world: World, job: JobId, activity: string): void =>
+  void world.must({ name: "change-job", by: asAmelie, job, activity });
+
+/** Prints a job, and returns who paid and for which activity. */
+function printJob(world: World, job: JobId): unknown {
+  settle(world, release(world, job), 1);
+  return [lastJobRow(world)?.purse ?? "credit", lastJobRow(world)?.activity];
+}
+
+for (const [purse, named] of [
+  ["credit", { activity: "personal" }],
+  ["credit", { purse: "credit" }],
+  ["department:Lettres", { activity: "Lettres" }],
+  ["department:Lettres", { purse: "department:Lettres" }],
+] as const) {
+  const payer = `${purse}, ${"purse" in named ? "chosen on a screen" : "typed in a print dialog"},`;
+
+  test(`${payer} still pays after the activity is answered and changed`, () => {
+    for (const answers of [["choir"], ["chess", "choir"], ["mistyped", "choir"]]) {
+      const world = createFirm(["choir", "chess"]);
+      const job = sendJob(world, 1, 0, named);
+      assert.partialDeepStrictEqual(tryRelease(world, job), { refused: "activity-needed" });
+      for (const activity of answers) answer(world, job, activity);
+      assert.deepEqual(printJob(world, job), [purse, "choir"]);
+    }
+  });
+
+  test(`${payer} still pays after the answer "no activity"`, () => {
+    const world = createFirm([]);
+    setBudget(world, theatre, { unlimited: true });
+    world.must({ name: "set-budget-member", by: operator, owner: theatre, member: amelie, isMember: true });
+    const job = sendJob(world, 1, 0, named);
+    answer(world, job, noActivity);
+    assert.deepEqual(printJob(world, job), [purse, undefined]);
+  });
+
+  test(`${payer} still pays after a print that did not start`, () => {
+    const world = createFirm(["choir"]);
+    const job = sendJob(world, 1, 0, named);
+    world.must({ name: "void", by: byBox, reservation: release(world, job), job, reason: "printer off" });
+    assert.deepEqual(printJob(world, job), [purse, "choir"]);
+  });
+}
+
+test("a typed payer gives way to another payer, whether that is chosen or typed", () => {
+  const world = createFirm(["choir"]);
+  const chosen = sendJob(world, 1, 0, { activity: "personal" });
+  world.must({ name: "change-job", by: asAmelie, job: chosen, activity: "choir", purse: "establishment" });
+  assert.deepEqual(printJob(world, chosen), ["establishment", "choir"]);
+  const typed = sendJob(world, 1, 0, { activity: "Lettres" });
+  answer(world, typed, "personal");
+  assert.deepEqual(printJob(world, typed), ["credit", "choir"]);
+});
+
+test("an activity replaces the typed budget of another activity, and a payer that the sender may not use", () => {
+  const world = createWorld();
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment", forbidsCredit: true });
+  for (const activity of ["4711", "personal"]) {
+    const job = sendJob(world, 1, 0, { activity });
+    answer(world, job, "Choir");
+    assert.deepEqual(printJob(world, job), ["activity:Choir", "Choir"]);
+  }
 });
