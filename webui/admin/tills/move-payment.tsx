@@ -8,6 +8,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { defined } from "#words/defined.ts";
 import { ReasonForm } from "../parts/inputs/reason-form.tsx";
+import { nameWithLogin } from "./customer-name.ts";
 import { PersonSearch } from "./payment.tsx";
 
 interface Props {
@@ -21,7 +22,11 @@ const ignoreVoucher = (): void => undefined;
 export function MovePaymentForm({ till, receipt, done }: Props) {
   const { say, money } = useWords();
   const [person, setPerson] = useState<TillPersonView>();
-  const names = { amount: money(receipt.amount), from: receipt.name, to: person?.name ?? "" };
+  const names = {
+    amount: money(receipt.amount),
+    from: nameWithLogin(receipt),
+    to: person ? nameWithLogin(person) : "",
+  };
   const move = useApiAction(
     "POST /api/v1/tills/{till}/reversals",
     (reason: string | undefined) => ({

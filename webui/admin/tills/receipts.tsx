@@ -20,6 +20,7 @@ import { ReasonForm } from "../parts/inputs/reason-form.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import slip from "../parts/slip.module.css";
+import { nameWithLogin, showsLogin } from "./customer-name.ts";
 import classes from "./desk.module.css";
 import { MovePaymentForm } from "./move-payment.tsx";
 
@@ -109,7 +110,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
           <ReasonForm
             label={say("admin.credit.reason")}
             description={say("till.undo.counted", {
-              name: receiptToReverse.name,
+              name: nameWithLogin(receiptToReverse),
               amount: money(receiptToReverse.amount),
             })}
             submit={say("till.undo")}
@@ -153,7 +154,7 @@ interface ReceiptRowProps {
 }
 
 function ReceiptRow({
-  receipt: { receipt, name, amount, form, at, back },
+  receipt: { receipt, name, login, amount, form, at, back },
   give,
   mail,
   move,
@@ -173,7 +174,12 @@ function ReceiptRow({
       <div className={classes.name}>
         <span>{name}</span>
         <Hint span>
-          {[receipt, time, ...(form === "cash" ? [] : [say(`till.form.${form}`)])].join(" · ")}
+          {[
+            ...(showsLogin({ name, login }) ? [login] : []),
+            receipt,
+            time,
+            ...(form === "cash" ? [] : [say(`till.form.${form}`)]),
+          ].join(" · ")}
         </Hint>
       </div>
       <span className={`figures ${classes["amount"]}`}>{money(amount)}</span>
@@ -225,10 +231,7 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
           <Facts
             facts={[
               [say("portal.receipt.at"), date(at)],
-              [
-                say("portal.receipt.for"),
-                name === login || isVisitLogin(login) ? name : `${name} (${login})`,
-              ],
+              [say("portal.receipt.for"), nameWithLogin({ name, login })],
               [say("till.form"), say(`till.form.${form}`)],
               [say("portal.receipt.by"), `${by}, ${till}`],
               ...(vat
@@ -260,6 +263,3 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
     </Stack>
   );
 }
-
-/** Says whether a login was made up for a visit, and so means nothing to a reader. */
-const isVisitLogin = (login: string): boolean => /^visit-\d{8}$/.test(login);
