@@ -40,9 +40,9 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
 
   "GET /api/v1/first-run/school": async (context, { query, language, me }) => {
     const school = describeSchool(context, language);
-    return query.readiness
-      ? { ...school, readiness: await describeReadiness(context, school, me?.id) }
-      : school;
+    const readiness = query.readiness ? await describeReadiness(context, school, me?.id) : undefined;
+    const isCardTaken = query.card === undefined ? undefined : hasOtherOwner(context, query.card, me?.id);
+    return { ...school, ...defined({ readiness, isCardTaken }) };
   },
 
   "GET /api/v1/school": (context, { language }) => {
@@ -121,6 +121,11 @@ async function buildFirstRunView(context: FirstRunContext): Promise<FirstRunView
     open: step !== undefined,
     ...defined({ step, printer, person, reader }),
   };
+}
+
+function hasOtherOwner({ accounting, secrets }: Core, number: string, caller: string | undefined): boolean {
+  const owner = accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
+  return owner !== undefined && owner.id !== caller;
 }
 
 /** Tells whether a card belongs to somebody outside the caller's scope, whose number they must not learn. */

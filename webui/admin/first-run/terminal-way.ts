@@ -1,6 +1,6 @@
 // Lets the administrator release the test at the first terminal: by card where it has a reader, or else by code.
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -23,6 +23,16 @@ export function useTerminalWay(
   const queue = useQuery(queuesQuery).data?.find((each) => each.default);
   const [code, setCode] = useState<string>();
   const hasReader = findReader(terminal)?.state === "ready";
+  // The card that was shown may have got an owner since, from a list of people.
+  const check = useApi("GET /api/v1/first-run/school", {
+    query: { card: card ?? "" },
+    enabled: card !== undefined && me?.cards === 0,
+    gcTime: 0,
+  });
+  const isTaken = check.data?.isCardTaken === true;
+  useEffect(() => {
+    if (isTaken) setCard(undefined);
+  }, [isTaken, setCard]);
   const wantsCard = me?.cards === 0 && card === undefined;
   useCardReader(hasReader && wantsCard ? terminal?.name : undefined, setCard);
   if (!terminal || !me) return undefined;
@@ -41,6 +51,7 @@ export function useTerminalWay(
       const printer = printerName(terminal.printers[0] ?? terminal.name);
       return { ...way, prepare: undefined, hint: say("first-run.test.card.first", { printer }) };
     }
+    if (check.isPending || isTaken) return { ...way, prepare: undefined, hint: undefined };
     const request = { params: { login: me.login }, body: { number: card } };
     const prepare = () => callApi("POST /api/v1/users/{login}/cards", request).then(letCardsPrint);
     // Any card did for the reader's trial, so it may not be the administrator's.

@@ -7,7 +7,7 @@ import { obstacles, payerKinds } from "#domain/limits/print-terms.ts";
 import { audiences } from "#domain/people/group-nesting.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeWith } from "#http/schemas/shape-of.ts";
-import { login, printerName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
+import { cardNumber, login, printerName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import type { Readiness } from "#state/people/headcount.ts";
 
 const step = z.enum([
@@ -128,8 +128,14 @@ export const firstRunRoutes = defineRoutes("setup", {
       fr: "Les groupes du public, du personnel et des personnes sans couleur, et sur demande qui peut imprimer",
     },
     permission: "settings.change",
-    query: z.object({ readiness: queryBoolean.exactOptional() }),
-    answer: schoolView.extend({ readiness: readiness.exactOptional() }),
+    query: z.object({ readiness: queryBoolean.exactOptional(), card: cardNumber.exactOptional() }),
+    answer: schoolView.extend({
+      readiness: readiness.exactOptional(),
+      isCardTaken: z
+        .boolean()
+        .exactOptional()
+        .describe("Whether the number given as `card` is that of somebody else's card."),
+    }),
   },
   "GET /api/v1/school": {
     summary: {

@@ -40,3 +40,12 @@ test("a terminal's new printer is copied to its entry in the settings, which the
     await requestApi(it.socket, "PUT", "/api/v1/terminals/hall", { body: { printers: [printer] } });
   assert.deepEqual(given, [[{ ...entry, printers: ["annex"] }]]);
 });
+
+test("the first run learns that the card that was shown has got an owner since", async () => {
+  await using it = await startFurnishedApi();
+  const ask = async () => (await requestApi(it.socket, "GET", "/api/v1/first-run/school?card=04B2C000")).json;
+  assert.partialDeepStrictEqual(await ask(), { isCardTaken: false });
+  await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "secretary" } });
+  await requestApi(it.socket, "POST", "/api/v1/users/secretary/cards", { body: { number: "04B2C000" } });
+  assert.partialDeepStrictEqual(await ask(), { isCardTaken: true });
+});
