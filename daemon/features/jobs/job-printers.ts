@@ -15,7 +15,7 @@ import {
   missingCreditOf,
 } from "#domain/jobs/release-step.ts";
 import { toEffectField } from "#domain/limits/rule-effect.ts";
-import { isRefusal, lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
 import { printerDisplayName, printerTitleOf } from "#http/printer-titles.ts";
 import { mayKeepColor } from "#printing/jobs/color-exemption.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
@@ -74,6 +74,7 @@ export function printersForJob(
             sentence:
               (lacksColorRight(quote) && colorAdvice) || refusalSentence(language, quote, core.currency),
             ...monochromePriceOf(core, job, printer, quote),
+            ...(lacksPrintRight(quote) ? { forbidden: true as const } : {}),
           }
         : {
             ...named,
@@ -92,6 +93,9 @@ export function printersForJob(
     .sort((a, b) => rankOf(a) - rankOf(b) || distanceOf(a) - distanceOf(b) || (a.price ?? 0) - (b.price ?? 0))
     .map(withReflow);
 }
+
+const lacksPrintRight = (refusal: Refusal): boolean =>
+  isRefusedAs(refusal, "right-missing") && refusal.with.function === "print";
 
 /** Lists the printers that stand at another site than this box. */
 function listFarPrinters({ accounting, box }: Core, printers: readonly PrinterName[]): ReadonlySet<string> {

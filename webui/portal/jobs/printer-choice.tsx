@@ -68,11 +68,13 @@ export const useChosenPrinter = (): string | null =>
 
 export type PrinterPlace = MyJobView["places"][number];
 
-/** Lists the printers available for these jobs, sorted by name. */
+/** Lists the printers available for these jobs, sorted by name. It omits those that their owners may not use. */
 export const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [
     ...new Map(
-      jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),
+      jobs
+        .flatMap(({ held, places }) => (held ? places.filter(({ forbidden }) => !forbidden) : []))
+        .map((place) => [place.printer, place]),
     ).values(),
   ].sort((a, b) => compareNames(a.printer, b.printer));
 

@@ -7,7 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { defined } from "#words/defined.ts";
-import { withPrice } from "#words/money/offered-pages.ts";
+import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
 import { formatPrinterLabel, type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 
@@ -92,7 +92,8 @@ interface OtherPrinterChoiceProps {
 
 /** Explains why the selected printer cannot print this job, and lets the user pick another. */
 export function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoiceProps) {
-  const { say, priceText, printerName } = useWords();
+  const words = useWords();
+  const { say, printerName } = words;
   const others = job.places.filter(({ price }) => price !== undefined);
   return (
     <Stack gap="sm">
@@ -106,9 +107,12 @@ export function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterC
         change={choose}
         data={[
           { value: "", label: say("portal.printer.choose"), disabled: true },
-          ...others.map(({ printer, price = 0, state }) => ({
+          ...others.map(({ printer, price, offer, state }) => ({
             value: printer,
-            label: withPrice(formatPrinterLabel(printerName(printer), state, say), priceText(price)),
+            label: withPrice(
+              formatPrinterLabel(printerName(printer), state, say),
+              priceOrOfferedText(words, { price, offer }),
+            ),
           })),
         ]}
       />

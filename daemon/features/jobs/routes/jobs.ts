@@ -251,6 +251,7 @@ export const jobPlace = z
     inBlack: moneyOut
       .exactOptional()
       .describe("The black-and-white price, if the printer refuses the job only because of its colour."),
+    forbidden: optionalFlag.describe("True if the owner has no right to print at this printer."),
     sentence: z
       .string()
       .exactOptional()

@@ -2,12 +2,12 @@
 
 export const offeredPages = {
   "offer.price": "Offered",
-  "offer.whole": "Offered · you have {left} left",
+  "offer.whole": "Offered · you still have {left}",
   "offer.part": { one: "{n} page offered · {total} to pay", other: "{n} pages offered · {total} to pay" },
   "offer.part.short": { one: "{n} offered", other: "{n} offered" },
   "offer.part.value": "Partly offered · {total} to pay",
   "offer.none": "Beyond your offered pages · {total} to pay",
-  "offer.too-few": "Beyond your offered pages · you have {left} left",
+  "offer.too-few": "Beyond your offered pages · you still have {left}",
   "offer.cut-off": "This box is cut off, and may not have all your offered pages.",
   "offer.together":
     "Together, these documents go beyond your offered pages. You'll be asked before you pay more.",

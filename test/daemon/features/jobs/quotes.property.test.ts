@@ -18,7 +18,13 @@ import { computeVisitBill } from "#features/people/visit-bill.ts";
 import { answerPriceQueries } from "#features/terminals/terminal-prices.ts";
 import { keys } from "#state/storage/keys.ts";
 import { copyOf, coreOf, createRandomSite } from "#test/daemon/state/jobs/random-school.ts";
-import { person, sendJob, setQuota, tryRelease } from "#test/daemon/state/limits/counted-jobs.ts";
+import {
+  changeAmelie,
+  person,
+  sendJob,
+  setQuota,
+  tryRelease,
+} from "#test/daemon/state/limits/counted-jobs.ts";
 import { createPicker } from "#test/daemon/state/picker.ts";
 import { amelie, operator as by, createSchool, hall } from "#test/daemon/state/school.ts";
 import type { World } from "#test/daemon/state/world.ts";
@@ -191,4 +197,18 @@ test("three offered pages count once for two documents of five and two pages tha
     sendJob(world, 2, 0, { id: "j2" as JobId }),
   ]);
   assert.deepEqual([place?.printable.total, place?.printable.missing], [2_000, 2_000]);
+});
+
+test("a printer is marked as forbidden if its user may not print there, but not if only colour is refused", () => {
+  for (const [ticks, expected] of [
+    [{ print: false }, true],
+    [{ "print-color": false }, undefined],
+  ] as const) {
+    const world = createSchool();
+    changeAmelie(world, { groups: ["pupils"] });
+    world.must({ name: "set-right", by, group: "pupils", printer: hall, ticks });
+    const job = world.get(keys.job(sendJob(world, 0, 1))) as Job;
+    const [place] = printersForJob(coreOf(world), job, "en", [], [hall]);
+    assert.deepEqual([place?.price, place?.forbidden], [undefined, expected]);
+  }
 });
