@@ -208,7 +208,7 @@ test("a job that its owner paid by mistake goes to the establishment, and a type
   await page.getByRole("button", { name: /^Réimputer 0,10/ }).click();
   await page.getByText(/réimputé/).waitFor();
   await page.getByLabel(say("fr", "refunds.decide.pages")).fill("1");
-  await page.getByRole("button", { name: /^Rembourser 0,05/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /^Rembourser 0,05/ }));
   await page.getByLabel(say("fr", "admin.job.refund.amount")).fill("0,07");
   await page.getByLabel(say("fr", "admin.credit.reason")).fill("Feuille déchirée");
   await picture("refund-to-establishment");

@@ -117,12 +117,12 @@ test("a charge moves to the establishment and back, if that pays for its person"
   const before = balancesOf(world);
   const own = print(world, 8, 0, ownCredit);
   const charged = balancesOf(world);
-  const { lines } = lastMoneyRow(world);
+  const lines = lastMoneyRow(world)?.lines ?? assert.fail();
   const moved = move(world, own, "establishment");
   assert.deepEqual(balancesOf(world), before);
   assert.partialDeepStrictEqual(lastMoneyRow(world), { purse: "establishment", price: 4_000 });
   move(world, moved, "credit");
-  assert.deepEqual([balancesOf(world), lastMoneyRow(world).lines], [charged, lines]);
+  assert.deepEqual([balancesOf(world), lastMoneyRow(world)?.lines], [charged, lines]);
 });
 
 test("a charge cannot be moved to a payer without funds, a budget that its user may not use, or its current payer", () => {
