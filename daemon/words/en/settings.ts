@@ -137,7 +137,7 @@ export const settings = {
   "inspect.dpi": { label: "Resolution of the analysis", what: "In dots per inch." },
   "inspect.colorThreshold": {
     label: "Colour threshold",
-    what: "Difference between red, green and blue from which a dot is in colour.",
+    what: "Paler tints print in grey. 12 keeps pastels, but may charge a yellowed scan as colour.",
   },
   "inspect.colorPixels": {
     label: "Coloured dots on a black page",

@@ -193,7 +193,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   "inspect.dpi": { label: "Résolution de l'examen", what: "En points par pouce." },
   "inspect.colorThreshold": {
     label: "Seuil de couleur",
-    what: "Écart entre rouge, vert et bleu à partir duquel un point est en couleur.",
+    what: "Les teintes plus pâles sortent en gris. 12 garde les pastels, mais peut facturer en couleur un scan jauni.",
   },
   "inspect.colorPixels": {
     label: "Points en couleur d'une page en noir",
