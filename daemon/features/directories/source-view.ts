@@ -8,11 +8,11 @@ import type { Source, SourceDoubt, SourceRun } from "#domain/people/user-source.
 import { completeView } from "#http/complete-view.ts";
 import { describeOtherSheets, describeUnused } from "#http/refused-rows.ts";
 import type { HandlerAnswer } from "#http/route.ts";
-import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { fill, isKey, type Language, say } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { DoubtView, SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
+import type { UnusedByRun } from "./sources/activity-list.ts";
 import { affiliationTitle, isSupann } from "./sources/affiliations.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
 import { directoryOptions } from "./sources/ldap-settings.ts";
@@ -28,6 +28,7 @@ import {
 import type { RunPreview } from "./sources/sync-runner.ts";
 
 const maxNames = 100;
+const maxNamesInSentence = 10;
 const maxRefusedRows = 1_000;
 
 export function buildSourceView(context: DirectoriesContext, source: Source, language: Language): SourceView {
@@ -98,14 +99,22 @@ function toDoubtView({ accounting }: DirectoriesContext, source: SourceName, dou
 
 function describeListParts(
   language: Language,
-  parts: UnusedParts | undefined,
+  parts: UnusedByRun | undefined,
 ): { unreadSheets?: string; unused?: string[] } {
   if (!parts) return {};
-  const { unused } = describeUnused(language, parts);
+  const unused = [...describeUnfollowed(language, parts), ...describeUnused(language, parts).unused];
   return unused.length === 0
     ? {}
     : { unused, ...defined({ unreadSheets: describeOtherSheets(language, parts) }) };
 }
+
+const describeUnfollowed = (language: Language, { activities }: UnusedByRun): string[] =>
+  (["missing", "returning"] as const).flatMap((difference) => {
+    if (!activities?.[difference].n) return [];
+    const { n, names } = activities[difference];
+    const first = [...names.slice(0, maxNamesInSentence), ...(n > maxNamesInSentence ? ["…"] : [])];
+    return say(language, `source.activities.${difference}`, { n, names: first.join(", ") });
+  });
 
 const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
   sourceProblems.find((each) => each === problem);

@@ -40,6 +40,7 @@ interface ListChoices {
   /** The field chosen for each column. If omitted, the box guesses from the headers. */
   readonly fields?: Fields;
   readonly closeMissing?: boolean;
+  readonly reopenReturning?: boolean;
 }
 
 interface ImportProps {
@@ -47,10 +48,14 @@ interface ImportProps {
   readonly close: () => void;
 }
 
-const toQuery = (kind: ImportProps["kind"], { span, fields: mapping, closeMissing }: ListChoices) => ({
+const toQuery = (
+  kind: ImportProps["kind"],
+  { span, fields: mapping, closeMissing, reopenReturning }: ListChoices,
+) => ({
   kind,
   span,
   closeMissing,
+  reopenReturning,
   recall: true,
   columns: mapping?.join(","),
 });
@@ -153,25 +158,40 @@ function AccountColumns({ preview, asked, ask, kind }: Omit<SummaryProps, "close
   );
 }
 
-/** Names the activities that the list lacks, and offers to close them. */
-function MissingLine({ preview: { missing }, asked, ask }: SummaryProps) {
+/** The two ways in which a list and the box can differ without a status, each with its remedy. */
+const differences = {
+  missing: {
+    choice: "closeMissing",
+    offer: "import.activities.missing.close",
+    taken: "import.activities.missing.closed",
+  },
+  returning: {
+    choice: "reopenReturning",
+    offer: "import.activities.returning.reopen",
+    taken: "import.activities.returning.reopened",
+  },
+} as const;
+
+/** Names the open activities that the list lacks, or the closed ones that it has, and offers to follow the list. */
+function DifferenceLine({
+  of,
+  preview,
+  asked,
+  ask,
+}: SummaryProps & { readonly of: keyof typeof differences }) {
   const { say } = useWords();
-  if (!missing?.n) return null;
-  const toggle = () => ask({ ...asked, closeMissing: !asked.closeMissing });
-  if (asked.closeMissing)
-    return (
-      <TakenRemedy
-        sentence={say("import.activities.missing.closed")}
-        label={say("import.activities.missing.keep")}
-        giveUp={toggle}
-      />
-    );
+  const found = preview[of];
+  if (!found?.n) return null;
+  const { choice, offer, taken } = differences[of];
+  const toggle = () => ask({ ...asked, [choice]: !asked[choice] });
+  if (asked[choice])
+    return <TakenRemedy sentence={say(taken)} label={say(`import.activities.${of}.keep`)} giveUp={toggle} />;
   return (
     <ConsequenceLine
       Icon={IconQuestionMark}
-      sentence={say("import.activities.missing", { n: missing.n })}
-      summary={`${missing.names.slice(0, 3).join(", ")}${missing.n > 3 ? "…" : ""}`}
-      beside={<TextButton onClick={toggle}>{say("import.activities.missing.close")}</TextButton>}
+      sentence={say(`import.activities.${of}`, { n: found.n })}
+      summary={`${found.names.slice(0, 3).join(", ")}${found.n > 3 ? "…" : ""}`}
+      beside={<TextButton onClick={toggle}>{say(offer)}</TextButton>}
     />
   );
 }
@@ -192,7 +212,8 @@ function ImportSummary(props: SummaryProps) {
   return (
     <>
       <Consequences view={consequences} stays={stays.filter(Boolean).join(" ")}>
-        <MissingLine {...props} />
+        <DifferenceLine of="missing" {...props} />
+        <DifferenceLine of="returning" {...props} />
       </Consequences>
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />

@@ -4,6 +4,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { type ListsService, recallSender } from "#features/lists/index.ts";
+import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { listOptions } from "./list-options.ts";
 import type { RunParts } from "./run-comparison.ts";
 import type { PersonProblem } from "./source-person.ts";
@@ -11,6 +12,13 @@ import { isSourceProblem, type SourceProblem, sourceProblems } from "./source-pr
 
 export interface ActivityImporting {
   readonly accountImporter?: ListsService["accountImporter"];
+}
+
+/** What a run saw and did not act on. A list of activities adds those that it neither closed nor reopened. */
+export interface UnusedByRun extends UnusedParts {
+  readonly activities?: Readonly<
+    Record<"missing" | "returning", { readonly n: number; readonly names: readonly string[] }>
+  >;
 }
 
 export const holdsActivities = (source: Source | undefined): boolean =>
@@ -33,7 +41,8 @@ export async function importActivities(
     const problem = sourceProblems.find((code) => code === result?.with?.detail) ?? "list-damaged";
     return { problem, marker } satisfies SourceProblem;
   }
-  const { added, changed, unchanged, refused, names, unused } = result;
+  const { added, changed, unchanged, refused, names, missing, returning } = result;
+  const unused: UnusedByRun = { ...result.unused, activities: { missing, returning } };
   const problems = refused.map(({ row, why, what }): PersonProblem => ({ row: String(row), why, what }));
   const counts = { read: added + changed + unchanged, added, changed, left: 0, refused: refused.length };
   return { counts, marker, names, problems, unused };

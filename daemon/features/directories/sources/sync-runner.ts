@@ -10,8 +10,12 @@ import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { lacksRight, rememberSender, type TermsChange } from "#features/lists/index.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { UnusedParts } from "#runtime/sheets/unused.ts";
-import { type ActivityImporting, holdsActivities, importActivities } from "./activity-list.ts";
+import {
+  type ActivityImporting,
+  holdsActivities,
+  importActivities,
+  type UnusedByRun,
+} from "./activity-list.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { loadKnownUsers } from "./known-users.ts";
 import type { DirectorySample } from "./ldap-reader.ts";
@@ -52,7 +56,7 @@ export interface RunPreview extends RunChanges {
   readonly read: number;
   readonly memberships: readonly SameGroups[];
   readonly problems: readonly PersonProblem[];
-  readonly unused: UnusedParts | undefined;
+  readonly unused: UnusedByRun | undefined;
 }
 
 interface RunRequest extends Pick<OperatorChoices, "leavers" | "answer"> {
@@ -73,7 +77,7 @@ export class SourceRuns {
   readonly #eraser: ListEraser;
   readonly #progress = new Map<SourceName, RunProgress>();
   readonly #problems = new Map<SourceName, readonly PersonProblem[]>();
-  readonly #unused = new Map<SourceName, UnusedParts | undefined>();
+  readonly #unused = new Map<SourceName, UnusedByRun | undefined>();
   readonly #running = new Map<SourceName, Promise<unknown>>();
   readonly #stopping = new AbortController();
 
@@ -276,7 +280,7 @@ export class SourceRuns {
   }
 
   /** What the last run did not use of its list, if it ran on this box. */
-  unused(source: SourceName): UnusedParts | undefined {
+  unused(source: SourceName): UnusedByRun | undefined {
     return this.#unused.get(source);
   }
 

@@ -189,6 +189,16 @@ export const sources = {
     "No column of this list is known to hold codes. Give one the heading “Code”.",
   "source.activities.added": { one: "{n} activity would be added", other: "{n} activities would be added" },
   "source.activities.changed": { one: "{n} activity would change", other: "{n} activities would change" },
+  "source.activities.missing": {
+    one: "{n} activity is not in the list, and stays open ({names}). To close it, import the file under Activities.",
+    other:
+      "{n} activities are not in the list, and stay open ({names}). To close them, import the file under Activities.",
+  },
+  "source.activities.returning": {
+    one: "{n} activity is in the list, but stays closed ({names}). To reopen it, import the file under Activities.",
+    other:
+      "{n} activities are in the list, but stay closed ({names}). To reopen them, import the file under Activities.",
+  },
   "source.holds": "This file lists activities",
   "source.holds.hint": "With the columns Code, Name, Client and Status, in place of people.",
   "cli.option.list-holds": "What the list holds, if not people",

@@ -193,6 +193,16 @@ export const sources: Translation<typeof english> = {
     "Aucune colonne de cette liste ne semble contenir des codes. Donnez à l'une l'en-tête « Code ».",
   "source.activities.added": { one: "{n} activité serait ajoutée", other: "{n} activités seraient ajoutées" },
   "source.activities.changed": { one: "{n} activité changerait", other: "{n} activités changeraient" },
+  "source.activities.missing": {
+    one: "{n} activité manque dans la liste, et reste ouverte ({names}). Pour la fermer, importez le fichier sous Activités.",
+    other:
+      "{n} activités manquent dans la liste, et restent ouvertes ({names}). Pour les fermer, importez le fichier sous Activités.",
+  },
+  "source.activities.returning": {
+    one: "{n} activité figure dans la liste, mais reste fermée ({names}). Pour la rouvrir, importez le fichier sous Activités.",
+    other:
+      "{n} activités figurent dans la liste, mais restent fermées ({names}). Pour les rouvrir, importez le fichier sous Activités.",
+  },
   "source.holds": "Ce fichier liste des activités",
   "source.holds.hint": "Avec les colonnes Code, Nom, Client et Statut, au lieu de personnes.",
   "cli.option.list-holds": "Ce que contient la liste, si ce ne sont pas des personnes",

@@ -10,6 +10,7 @@ import type { Quota } from "#domain/limits/quota.ts";
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { labelActivity } from "#domain/people/activity.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
@@ -50,10 +51,18 @@ export interface AccountChoices {
   readonly span?: Span | undefined;
   /** Closes the activities whose codes the list lacks. */
   readonly closeMissing?: boolean | undefined;
+  /** Reopens the closed activities that the list has, without a status. */
+  readonly reopenReturning?: boolean | undefined;
   /** Reads the list as the last one with these headings was read, and remembers how this one is. */
   readonly recall?: boolean | undefined;
   /** Set for a file that is read at each change. It needs codes, gives no money and no members, and has no undo. */
   readonly isSource?: true;
+}
+
+/** A number of activities, and the labels of the first. */
+interface NamedActivities {
+  readonly n: number;
+  readonly names: string[];
 }
 
 interface AccountResult extends Omit<RecalledColumns, "fields"> {
@@ -67,8 +76,10 @@ interface AccountResult extends Omit<RecalledColumns, "fields"> {
   readonly members: number;
   /** How many of the imported shared accounts have no spending limit. */
   readonly unlimited: number;
-  /** The open activities whose codes the list lacks, and the labels of the first. */
-  readonly missing: { readonly n: number; readonly names: string[] };
+  /** The open activities whose codes the list lacks. */
+  readonly missing: NamedActivities;
+  /** The closed activities that the list has, without a status. */
+  readonly returning: NamedActivities;
   readonly refused: readonly AccountRemark[];
   readonly unused: UnusedParts;
   /** The budget totals: in the file, and in Quoin before and after the import. */
@@ -81,7 +92,12 @@ interface AccountResult extends Omit<RecalledColumns, "fields"> {
 
 /** Users read per batch before yielding to the event loop. */
 const userBatchSize = 200;
-const maxNamedMissing = 100;
+const maxNamedActivities = 100;
+
+const nameActivities = (units: readonly Unit[]): NamedActivities => ({
+  n: units.length,
+  names: units.slice(0, maxNamedActivities).map(labelActivity),
+});
 
 export class AccountImporter {
   readonly #deps: AccountImporterDeps;
@@ -147,7 +163,8 @@ export class AccountImporter {
       unchanged: plan.units.length - steps.length,
       members,
       unlimited: plan.unlimited,
-      missing: { n: plan.missing.length, names: plan.missing.slice(0, maxNamedMissing).map(labelActivity) },
+      missing: nameActivities(plan.missing),
+      returning: nameActivities(plan.returning),
       refused: refused.toSorted((a, b) => a.row - b.row),
       credit: completeSums({ ...plan.credit, booked: sumMoney(done.map((step) => step.added)) }),
       size: { kind: "import", people: members, ...giftsOf(done, accounting.query({ name: "calendar" })) },
@@ -175,7 +192,7 @@ export class AccountImporter {
   }
 
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, choices: AccountChoices) {
-    const { fields, kind, span, closeMissing, isSource } = choices;
+    const { fields, kind, span, closeMissing, reopenReturning, isSource } = choices;
     const sheet = await openList(file, this.#deps.clock);
     if (isRefusal(sheet)) return sheet;
     const { accounting, zone, currency } = this.#deps;
@@ -199,6 +216,7 @@ export class AccountImporter {
       zone,
       quotas,
       closesMissing: closeMissing,
+      reopensReturning: reopenReturning,
       budgetOf: (name) => accounting.query({ name: "budget", owner: { kind, name } }),
       units: accounting.query({ name: "units", kind }),
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),

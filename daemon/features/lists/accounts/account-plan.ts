@@ -36,6 +36,8 @@ export interface AccountPlan {
   readonly unlimited: number;
   /** The open activities whose codes the list lacks. */
   readonly missing: readonly Unit[];
+  /** The closed activities that the list has, without a status. */
+  readonly returning: readonly Unit[];
   readonly refused: readonly AccountRemark[];
   readonly credit: CreditSums;
 }
@@ -43,6 +45,7 @@ export interface AccountPlan {
 export interface ExistingAccounts extends ExistingMoney {
   readonly units: readonly UnitView[];
   readonly closesMissing?: boolean | undefined;
+  readonly reopensReturning?: boolean | undefined;
   byLogin(login: string): User | undefined;
   /** All users. Left empty unless one of the imported shared accounts is open to groups or to everyone. */
   readonly everybody: readonly User[];
@@ -60,6 +63,7 @@ export function* planAccounts(list: AccountList, existing: ExistingAccounts): Lo
   const { kind } = existing;
   const { matches, missing } = yield* matchAccounts(list, existing.units);
   const kept: AccountRemark[] = [];
+  const returning: Unit[] = [];
   const units = yield* mapInSteps(matches, ({ account, unit, name }): AccountStep => {
     const { row, code, client, comment, closed } = account;
     const title = account.title === name ? undefined : account.title;
@@ -70,12 +74,15 @@ export function* planAccounts(list: AccountList, existing: ExistingAccounts): Lo
     const follows = code !== undefined || (kind === "activity" && closed);
     if (!follows && closed === !unit.closed)
       kept.push({ row, why: closed ? "kept-open" : "kept-closed", what: name });
+    const isReturning = kind === "activity" && unit.closed && closed === undefined && !account.isPaused;
+    if (isReturning) returning.push(unit);
     // Without a code, another name is another account. A code keeps the spelling that it has here.
     const listed = {
       title: code && account.title,
       code: unit.code ?? code,
       client,
       closed: follows ? closed : undefined,
+      ...(isReturning && existing.reopensReturning ? { closed: false } : {}),
     };
     return { ...step, ...planChange(unit, defined(listed)) };
   });
@@ -94,6 +101,7 @@ export function* planAccounts(list: AccountList, existing: ExistingAccounts): Lo
     units: [...units, ...closing],
     members,
     missing,
+    returning,
     refused: remarks.toSorted((a, b) => a.row - b.row),
     unlimited: accounts.filter(({ limited, code, hasMoney }) => !limited && (hasMoney || !code)).length,
     credit: completeSums({

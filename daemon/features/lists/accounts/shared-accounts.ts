@@ -106,6 +106,8 @@ export interface SharedAccount {
   readonly comment?: string;
   /** Absent if the row does not say. */
   readonly closed?: boolean;
+  /** True if the row says that the project is on hold. */
+  readonly isPaused: boolean;
   readonly credit: Money;
   /** True if printing stops when the account's credit is used up. */
   readonly limited: boolean;
@@ -378,6 +380,7 @@ function parseAccountRow(
     row,
     ...names,
     credit,
+    isPaused,
     ...defined({
       closed: isOpen === undefined ? undefined : !isOpen,
       comment: cell("comment").slice(0, maxCommentLength) || undefined,

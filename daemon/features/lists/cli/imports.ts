@@ -37,12 +37,13 @@ export const importCommand = command("import [file]", {
     accounts: choice(accountUnits, "cli.option.accounts").as("kind"),
     period: choice(spans, "cli.option.accounts-period").bare().as("span"),
     "close-missing": flag("cli.option.close-missing"),
+    "reopen-returning": flag("cli.option.reopen-returning"),
     "dry-run": dryRunOption,
     undo: text("cli.option.undo"),
     login: text("cli.option.undo-login"),
   },
   run(context, { file, model, kind, span, closeMissing, dryRun = false, undo, login, ...options }) {
-    const { slips, mailLinks, recall, ...query } = options;
+    const { slips, mailLinks, recall, reopenReturning, ...query } = options;
     if (file !== undefined && undo !== undefined) throw usageError("cli.usage.import");
     const importsPeople = file !== undefined && kind === undefined;
     if (!importsPeople && (slips !== undefined || mailLinks)) throw usageError("cli.usage.import-slips");
@@ -55,7 +56,13 @@ export const importCommand = command("import [file]", {
     if (undo !== undefined) return undoImport(context, undo, login);
     if (file === undefined) return listPastImports(context);
     if (kind)
-      return importAccounts(context, file, dryRun, { kind, span, closeMissing, columns: query.columns });
+      return importAccounts(context, file, dryRun, {
+        kind,
+        span,
+        closeMissing,
+        reopenReturning,
+        columns: query.columns,
+      });
     return importWithSlips(context, { slips, mailLinks, dryRun }, () =>
       importList(context, file, dryRun, { ...query, ...(recall ? { recall: "true" } : {}) }),
     );
@@ -98,7 +105,7 @@ async function importAccounts(
   const { client, say } = context;
   const request = { document: await readFileArgument(file), query };
   const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
-  const { members, unlimited, credit, missing } = value;
+  const { members, unlimited, credit, missing, returning } = value;
   const hasMoney = Object.values(credit).some(Boolean);
   if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
@@ -106,6 +113,9 @@ async function importAccounts(
     "consequences" in value && listConsequences(context.language, value.consequences),
     missing?.n && !query.closeMissing
       ? say("cli.import.missing", { n: missing.n, names: missing.names.slice(0, 10).join(", ") })
+      : undefined,
+    returning?.n && !query.reopenReturning
+      ? say("cli.import.returning", { n: returning.n, names: returning.names.slice(0, 10).join(", ") })
       : undefined,
     (members > 0 || hasMoney) && say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),

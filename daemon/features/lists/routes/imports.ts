@@ -123,10 +123,15 @@ const accountsQuery = z.strictObject({
     .exactOptional()
     .describe("The period after which each budget is refilled to its imported balance."),
   closeMissing: queryBoolean.exactOptional().describe("Closes the activities whose codes the list lacks."),
+  reopenReturning: queryBoolean
+    .exactOptional()
+    .describe("Reopens the closed activities that the list has, without a status."),
   recall: queryBoolean
     .exactOptional()
     .describe("Reads the list as the last one with these headings was read."),
 });
+
+const namedActivities = z.object({ n: z.int(), names: z.array(z.string()).describe("The first hundred.") });
 
 const accountCounts = {
   added: z.int(),
@@ -134,10 +139,10 @@ const accountCounts = {
   unchanged: z.int(),
   members: z.int().describe("Users who become members of an imported account."),
   unlimited: z.int().describe("Accounts without a limit."),
-  missing: z
-    .object({ n: z.int(), names: z.array(z.string()).describe("The first hundred.") })
+  missing: namedActivities.exactOptional().describe("The open activities whose codes the list lacks."),
+  returning: namedActivities
     .exactOptional()
-    .describe("The open activities whose codes the list lacks."),
+    .describe("The closed activities that the list has, without a status."),
   refused: z.array(refusedRow).describe("Refused rows, including rows that were only partly imported."),
   ...unusedFields,
   credit: creditSums,

@@ -113,12 +113,25 @@ export const imports = {
   "import.activities.missing.close": "Close them",
   "import.activities.missing.closed": "What is not in the list closes",
   "import.activities.missing.keep": "Keep them open",
+  "import.activities.returning": {
+    one: "{n} activity is in the list, but stays closed",
+    other: "{n} activities are in the list, but stay closed",
+  },
+  "import.activities.returning.reopen": "Reopen them",
+  "import.activities.returning.reopened": "What is back in the list reopens",
+  "import.activities.returning.keep": "Keep them closed",
   "import.activities.other": "Change the file",
   "import.activities.done": "{added} added, {changed} changed.",
   "cli.import.missing": {
     one: "{n} activity is not in the list, and stays open: {names}. --close-missing closes it.",
     other: "{n} activities are not in the list, and stay open: {names}. --close-missing closes them.",
   },
+  "cli.import.returning": {
+    one: "{n} activity is in the list, but stays closed: {names}. --reopen-returning reopens it.",
+    other: "{n} activities are in the list, but stay closed: {names}. --reopen-returning reopens them.",
+  },
+  "cli.option.reopen-returning":
+    "With --accounts: reopen the closed activities that are listed without a status",
   "cli.option.close-missing": "With --accounts: close the activities whose codes the list lacks",
   "import.account.code": "Code",
   "import.account.client": "Client",

@@ -117,12 +117,26 @@ export const imports: Translation<typeof english> = {
   "import.activities.missing.close": "Les fermer",
   "import.activities.missing.closed": "Ce qui manque dans la liste se ferme",
   "import.activities.missing.keep": "Les garder ouvertes",
+  "import.activities.returning": {
+    one: "{n} activité figure dans la liste, mais reste fermée",
+    other: "{n} activités figurent dans la liste, mais restent fermées",
+  },
+  "import.activities.returning.reopen": "Les rouvrir",
+  "import.activities.returning.reopened": "Ce qui revient dans la liste est rouvert",
+  "import.activities.returning.keep": "Les garder fermées",
   "import.activities.other": "Changer de fichier",
   "import.activities.done": "{added} en plus, {changed} à jour.",
   "cli.import.missing": {
     one: "{n} activité manque dans la liste, et reste ouverte : {names}. --close-missing la ferme.",
     other: "{n} activités manquent dans la liste, et restent ouvertes : {names}. --close-missing les ferme.",
   },
+  "cli.import.returning": {
+    one: "{n} activité figure dans la liste, mais reste fermée : {names}. --reopen-returning la rouvre.",
+    other:
+      "{n} activités figurent dans la liste, mais restent fermées : {names}. --reopen-returning les rouvre.",
+  },
+  "cli.option.reopen-returning":
+    "Avec --accounts : rouvrir les activités fermées qui sont listées sans statut",
   "cli.option.close-missing": "Avec --accounts : fermer les activités dont le code manque dans la liste",
   "import.account.code": "Code",
   "import.account.client": "Client",

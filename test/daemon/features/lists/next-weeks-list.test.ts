@@ -82,6 +82,24 @@ test("the heading of a list of one column becomes no activity", async () => {
   assert.equal((await preview("Chess", "Project", "Choir")).added, 3);
 });
 
+test("a closed activity that comes back into the list is named, and reopens only on request", async () => {
+  await using school = await openSchool();
+  const { send } = school;
+  const listClosed = () =>
+    school.it.box.deps.accounting
+      .query({ name: "units", kind: "activity" })
+      .flatMap(({ unit }) => (unit.closed ? unit.name : []))
+      .sort();
+  const whole = ["Code,Name,Status", "2401,Mill,", "2402,Quay,", "2403,Barn,On hold", "2404,Pier,Closed"];
+  await send("imports/accounts", ...whole);
+  await send("imports/accounts?closeMissing=true", ...whole.slice(0, 2));
+  const { returning, refused } = await send("imports/accounts", ...whole);
+  assert.deepEqual([returning, refused], [{ n: 1, names: ["2402 · Quay"] }, []]);
+  assert.deepEqual(listClosed(), ["2402", "2403", "2404"]);
+  assert.equal((await send("imports/accounts?reopenReturning=true", ...whole)).changed, 1);
+  assert.deepEqual(listClosed(), ["2403", "2404"]);
+});
+
 test("a list of people names an activity by its code", async () => {
   await using school = await openSchool();
   await school.setUnit({ kind: "activity", name: "Library", code: "2421" });

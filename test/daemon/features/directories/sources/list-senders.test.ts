@@ -9,6 +9,8 @@ import { ErasedPeople, hashUserIdentifiers } from "#books/index.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { BoxId, SourceName, UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
+import { runPreviewView } from "#features/directories/source-view.ts";
+import { noChanges } from "#features/directories/sources/run-changes.ts";
 import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
 import { AccountImporter } from "#features/lists/accounts/account-importer.ts";
 import { ImportedPins } from "#features/lists/imported-pins.ts";
@@ -129,6 +131,30 @@ test("a file of activities is read at each change, with the rights of its sender
   await read(4);
   assert.equal(accounting.query({ name: "run", source: name })?.problem, "list-no-code");
   assert.deepEqual(accounting.query({ name: "budgets" }), []);
+});
+
+test("a watched file names the open activities that it lacks, and the closed ones that it has", async (t) => {
+  const { accounting, folder, runs } = await setUp(t);
+  const [name, file] = ["projects" as SourceName, "projects.csv"];
+  const source = { name, kind: "list", options: { file, holds: "activities" } } as const;
+  await accounting.execute({ name: "set-source", by: owner, source });
+  const lists = ["Code,Name,Status\n2421,Library,closed\n2430,Surgery,\n", "Code,Name\n2421,Library\n"];
+  for (const [i, list] of lists.entries()) {
+    await runs.keepFile(file, Buffer.from(list), owner);
+    await utimes(join(folder, file), i + 1, i + 1);
+    await runs.runDue(name);
+  }
+  const run = { ...noChanges(), read: 1, memberships: [], problems: [], unused: runs.unused(name) };
+  assert.partialDeepStrictEqual(runPreviewView(run, "en"), {
+    unused: [
+      "1 activity is not in the list, and stays open (2430 · Surgery). To close it, import the file under Activities.",
+      "1 activity is in the list, but stays closed (2421 · Library). To reopen it, import the file under Activities.",
+    ],
+  });
+  assert.partialDeepStrictEqual(accounting.query({ name: "run", source: name })?.counts, {
+    changed: 0,
+    refused: 0,
+  });
 });
 
 test("a user list uploaded by API key cannot change administrators or grant credit, even if read later", async (t) => {
