@@ -13,8 +13,10 @@ import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequence
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { CreditSums } from "./credit-sums.tsx";
+import { PastImports } from "./import-people.tsx";
 import { SameColumns } from "./list-reading.tsx";
 
 const fields = [
@@ -84,6 +86,11 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
       <AtMainBox act="approval" />
       {!choices && <ListUpload bring={(list) => mutate({ list })} />}
       <ProblemNotice error={error} />
+      {!choices && (
+        <Allowed to="people.change">
+          <PastImports ofUnits />
+        </Allowed>
+      )}
       {choices && data && (
         <>
           <Group justify="space-between" gap="xs">

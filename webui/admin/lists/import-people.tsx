@@ -78,12 +78,13 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
   );
 }
 
-/** Lists the imports that can still be undone, including those that were interrupted. */
-export function PastImports() {
+/** Lists the imports that can still be undone, including those that were interrupted. `ofUnits` omits those of people. */
+export function PastImports({ ofUnits = false }: { readonly ofUnits?: boolean }) {
   const { say, money } = useWords();
   const { data } = useApi("GET /api/v1/imports", { refetchInterval: 5_000 });
-  const { ask, isPending, notice } = useImportUndo();
-  const { imports = [], pins = 0 } = data ?? {};
+  const { ask, isPending, notice } = useImportUndo(ofUnits);
+  const imports = data?.imports.filter(({ units }) => !ofUnits || units !== undefined) ?? [];
+  const pins = ofUnits ? 0 : (data?.pins ?? 0);
   const { elsewhere = [] } =
     useApi("GET /api/v1/imports", { ...rarely, query: { elsewhere: true } }).data ?? {};
   if (imports.length + pins + elsewhere.length === 0) return notice;

@@ -10,10 +10,14 @@ import { useReview } from "../parts/review.tsx";
 const route = "DELETE /api/v1/imports/{import}";
 
 /** `ask` puts the question about an import. `notice` shows the result. */
-export function useImportUndo() {
+export function useImportUndo(ofUnits = false) {
   const { say } = useWords();
   const review = useReview();
-  const words = { act: say("import.undo.go"), keep: say("import.undo.keep"), stays: say("import.undo.ask") };
+  const words = {
+    act: say("import.undo.go"),
+    keep: say("import.undo.keep"),
+    stays: say(ofUnits ? "import.accounts.undo.ask" : "import.undo.ask"),
+  };
   const { mutate, data, error, isPending } = useAction(async (id: string) => {
     const input = { params: { import: id } };
     return (await review(route, input, words)) && callApi(route, input);
