@@ -65,13 +65,18 @@ const listOpenActivities = deriveFrom("/q/unit/", (units) =>
   toSortedChoices(units.filter(({ kind, closed }) => kind === "activity" && !closed)),
 );
 
+/** A keypad has no hyphen, so "27002" must find 27-002. */
+const withoutPunctuation = (code: string): string => code.replaceAll(/\p{P}/gu, "");
+
 const toSortedChoices = (activities: readonly ActivityChoice[]): readonly SearchableChoice[] =>
   activities
     .map(({ name, title, code, client }) => ({
       choice: { name, ...defined({ title, code, client }) },
       name: foldForSearch(name),
       code: foldForSearch(code ?? name),
-      text: foldForSearch([code, name, title, client].filter(Boolean).join(" ")),
+      text: foldForSearch(
+        [code, name, title, client, withoutPunctuation(code ?? name)].filter(Boolean).join(" "),
+      ),
     }))
     .sort((a, b) => (a.text < b.text ? -1 : 1));
 

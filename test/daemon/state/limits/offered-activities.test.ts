@@ -47,6 +47,16 @@ test("a group that is offered the activities finds the open ones, and prints on 
   assert.deepEqual(listOffered(world), []);
 });
 
+test("a search finds a code without its punctuation, after a code that is exactly what was typed", () => {
+  const world = createFirm(true);
+  for (const code of ["27-002", "27.003", "27003"])
+    world.must({ name: "set-unit", by, unit: { kind: "activity", name: code, code } });
+  assert.deepEqual(
+    ["27002", "27-002", "27003"].map((search) => listOffered(world, search)),
+    [["27-002"], ["27-002"], ["27003", "27.003"]],
+  );
+});
+
 test("the question of which activity pays names a code that is unknown or closed", () => {
   const world = createFirm(true);
   assert.equal(explainWaiting(world, {}), "Choose what this document is for.");
