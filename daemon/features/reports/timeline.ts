@@ -8,6 +8,7 @@ import { defined } from "#domain/defined.ts";
 import type { JobId } from "#domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
 import { phaseOf, phaseOfView } from "#domain/jobs/job-phase.ts";
+import { asksForAnswer } from "#domain/jobs/job-question.ts";
 import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
@@ -230,6 +231,7 @@ function buildAttemptEntry(
     id,
     at,
     state: refusal ? "refused" : "stopped",
+    ...(asksForAnswer(refusal?.refused) ? { asked: true } : {}),
     ...buildActorFields(context, user, row.by, at),
     ...(jobRecord && jobId
       ? { job: jobId, number: formatQualifiedNumber(context, jobRecord), title: jobRecord.title }

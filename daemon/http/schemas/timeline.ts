@@ -23,6 +23,10 @@ export const timelineEntry = z
     id: z.string(),
     at: time,
     state: timelineState,
+    asked: z
+      .literal(true)
+      .exactOptional()
+      .describe("Set if a refused job lacked only an answer, such as its activity."),
     ...creditMarks,
     service: z
       .enum(copierServices)

@@ -10,6 +10,7 @@ import {
   IconPencil,
   IconPlayerPause,
   IconPrinter,
+  IconQuestionMark,
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
@@ -152,7 +153,10 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   const { at, state, service, title, printer, sentence, by, impressions, why, parts } = entry;
   const address = jobUrlOf(entry);
   const label = entry.origin ?? entry.purpose;
-  const what = say(service ? `copier.made.${service}` : label ? `money.${label}` : `timeline.state.${state}`);
+  const what = entry.asked
+    ? say("timeline.asked")
+    : say(service ? `copier.made.${service}` : label ? `money.${label}` : `timeline.state.${state}`);
+  const mark = entry.asked ? { Icon: IconQuestionMark } : entry.origin ? { Icon: IconGift } : marks[state];
   const hasDocument = address !== undefined && title !== undefined;
   const heading = isOpen ? sentence : undefined;
   const details = [
@@ -174,7 +178,7 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   return (
     <TimelineItem
       at={at}
-      {...(isOpen ? marks.refused : entry.origin ? { Icon: IconGift } : marks[state])}
+      {...(isOpen ? marks.refused : mark)}
       isOpen={isOpen}
       title={heading ?? subject}
       detail={

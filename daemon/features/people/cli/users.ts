@@ -186,8 +186,10 @@ function parseLimited(limited: boolean | undefined, unlimited: boolean | undefin
 }
 
 function formatTimeline({ say, money, list }: Context, entries: readonly TimelineEntry[]): Lines {
-  const nameState = ({ service, origin, state }: TimelineEntry): string =>
-    say(service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`);
+  const nameState = ({ service, origin, state, asked }: TimelineEntry): string =>
+    asked
+      ? say("timeline.asked")
+      : say(service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`);
   const explain = ({ sentence, by }: TimelineEntry): string =>
     [sentence, by !== undefined && say("timeline.by", { name: by })].filter(Boolean).join(" · ");
   return list(entries, "timeline.none", [

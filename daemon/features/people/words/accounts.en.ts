@@ -106,6 +106,7 @@ export const accounts = {
   "timeline.spared": { one: "{n} page saved", other: "{n} pages saved" },
   "timeline.all-waiting": "See all {n} waiting documents",
   "timeline.more": "Show more",
+  "timeline.asked": "question asked",
   "timeline.by": "by {name}",
   "timeline.state": "Status",
   "timeline.state.all": "Everything",

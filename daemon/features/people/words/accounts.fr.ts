@@ -109,6 +109,7 @@ export const accounts: Translation<typeof english> = {
   "timeline.spared": { one: "{n} page économisée", other: "{n} pages économisées" },
   "timeline.all-waiting": "Voir les {n} documents en attente",
   "timeline.more": "Voir plus",
+  "timeline.asked": "réponse demandée",
   "timeline.by": "par {name}",
   "timeline.state": "État",
   "timeline.state.all": "Tout",

@@ -27,6 +27,24 @@ test("a user's activity history shows an uncollected job as expired, with the pa
   assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
 });
 
+test("a history tells the question of which activity pays from a refusal", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { id: job } = it.box.hold("letter", ann);
+  for (const refusal of [refuse("activity-needed"), refuse("queue-paused", { name: "main" })]) {
+    world.must({ name: "record-refusal", by, job, printer: "hall" as PrinterName, refusal });
+    world.now += 1;
+  }
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/users/ann/timeline");
+  assert.deepEqual(
+    (json.entries as { state: string; asked?: true }[])
+      .filter(({ state }) => state === "refused")
+      .map(({ asked }) => asked),
+    [undefined, true],
+  );
+});
+
 test("a user's activity history suggests a remedy for each refused print while the job is still held", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
