@@ -72,11 +72,9 @@ export function RolesFact({ user }: { readonly user: UserView }) {
     >
       {({ value, change }) => (
         <>
+          {user.slipEndsAt !== undefined && <Alert color="yellow">{say("roles.ends-slip")}</Alert>}
           <RoleFields value={value} change={change} />
           {saved.roles.length === 0 && <RoleLockout user={{ ...user, roles: [...value.roles] }} />}
-          {user.slipEndsAt !== undefined && value.roles.length > 0 && (
-            <Alert color="yellow">{say("roles.ends-slip")}</Alert>
-          )}
         </>
       )}
     </ValueFact>

@@ -21,7 +21,8 @@ export const roles = {
   "roles.untrusted.mine.still-prints": "You can still print your own documents.",
   "roles.needs-password":
     "With a role, this person can't sign in, even to their own page. Give them a password, or open the sign-in service to roles.",
-  "roles.ends-slip": "A role ends this person's slip. Give them a password afterwards.",
+  "roles.ends-slip":
+    "A role ends the password and printer code on this person's slip. Give them new ones afterwards.",
   "roles.needs-new-password": "Your roles need a new password. Ask an administrator to set it.",
   "refused.confirmation-too-weak": "Ask an administrator to confirm your cards and addresses.",
   "cli.help.card.confirm": "Confirm cards and personal addresses that someone with fewer rights added",

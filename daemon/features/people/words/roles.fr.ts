@@ -26,7 +26,8 @@ export const roles: Translation<typeof english> = {
   "roles.untrusted.mine.still-prints": "Vous pouvez toujours imprimer vos documents.",
   "roles.needs-password":
     "Avec un rôle, cette personne ne peut plus se connecter, même à sa page. Donnez-lui un mot de passe, ou ouvrez le service de connexion aux rôles.",
-  "roles.ends-slip": "Un rôle annule la fiche de cette personne. Donnez-lui ensuite un mot de passe.",
+  "roles.ends-slip":
+    "Un rôle annule le mot de passe et le code de sa fiche. Donnez-lui-en ensuite de nouveaux.",
   "roles.needs-new-password": "Vos rôles exigent un nouveau mot de passe. Demandez-le à un administrateur.",
   "refused.confirmation-too-weak": "Demandez à un administrateur de confirmer vos cartes et adresses.",
   "cli.help.card.confirm":
