@@ -243,7 +243,7 @@ export interface CopierTerms {
   readonly isCutOff?: true;
 }
 
-/** Why a locked copier makes no further copy for somebody. `right` also stands for its hours and the rules. */
+/** Why somebody is to make no further copy. `right` also stands for its hours and the rules. */
 export type CopyObstacle = "right" | "quota" | "credit" | "budget" | "cut-off";
 
 /** What one purse pays of a session's copies. */
@@ -267,6 +267,8 @@ export interface CopierSessionTotals {
   readonly obstacle?: CopyObstacle | "busy";
   /** Set if the obstacle is a print rule, or a budget that pays for nothing now. */
   readonly refusal?: Refusal;
+  /** Set if rights, rules or quotas leave only one kind of copy, at a copier that counts both. */
+  readonly only?: "copy" | "copy-color";
   /** For a visitor: the credit that remains after these copies. */
   readonly left?: Money;
   /** Set if a visitor's copies cost more than their credit, which ends their session. */

@@ -151,7 +151,8 @@ export class Copiers {
     const terms = this.#parts.accounting.query({ name: "copier-terms", copier: only.copier.name, user });
     const hasColor =
       only.point.record.look?.counts["copy-color"] !== undefined && terms?.functions.includes("copy-color");
-    return terms && { mono: terms.prices.copy, ...(hasColor && { color: terms.prices["copy-color"] }) };
+    if (!terms || !(hasColor || terms.functions.includes("copy"))) return undefined;
+    return { mono: terms.prices.copy, ...(hasColor && { color: terms.prices["copy-color"] }) };
   }
 
   /** Calls `changed` whenever `isCopyingForNobody` or `findUnconfirmed` changes. Returns a function that unsubscribes. */

@@ -121,37 +121,52 @@ function isBusyFor({ file, clock, meter }: StandingParts, user: UserId): boolean
   return isOthersRun(stall, user) || unsettled.some((each) => each.user !== user);
 }
 
-/** A copier that cannot be locked goes on beyond a quota or a budget, so the person is told to stop. */
-function warnWithoutLock(terms: CopierTerms, unbooked: readonly UnbookedPages[]) {
-  const obstacle = findCopyObstacle(terms, unbooked);
-  if (obstacle === "budget") return { obstacle, paysBeyond: true } as const;
-  return obstacle === "quota" ? { obstacle } : {};
+/** Names the one kind of copy that is left to a person, whatever their credit. */
+function findOnlyKind(
+  { credit: _credit, ...terms }: CopierTerms,
+  unbooked: readonly UnbookedPages[],
+  runsOn: number,
+): CopierSessionTotals["only"] {
+  const open = terms.isCutOff ? terms.functions : listAffordableFunctions(terms, unbooked, runsOn);
+  const kinds = (["copy", "copy-color"] as const).filter((each) => open.includes(each));
+  return kinds.length === 1 ? kinds[0] : undefined;
 }
 
 function findOutlook(
   parts: StandingParts,
   session: ActiveSession,
 ): Omit<CopierSessionTotals, "pages" | "amount" | "offered" | "hasOffer"> {
-  const { terms, unbooked } = standingOf(parts, session);
-  if (terms && isBusyFor(parts, session.user)) return { obstacle: "busy" };
-  if (!terms) return {};
-  if (!parts.meter.open) return warnWithoutLock(terms, unbooked);
-  const runsOn = pagesHeldBack(parts.copier, session.isVisitor);
-  const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
+  const { terms: granted, unbooked } = standingOf(parts, session);
+  if (!granted) return {};
+  if (isBusyFor(parts, session.user)) return { obstacle: "busy" };
+  const { look, doubt } = parts.file.record;
+  const hasLock = parts.meter.open !== undefined;
+  const hasColor = look?.counts["copy-color"] !== undefined;
+  // Without a counter for colour, every copy is judged as black.
+  const terms = {
+    ...granted,
+    functions: granted.functions.filter((each) => hasColor || each !== "copy-color"),
+  };
+  const runsOn = hasLock ? pagesHeldBack(parts.copier, session.isVisitor) : 0;
+  const obstacle = hasLock && doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
+  const only = hasColor ? findOnlyKind(terms, unbooked, runsOn) : undefined;
+  // Without a lock, a lack of money forbids nothing: the person pays beyond a budget, and owes beyond their credit.
+  if (!hasLock && obstacle === "budget") return { obstacle, paysBeyond: true };
+  if (!hasLock && (obstacle === "credit" || obstacle === "cut-off")) return defined({ only });
   const refusal =
     obstacle === "right" ? terms.refusal : obstacle === "budget" ? terms.declined?.copy : undefined;
-  if (terms.credit === undefined || terms.purse) return defined({ obstacle, refusal });
+  if (!hasLock || terms.credit === undefined || terms.purse) return defined({ obstacle, refusal, only });
   // An amount is named only where paying it opens the function.
   const { credit, ...ifPaid } = terms;
   const payable =
     terms.isCutOff || obstacle === "right" ? [] : listAffordableFunctions(ifPaid, unbooked, runsOn);
   const missingFor = (each: CopierFunction): Money | undefined =>
     (payable.includes(each) && money(computeShortfall(terms, unbooked, runsOn, each))) || undefined;
-  const hasColor = parts.file.record.look?.counts["copy-color"] !== undefined;
   const left = credit - priceUnbookedPages(unbooked, terms).cost;
   return defined({
     obstacle,
     refusal,
+    only,
     left: session.isVisitor ? money(Math.max(0, left)) : undefined,
     // A cut lowers the credit that is usable here, without making a debt.
     beyondCredit: session.isVisitor && left < 0 && !terms.isCutOff ? (true as const) : undefined,

@@ -257,6 +257,7 @@ const copied = z.object({
   hasOffer: optionalFlag,
   obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off", "busy"]).exactOptional(),
   refusal: refusal.exactOptional(),
+  only: z.enum(["copy", "copy-color"]).exactOptional(),
   left: optionalMoney,
   paysBeyond: optionalFlag,
   beyondCredit: optionalFlag,

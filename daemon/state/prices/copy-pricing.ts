@@ -7,7 +7,7 @@ import type { PrinterFunction } from "#domain/limits/access-right.ts";
 import { type SideSequence, toCopySequence } from "#domain/limits/offered-pages.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import type { User } from "#domain/people/user.ts";
-import type { Copier, CopierService } from "#domain/printers/copier.ts";
+import type { Copier, CopierFunction, CopierService } from "#domain/printers/copier.ts";
 import { defaultPrice } from "../decide/jobs/price-profiles.ts";
 import { type CopyVerdict, judgeCopies } from "../decide/printers/copier-rules.ts";
 import { judgeStoredRight } from "../limits/rights.ts";
@@ -79,19 +79,25 @@ export function machineOf(view: KeyReader, copier: Copier): PricedMachine {
   return { ...printer, name, price: copier.price ?? printer?.price ?? defaultPrice };
 }
 
-/** A copier that is also set up as a printer has that printer's rights. */
+/**
+ * Says whether a person may use a function. The screens and the lock ask here beforehand, and the booking afterwards.
+ * Copies need the `verdict` of the rules and hours. A scan needs the right to any destination, because a copier's
+ * counter does not show where it went.
+ */
 export function mayUseCopierFunction(
   view: KeyReader,
   copier: Copier,
   user: User,
-  printerFunction: PrinterFunction,
+  used: CopierFunction | "ifax",
+  verdict: CopyVerdict | undefined,
 ): boolean {
-  return judgeStoredRight(view, groupsOf(view, user), printerFunction, machineOf(view, copier)).allowed;
+  if (used === "copy" && !verdict?.allowed) return false;
+  if (used === "copy-color" && !verdict?.allowsColor) return false;
+  const rights: readonly PrinterFunction[] = used === "scan" ? Object.values(rightByScanTarget) : [used];
+  return rights.some(
+    (each) => judgeStoredRight(view, groupsOf(view, user), each, machineOf(view, copier)).allowed,
+  );
 }
-
-/** Any destination will do, because a copier's counter does not show where a scan went. */
-export const mayScan = (view: KeyReader, copier: Copier, user: User): boolean =>
-  Object.values(rightByScanTarget).some((each) => mayUseCopierFunction(view, copier, user, each));
 
 /** A scanner that is not set up as a copier gets a placeholder record. */
 export const copierNamed = (view: KeyReader, name: CopierName): Copier =>

@@ -42,11 +42,15 @@ export function noCopiesSentence(words: CopierWording, screen: VisitorScreen): s
     : obstacle && words.say(`screen.no-copies.${obstacle}`);
 }
 
-/** Says what the credit lacks for colour, where the sheets after the lock make that more than a page's price. */
+/**
+ * Says that only black or only colour is allowed, or else what the credit lacks for colour, where the sheets after the
+ * lock make that more than a page's price.
+ */
 export function colorSentence(
   { say, money }: CopyWording,
   { offer, copied, left = 0 }: VisitorScreen & { readonly left?: number },
 ): string | undefined {
+  if (copied?.only) return say(`photocopy.only.${copied.only}`);
   const beforeOpening = offer?.color && offer.runsOn > 0 ? (offer.runsOn + 1) * offer.color - left : 0;
   const missing = copied ? (copied.missingForColor ?? 0) : beforeOpening;
   return missing > 0 ? say("photocopy.missing.color", { amount: money(missing) }) : undefined;

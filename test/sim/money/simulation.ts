@@ -2,7 +2,8 @@
 // groups while network links are cut and boxes crash. Days to months pass between two working days. The
 // auditor observes everything, and queries the product whenever all boxes are connected.
 import { readClosedMonth } from "#books/closed-months.ts";
-import { isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
+import { isUserAccount, ownerOf, type PrinterName, type UserId } from "#domain/ids.ts";
+import type { Ticks } from "#domain/limits/access-right.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { decideOnKeys } from "#state/decide/on-keys.ts";
 import type { Action, Scene } from "./actions/action.ts";
@@ -48,6 +49,12 @@ export interface MoneyOutcome {
   readonly events: EventCounts;
 }
 
+/** What nobody may do at the copier without a lock, by the remainder of the seed divided by 5. */
+const forbiddenBySeed: Readonly<Record<number, Ticks>> = {
+  3: { copy: false, "copy-color": false },
+  4: { "copy-color": false },
+};
+
 const actionsPerDay = 30;
 /** Possible numbers of days between two working days. */
 const gaps = [1, 1, 1, 2, 3, 8, 20, 35, 75, 130];
@@ -84,6 +91,7 @@ export class MoneySimulation {
   readonly #terminalDays: number;
   readonly #hasRestore: boolean;
   readonly #days: number;
+  readonly #forbidden: Ticks | undefined;
   readonly #favoured: readonly Action["run"][];
 
   constructor({
@@ -96,6 +104,7 @@ export class MoneySimulation {
     favoured = [],
   }: MoneySimulationOptions) {
     this.#days = days;
+    this.#forbidden = forbiddenBySeed[seed % 5];
     this.#favoured = favoured;
     this.#hasRestore = hasRestore;
     this.#terminalDays = terminalDays;
@@ -132,6 +141,15 @@ export class MoneySimulation {
       await site.execute(command);
     for (const { copier } of site.boxes)
       await site.execute({ name: "set-copier", by: admin, copier: copier.settings });
+    for (const { copier } of site.boxes)
+      if (this.#forbidden && !copier.hasLock)
+        await site.execute({
+          name: "set-right",
+          by: admin,
+          group: "*",
+          printer: copier.settings.name as string as PrinterName,
+          ticks: this.#forbidden,
+        });
     await setVat({ site });
     if (site.hasPayers) await setUpPayers(site);
     for (const owner of sharedOwners) if (site.chance.is(0.7)) await setQuota(site, owner);

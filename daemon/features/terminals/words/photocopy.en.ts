@@ -12,6 +12,8 @@ export const photocopy = {
   "photocopy.size.color": "{size} colour",
   "photocopy.deposit": "{amount} deposit, returned at the end",
   "photocopy.deposit.color": "{amount} deposit ({color} for colour), returned at the end",
+  "photocopy.only.copy": "Copy in black only.",
+  "photocopy.only.copy-color": "Copy in colour only.",
   "photocopy.missing.color": "For colour, you need {amount} more.",
   "photocopy.type-code": "Type your code",
   "photocopy.change.exact": "Gives change",

@@ -15,6 +15,8 @@ export const photocopy: Translation<typeof english> = {
   "photocopy.size.color": "{size} couleur",
   "photocopy.deposit": "Caution de {amount}, rendue à la fin",
   "photocopy.deposit.color": "Caution de {amount} ({color} en couleur), rendue à la fin",
+  "photocopy.only.copy": "Copiez en noir seulement.",
+  "photocopy.only.copy-color": "Copiez en couleur seulement.",
   "photocopy.missing.color": "Pour la couleur, il manque {amount}.",
   "photocopy.type-code": "Tapez votre code",
   "photocopy.change.exact": "Rend la monnaie",

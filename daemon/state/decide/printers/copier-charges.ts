@@ -24,7 +24,7 @@ import { type CopierSlice, listSlices, sumSlicesAgainst, withSlice } from "#doma
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { fitGroups } from "#domain/people/group-nesting.ts";
 import type { User } from "#domain/people/user.ts";
-import type { Copier, CopierReview } from "#domain/printers/copier.ts";
+import type { Copier, CopierFunction, CopierReview } from "#domain/printers/copier.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
 import { dayMs } from "#domain/time-units.ts";
@@ -43,7 +43,6 @@ import {
   type CopiedPages,
   copierNamed,
   machineOf,
-  mayScan,
   mayUseCopierFunction,
   type PricedCopies,
   priceCopies,
@@ -331,12 +330,11 @@ function reviewOf(
   if (!user && service === "scan" && quote.total === 0) return undefined;
   if (review) return review;
   if (!user) return received ? undefined : "copied-by-nobody";
-  const hasRight =
-    service === "scan"
-      ? mayScan(view, copier, user)
-      : mayUseCopierFunction(view, copier, user, isInternetFax ? "ifax" : service);
-  const isColorAllowed =
-    quote.impressionsColor === 0 ||
-    (verdict?.allowsColor && mayUseCopierFunction(view, copier, user, "copy-color"));
-  return hasRight && verdict?.allowed !== false && isColorAllowed ? undefined : "copied-without-right";
+  const may = (used: CopierFunction | "ifax"): boolean =>
+    mayUseCopierFunction(view, copier, user, used, verdict);
+  const isAllowed =
+    service === "copy"
+      ? quote.lines.every(({ color, impressions }) => impressions === 0 || may(color ? "copy-color" : "copy"))
+      : may(isInternetFax ? "ifax" : service);
+  return isAllowed ? undefined : "copied-without-right";
 }

@@ -29,7 +29,6 @@ import { toRecalledAccount } from "#state/money/usable-accounts.ts";
 import {
   copierNamed,
   machineOf,
-  mayScan,
   mayUseCopierFunction,
   type PricedCopies,
   priceCopies,
@@ -151,10 +150,7 @@ function computeTermsOf(
     return remainders.length === 0 ? undefined : Math.min(...remainders);
   };
   const isAllowed = (each: CopierFunction): boolean =>
-    (each === "scan" ? mayScan(state, copier, user) : mayUseCopierFunction(state, copier, user, each)) &&
-    (each === "scan" ||
-      each === "fax" ||
-      (each === "copy" ? black.verdict?.allowed : colored.verdict?.allowsColor) === true);
+    mayUseCopierFunction(state, copier, user, each, (each === "copy-color" ? colored : black).verdict);
   const credit = describePurse(state, id, purse, { box: copier.box, silentBoxes }).spendable;
   const terms: CopierTerms = {
     functions: isCopierOpenAt(state, copier, state.at, user) ? copierFunctions.filter(isAllowed) : [],

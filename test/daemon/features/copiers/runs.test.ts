@@ -422,3 +422,26 @@ test("at a copier without a lock, the terminal says when the budget or the quota
   await pass(3_000);
   assert.equal(shown()?.obstacle, "quota");
 });
+
+for (const [way, settings] of Object.entries(ways))
+  test(`with ${way}, the terminal says beforehand which copies rights and rules forbid`, async () => {
+    const { world, signIn, pass, shown, setRule } = await startSchool(50_000, settings);
+    const shownWith = async (black: boolean, color: boolean) => {
+      world.must({
+        name: "set-right",
+        by: operator,
+        group: "*",
+        ticks: { copy: black, "copy-color": color },
+      });
+      await pass(2_000);
+      return [shown()?.obstacle, shown()?.only];
+    };
+    await signIn();
+    assert.deepEqual(await shownWith(false, false), ["right", undefined]);
+    assert.deepEqual(await shownWith(true, false), [undefined, "copy"]);
+    assert.deepEqual(await shownWith(false, true), [undefined, "copy-color"]);
+    assert.deepEqual(await shownWith(true, true), [undefined, undefined]);
+    setRule({ when: {}, action: { do: "refuse" } });
+    await pass(2_000);
+    assert.partialDeepStrictEqual(shown(), { obstacle: "right", refusal: { refused: "rule-refuses" } });
+  });

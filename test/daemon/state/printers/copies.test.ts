@@ -192,6 +192,13 @@ test("copies made without the right to copy are charged and listed for review", 
   assert.equal(bookCopies(world, "c2", { color: 1 }).review, "copied-without-right");
 });
 
+test("somebody who may copy only in colour is listed for review only for black copies", () => {
+  const world = withCopier();
+  world.must({ name: "set-right", by: operator, group: "*", ticks: { copy: false } });
+  assert.equal(bookCopies(world, "c1", { color: 1 }).review, undefined);
+  assert.equal(bookCopies(world, "c2", { mono: 1, color: 1 }).review, "copied-without-right");
+});
+
 test("a copier stops offering a user scanning only when all three scan destinations are denied to them", () => {
   const world = withCopier();
   world.must({

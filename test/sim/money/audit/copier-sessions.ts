@@ -1,7 +1,9 @@
 // Checks that who came to print never pays for the next person's copies. The screen shows the copier as open only
 // for a card with nothing to print, or after a key, a confirmation or a choice of who pays for copies.
 // Pages and coins prolong no other session. `copies.ts` checks that only the person for whom it was shown as open pays.
+// Nobody is reported for copies to which a screen invited them. No right to copy changes during a life.
 import type { UserId } from "#domain/ids.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 import type { Answer, Check, Observation, Report, ScreenChange } from "./observations.ts";
 import type { Records } from "./records.ts";
 
@@ -25,6 +27,8 @@ interface Session {
 
 export class CopierSessionCheck implements Check {
   readonly #sessions = new Map<string, Session>();
+  /** Each copier, person and kind of copy to which a screen has made no objection. */
+  readonly #invited = new Set<string>();
   readonly #records: Records;
   readonly #report: (text: string) => void;
 
@@ -35,6 +39,9 @@ export class CopierSessionCheck implements Check {
 
   observe(observation: Observation): void {
     if (observation.kind === "screen") this.#read(observation);
+    if (observation.kind === "screen") this.#noteInvitation(observation);
+    if (observation.kind === "booking")
+      for (const row of observation.rows) if (row.kind === "job") this.#checkReview(row);
     if (observation.kind === "confirmation") this.#sessionAt(observation.box).hasAsked = true;
     if (observation.kind === "answer") this.#noteChange(observation);
     if (observation.kind !== "input" && observation.kind !== "copy" && observation.kind !== "coin") return;
@@ -49,6 +56,18 @@ export class CopierSessionCheck implements Check {
         ["9", "photocopy"].includes(input) ||
         (input === "enter" && session.state === "result") ||
         (input === "payer" && session.state === "list" && session.isOpen);
+  }
+
+  #noteInvitation({ box, screen, user }: ScreenChange): void {
+    if (screen?.state !== "list" || !screen.copied || screen.copied.obstacle) return;
+    for (const kind of screen.copied.only ? [screen.copied.only] : ["copy", "copy-color"])
+      this.#invited.add(`copier-${box} ${user} ${kind}`);
+  }
+
+  #checkReview({ review, printer, user, impressionsColor }: JobRow): void {
+    const kind = impressionsColor ? "copy-color" : "copy";
+    if (review === "copied-without-right" && this.#invited.has(`${printer} ${user} ${kind}`))
+      this.#report(`${user} was invited to ${kind} at ${printer}, and is reported for it`);
   }
 
   /** At an open copier the time starts again when a request for change ends, even if no coin fell. */
