@@ -25,7 +25,7 @@ export const offerView = z
       .describe(
         "Present if the job goes beyond a quota: it is then refused, or the rest is paid from credit.",
       ),
-    cutOff: optionalFlag.describe("True if this box is cut off, and may be missing offered pages."),
+    cutOff: optionalFlag.describe("True if an outage, of this box or another, keeps offered pages away."),
   } satisfies ShapeOf<Offer>)
   .describe("What quotas offer of a job that waits. The job's price is what remains to be paid.")
   .meta({ id: "Offer" });

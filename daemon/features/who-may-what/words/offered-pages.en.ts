@@ -8,7 +8,7 @@ export const offeredPages = {
   "offer.part.value": "Partly offered · {total} to pay",
   "offer.none": "Beyond your offered pages · {total} to pay",
   "offer.too-few": "Beyond your offered pages · you still have {left}",
-  "offer.cut-off": "This box is cut off, and may not have all your offered pages.",
+  "offer.cut-off": "Part of the network is down, so some offered pages aren't available here.",
   "offer.together":
     "Together, these documents go beyond your offered pages. You'll be asked before you pay more.",
   "offer.left.pages": { one: "{n} page", other: "{n} pages" },

@@ -10,7 +10,7 @@ export const offeredPages: Translation<typeof english> = {
   "offer.part.value": "Offert en partie · {total} à payer",
   "offer.none": "Au-delà de vos pages offertes · {total} à payer",
   "offer.too-few": "Au-delà de vos pages offertes · il vous reste {left}",
-  "offer.cut-off": "Ce boîtier est isolé : il n'a peut-être pas toutes vos pages offertes.",
+  "offer.cut-off": "Une partie du réseau est coupée : il manque ici des pages offertes.",
   "offer.together":
     "Ensemble, ces documents dépassent vos pages offertes. Rien de plus ne sera débité sans votre accord.",
   "offer.left.pages": { one: "{n} page", other: "{n} pages" },
