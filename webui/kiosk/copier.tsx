@@ -2,7 +2,7 @@
 import { IconAlertTriangle, IconCircleCheck, IconDots, IconList } from "@tabler/icons-react";
 import { payerLabel, purseAmount } from "#words/money/purses.ts";
 import { copyPayerLeadKey, copyPayerName } from "#words/printing/copy-question.ts";
-import { colorSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
+import { colorSentence, copierHeadingKey, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { Heading, TouchButton } from "./controls.tsx";
 import look from "./copier.module.css";
 import frame from "./frame.module.css";
@@ -38,10 +38,10 @@ export function CopierScreen({ screen }: Props) {
 function describeStanding({ copied, copier }: Props["screen"], wording: Wording): string {
   const { say, money, language } = wording;
   if (!copied) return say("photocopy.opening");
-  const { pages, amount, offered, obstacle, paysBeyond } = copied;
+  const { pages, amount, offered, paysBeyond } = copied;
   if (paysBeyond && copier?.pays)
     return say("kiosk.copier.unpaid", { name: payerLabel(language, copier.pays) });
-  if (pages === 0) return say(obstacle ? "kiosk.copier-locked" : "kiosk.copier");
+  if (pages === 0) return say(copierHeadingKey(copied));
   return say("screen.copied", { n: pages, amount: offered ? say("offer.price") : money(amount) });
 }
 

@@ -38,7 +38,8 @@ export const copiers: Translation<typeof english> = {
   "screen.no-copies.budget": "Le budget ne suffit pas. Voyez son responsable, ou changez de payeur.",
   "screen.no-copies.beyond-budget":
     "Budget épuisé. Les copies suivantes sont à votre charge. Voyez son responsable.",
-  "screen.no-copies.busy": "Les copies déjà lancées ne sont pas sur votre compte. Patientez.",
+  "screen.no-copies.busy": "Patientez, sinon vos copies risquent de ne pas aller sur votre compte.",
+  "kiosk.copier-busy": "Un instant",
   "kiosk.copier-locked": "Copie impossible",
   "screen.copy-activity": "Pour quelle activité sont vos copies ?",
   "keys.copy-activity": "1–9 choisir   * pas de copies",

@@ -5,6 +5,7 @@ import { placeCharges } from "#words/place-usage.ts";
 import { copyPayerLeadKey, copyPayerName } from "#words/printing/copy-question.ts";
 import {
   colorSentence,
+  copierHeadingKey,
   listTariff,
   nextStepSentence,
   noCopiesSentence,
@@ -32,12 +33,11 @@ const tariffText = (prices: Parameters<typeof listTariff>[1], viewer: PanelViewe
 export function copierPage(screen: ScreenOf<"list">, viewer: PanelViewer): PanelPage {
   const { say } = viewer;
   const { copied, copier, copyPrices, copyPayers } = screen;
-  const standing = copied?.obstacle && !copied.paysBeyond ? "kiosk.copier-locked" : "kiosk.copier";
   const lead = say(copyPayerLeadKey(copied));
   const payer = `${lead} ${copyPayerName(viewer, copier?.pays ?? { purse: "credit" })}.`;
   return {
     success: copied && copied.pages > 0 && copiedText(copied, viewer),
-    heading: say(copied ? standing : "photocopy.opening"),
+    heading: say(copied ? copierHeadingKey(copied) : "photocopy.opening"),
     sentences: [
       noCopiesSentence(viewer, screen) ?? (placeCharges() ? payer : say("kiosk.copier.hint")),
       colorSentence(viewer, screen),

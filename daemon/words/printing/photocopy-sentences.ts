@@ -32,6 +32,12 @@ export interface CopierWording extends CopyWording {
   readonly currency: string;
 }
 
+/** Chooses the heading of an open copier. */
+export function copierHeadingKey({ obstacle, paysBeyond }: CopierSessionTotals) {
+  if (obstacle === "busy") return "kiosk.copier-busy";
+  return obstacle && !paysBeyond ? "kiosk.copier-locked" : "kiosk.copier";
+}
+
 /** Says why somebody cannot copy now. Returns undefined if they can. */
 export function noCopiesSentence(words: CopierWording, screen: VisitorScreen): string | undefined {
   const { obstacle, refusal, missing, paysBeyond } = screen.copied ?? {};

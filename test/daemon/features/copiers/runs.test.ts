@@ -31,6 +31,7 @@ import { amelie, byBox, createSchool, operator } from "#test/daemon/state/school
 import { ManualClock } from "#test/fakes/clock.ts";
 import { type CopyRun, makeCopies } from "#test/fakes/copiers/copy-run.ts";
 import { partial } from "#test/fakes/partial.ts";
+import { copierHeadingKey } from "#words/printing/photocopy-sentences.ts";
 
 const bruno = "u-bruno" as UserId;
 const counted = { at: 0, made: 3, counted: 3 } as const;
@@ -445,3 +446,15 @@ for (const [way, settings] of Object.entries(ways))
     await pass(2_000);
     assert.partialDeepStrictEqual(shown(), { obstacle: "right", refusal: { refused: "rule-refuses" } });
   });
+
+test("after somebody else's session at an idle copier, the next person is asked to wait, not refused", async () => {
+  const { signIn, pass, shown } = await startSchool(50_000, ways["counters"]);
+  const heading = () => copierHeadingKey(shown() ?? assert.fail("nothing is shown"));
+  const first = await signIn(bruno);
+  await pass(30_000);
+  first.end();
+  await signIn();
+  assert.equal(heading(), "kiosk.copier-busy");
+  await pass(6_000);
+  assert.equal(heading(), "kiosk.copier");
+});
