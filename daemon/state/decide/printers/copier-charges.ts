@@ -334,7 +334,8 @@ function reviewOf(
     mayUseCopierFunction(view, copier, user, used, verdict);
   const isAllowed =
     service === "copy"
-      ? quote.lines.every(({ color, impressions }) => impressions === 0 || may(color ? "copy-color" : "copy"))
+      ? (quote.impressionsColor === 0 || may("copy-color")) &&
+        (quote.impressions === quote.impressionsColor || may("copy"))
       : may(isInternetFax ? "ifax" : service);
   return isAllowed ? undefined : "copied-without-right";
 }
