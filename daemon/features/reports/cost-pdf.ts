@@ -58,12 +58,16 @@ export function layOutCosts(table: ReportTable, trend: CostTrend, language: Lang
     layOutFact(say(language, "report.savings"), money(period.now.saved)),
     layOutFact(say(language, "report.column.saved-sheets"), formatCount(language, period.now.savedSheets)),
   ]);
-  return [
-    columns([{ block: total }, { block: facts, width: 220 }], 28),
+  // The curve has only whole months, so a site's first month has none.
+  const curve = [
     heading(say(language, "costs.months")),
     drawing(chart.height, (paper, place) => drawMonths(paper, place, trend, language, currency)),
     space(2),
     paragraph(listLegend(trend, language), { color: quiet, align: "right" }),
+  ];
+  return [
+    columns([{ block: total }, { block: facts, width: 220 }], 28),
+    ...(trend.months.some(({ finished, before }) => finished ?? before) ? curve : []),
     space(14),
     layOutRows(table, language),
     ...table.notes.slice(-4).flatMap((note) => [space(5), paragraph(note, { color: quiet, size: 8 })]),

@@ -182,11 +182,16 @@ test("the cost summary PDF fits sixty departments on one page, from the CLI and 
   });
   const quoin = (...words: string[]) => runQuoinInProcess([...words, "--data", it.data]);
   const file = `${it.data}/costs.pdf`;
-  assert.equal((await quoin("report", "costs", "--out", file)).code, 0);
-  const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input: await readFile(file) }).toString();
+  const readPdf = async (): Promise<string> => {
+    assert.equal((await quoin("report", "costs", "--out", file)).code, 0);
+    return execFileSync("pdftotext", ["-layout", "-", "-"], { input: await readFile(file) }).toString();
+  };
+  const text = await readPdf();
   assert.equal(text.split("\f").length - 1, 1);
   for (const part of [/Cost of printing/, /−10%/, /Month by month/, /All others/, /Total\s+€27,150\.00/])
     assert.match(text, part);
+  Object.assign(it.box.deps.books, { periodSums: sumDays(now - dayMs) });
+  assert.doesNotMatch(await readPdf(), /Month by month/, "a site's first month has no curve");
   it.box.config.mail = mailSettings(server.port);
   const { json } = await quoin(
     "report",
