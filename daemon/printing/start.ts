@@ -26,7 +26,7 @@ import { Locks, type LocksDeps } from "./jobs/job-pin-and-password.ts";
 import { createPagePictures, type PagePictures } from "./jobs/page-pictures.ts";
 import { Pools } from "./jobs/pool-release.ts";
 import { Releases } from "./jobs/release.ts";
-import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
+import { type DocumentsDeps, findAwayBox, RemoteDocuments } from "./jobs/remote-documents.ts";
 import { Reprints } from "./jobs/reprints.ts";
 import { withResending } from "./jobs/resending.ts";
 import { isOrphaned } from "./jobs/settlements.ts";
@@ -92,6 +92,7 @@ export async function startPrinting(
     parts,
   );
   const unreadable = findUnreadable(parts, spool);
+  const unreachableBox = watchAwayBoxes(parts);
   const deletions = new PendingJobDeletions(clock);
   const releases = new Releases({
     accounting,
@@ -106,10 +107,14 @@ export async function startPrinting(
     log: log.child("release"),
     isLeaving: (job: JobId) => deletions.has(job),
     locked: (job) => locks.of(job) !== undefined,
-    refuses: (job, printer) =>
-      unreadable.isDocumentLost(job)
-        ? refuse("document-lost")
-        : refuseWithoutCode({ accounting, secrets: parts }, job, printer),
+    refuses: (job, printer) => {
+      if (unreadable.isDocumentLost(job)) return refuse("document-lost");
+      // In a cluster the other box is still tried, because it may be back.
+      const away = documents ? undefined : unreachableBox(job);
+      return away
+        ? refuse("job-not-here", { box: away.box })
+        : refuseWithoutCode({ accounting, secrets: parts }, job, printer);
+    },
     ...(documents ? { documents } : {}),
   });
   shutdown.add("releases", () => releases.close());
@@ -145,7 +150,7 @@ export async function startPrinting(
     reprints: () => config.spool.keepPrintedHours > 0,
     printed,
     kept: startReprints(parts, intake, printed),
-    unreachableBox: (job) => documents?.away(job),
+    unreachableBox,
     follow: followBoth(monitor, parts.others?.neighbours),
     selfTest: () => runDocumentSelfTest(inspection, conversion),
     pagePictures: createPagePictures(spool, inspection, clock),
@@ -333,6 +338,14 @@ const boxesOf = ({
   peers,
   seen: (box) => neighbours.of(box),
 });
+
+/** A box that has restored a cluster's backup runs alone, and reaches none of the boxes that its state names. */
+function watchAwayBoxes({ others, box, accounting }: PrintingParts): Printing["unreachableBox"] {
+  const seen: DocumentsDeps["seen"] = others
+    ? boxesOf(others).seen
+    : (id) => accounting.query({ name: "box", id }) && { silent: true };
+  return (job) => findAwayBox({ box, accounting, seen }, job);
+}
 
 function startReprints(parts: PrintingParts, intake: Intake, read: Printing["printed"]): Reprints {
   const keepMs = (): number => parts.config.spool.keepPrintedHours * 3_600_000;

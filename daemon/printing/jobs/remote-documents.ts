@@ -90,6 +90,22 @@ const maxConcurrentDownloads = maxConcurrentTransfers / 2;
 
 export const printedBytesOf = ({ document }: Job): number => (document ? printedFileOf(document).bytes : 0);
 
+/**
+ * Describes the box that has the job's document, if neither the box that accepted it nor a box with a copy is
+ * reachable. Returns undefined if one of them is reachable, as far as is known.
+ */
+export function findAwayBox(
+  { box, accounting, seen }: Pick<DocumentsDeps, "box" | "accounting" | "seen">,
+  { spoolBox, copy }: Pick<Job, "spoolBox" | "copy">,
+): AwayBox | undefined {
+  const keepers = [spoolBox, copy ?? spoolBox];
+  if (keepers.includes(box)) return undefined;
+  const members = keepers.filter((id) => accounting.query({ name: "box", id })?.removed === undefined);
+  if (members.some((id) => seen(id)?.silent !== true)) return undefined;
+  const [id = spoolBox] = members;
+  return { box: accounting.query({ name: "box", id })?.name ?? "", ...defined({ seenAt: seen(id)?.at }) };
+}
+
 /** Serves this box's documents to other boxes, and fetches theirs. */
 export class RemoteDocuments {
   readonly #deps: DocumentsDeps;
@@ -145,20 +161,6 @@ export class RemoteDocuments {
   /** Says whether the document belongs to another box, and is here only while it is printed. */
   isGuest(job: Pick<Job, "spoolBox">): boolean {
     return job.spoolBox !== this.#deps.box;
-  }
-
-  /**
-   * Describes the box that accepted the job, if neither that box nor a box with a copy of the document is
-   * reachable. Returns undefined if one of them is reachable, as far as is known.
-   */
-  away({ spoolBox, copy }: Pick<Job, "spoolBox" | "copy">): AwayBox | undefined {
-    const { box, accounting, seen } = this.#deps;
-    const isReachable = (peer: BoxId): boolean =>
-      peer === box ||
-      (accounting.query({ name: "box", id: peer })?.removed === undefined && seen(peer)?.silent !== true);
-    if (isReachable(spoolBox) || (copy !== undefined && isReachable(copy))) return undefined;
-    const at = seen(spoolBox)?.at;
-    return { box: accounting.query({ name: "box", id: spoolBox })?.name ?? "", ...defined({ seenAt: at }) };
   }
 
   /**

@@ -4,12 +4,21 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { readOwnSettings } from "#settings/settings-file.ts";
 import { runQuoin } from "#test/daemon/cli/quoin.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { addPerson, type BoxProcess, newDirectory, removeDirectory } from "../support/box-process.ts";
+import {
+  type BoxProcess,
+  furnishBox,
+  newDirectory,
+  printJob,
+  removeDirectory,
+} from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
+import { fetchHeldJobs, waitForPricedJobs } from "../support/hall.ts";
 
 const skip = needs("etcd");
 
@@ -28,9 +37,13 @@ test("a destroyed cluster is restored on a new box, and a surviving box's offlin
   await using boxes = await startBoxes(["own", "hosted", "hosted"], ["spool: { maxJobs: 4321 }"]);
   const burnt = boxes.at(0);
   const survivor = boxes.at(1);
-  await addPerson(burnt, { login: "amelie", name: "Amélie", card: "C0FFEE" });
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  await furnishBox(burnt, printer.uri);
   await formCluster({ ...boxes, all: boxes.all.slice(0, 2) } as Boxes, 1);
   await burnt.client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: {} });
+  await printJob(survivor.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
+  await waitForPricedJobs(burnt, 1);
   const safe = await newDirectory();
   t.after(() => removeDirectory(safe));
   const file = join(safe, "monday.backup");
@@ -61,6 +74,11 @@ test("a destroyed cluster is restored on a new box, and a surviving box's offlin
   assert.equal((await restarted.client.call("GET /api/v1/tills")).tills[0]?.here, true);
   assert.match((await readOwnSettings(place.data)).text ?? "", /maxJobs: 4321/);
   assert.deepEqual(await listLeftToDo(restarted), ["box-awaited box2"]);
+
+  const [essay] = await fetchHeldJobs(restarted);
+  assert.deepEqual(essay?.away, { box: "box2" }, "the document is said to be on the box that is not back");
+  const release = { params: { job: essay?.id ?? "" }, once: "away-essay", body: { printer: "hall" } };
+  await assert.rejects(restarted.client.call("POST /api/v1/jobs/{job}/release", release), /box2/);
 
   await restarted.quoin("cluster", "init");
   const founded = await boxes.waitForView(2, ({ linked }) => linked, "it has a cluster");

@@ -139,7 +139,7 @@ function JobFacts({ job }: { readonly job: JobDetailsView }) {
         ],
         [
           say("acts.job.places"),
-          job.login === undefined
+          job.login === undefined || job.away || job.problem === "document-lost"
             ? undefined
             : job.places && <PrinterPrices key="places" places={job.places} />,
         ],
