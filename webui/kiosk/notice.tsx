@@ -1,5 +1,12 @@
 // Transitional kiosk screens: loading the user's jobs, a message from the box, or an error.
-import { IconArrowRight, IconCheck, IconClock, IconCreditCard, IconInfoCircle } from "@tabler/icons-react";
+import {
+  IconArrowRight,
+  IconCheck,
+  IconClock,
+  IconCopy,
+  IconCreditCard,
+  IconInfoCircle,
+} from "@tabler/icons-react";
 import { callApi } from "#shared/api.ts";
 import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import {
@@ -64,6 +71,9 @@ export function MessageScreen({ screen }: { readonly screen: ScreenOf<"told"> })
         {needsConfirmation && <KeyButton keys="*" icon={IconClock} label={say("told.later")} />}
         {oldCards > 0 && (
           <KeyButton keys="#" icon={IconCreditCard} label={say("told.keep-cards", { n: oldCards })} />
+        )}
+        {screen.copier?.key && !needsConfirmation && oldCards === 0 && (
+          <KeyButton keys={screen.copier.key} icon={IconCopy} label={say("photocopy.title")} />
         )}
         <KeyButton
           keys={needsConfirmation ? "#" : "*"}

@@ -24,7 +24,10 @@ const pagingKeys = ({ page, pages }: ScreenOf<"payer" | "choices">, viewer: Pane
   right: backKey(viewer),
 });
 
-export function messagePage({ message, place, of }: ScreenOf<"told">, viewer: PanelViewer): PanelPage {
+export function messagePage(
+  { message, place, of, copier }: ScreenOf<"told">,
+  viewer: PanelViewer,
+): PanelPage {
   const { say } = viewer;
   const needsConfirmation = message.notice === "confirm";
   return {
@@ -33,7 +36,9 @@ export function messagePage({ message, place, of }: ScreenOf<"told">, viewer: Pa
     choices: asksAboutOldCards(message)
       ? [keypadKey(say("told.keep-cards", { n: Number(message.facts?.["replaces"]) }), "#")]
       : [],
-    middle: needsConfirmation && keypadKey(say("told.later"), "*"),
+    middle: needsConfirmation
+      ? keypadKey(say("told.later"), "*")
+      : copier?.key !== undefined && keypadKey(say("photocopy.title"), copier.key),
     right: {
       label: say(needsConfirmation ? "told.confirm" : "kiosk.on"),
       action: { on: "read", message: message.id },

@@ -49,7 +49,9 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
     case "told":
       if (asksAboutOldCards(screen.message))
         return `${say(language, "pad.keep-cards")}   ${say(language, "keys.on")}`;
-      return `${say(language, screen.message.notice === "confirm" ? "keys.told" : "keys.on")}${listKeys(screen, viewer)}`;
+      return screen.message.notice === "confirm"
+        ? `${say(language, "keys.told")}${listKeys(screen, viewer)}`
+        : `${copierKey(screen, viewer)}${say(language, "keys.on")}${listKeys(screen, viewer)}`;
     case "list":
       return jobListKeys(screen, viewer);
     case "job":

@@ -273,10 +273,12 @@ function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, viewer
  * Returns the display pages that follow a message and explain the keypad. They say what the * key does, and
  * that the user can already choose a job as on the job list.
  */
-function messageKeyPages({ message, jobs }: ScreenOf<"told">, { language }: Viewer): TwoLines[] {
+function messageKeyPages({ message, jobs, copier }: ScreenOf<"told">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const choose = jobs > 0 ? say(language, "pad.list.2") : "";
   if (asksAboutOldCards(message)) return [[say(language, "pad.keep-cards"), say(language, "pad.on")]];
-  if (message.notice !== "confirm") return [[say(language, "pad.on"), choose]];
+  if (message.notice !== "confirm")
+    return [[say(language, "pad.on"), choose], ...copierKeyPages(copier?.key, viewer)];
   const confirm: TwoLines = [say(language, "pad.told.1"), say(language, "pad.told.2")];
   return jobs > 0 ? [confirm, [say(language, "pad.list.1", { n: jobs }), choose]] : [confirm];
 }

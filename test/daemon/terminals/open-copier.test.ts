@@ -7,12 +7,15 @@ import { money } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { refuse } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
 import type { UnconfirmedCopies } from "#terminals/copy-question.ts";
 import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
 import { currentPage, drawTwoLinePages } from "#terminals/text/two-line-display.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
+import { drawPanelHtml } from "./panel-viewer.ts";
 import { terminalName } from "./service-entries.ts";
 
 /** Signs Hugo in beside a copier. */
@@ -22,12 +25,14 @@ async function signIn({
   moreTime = false,
   credit = 9_000,
   keepsCopierShut = false,
+  messages = [] as readonly Message[],
 } = {}) {
   const service = new MemoryService();
   const clock = new ManualClock();
   service.price("hall", 800, 800);
   service.user({ login: "hugo", name: "Hugo Petit", card: "H1", credit: money(credit), release, moreTime });
   service.user({ login: "lea", card: "L1" });
+  service.messagesByUser.set("u-hugo" as UserId, messages);
   const send = (): unknown => service.job({ owner: "hugo", title: "essay", pages: "a" });
   for (let n = 0; n < documents; n++) send();
   const copier = {
@@ -125,6 +130,23 @@ test("a print that was released elsewhere keeps the copier shut, and a document 
   send();
   await wait(1);
   assert.equal(copier.payer, undefined);
+});
+
+test("a notice in front of a shut copier shows the key that opens it", async () => {
+  const { terminal, copier, press } = await signIn({
+    documents: 0,
+    keepsCopierShut: true,
+    messages: [{ id: "debt", at: 0, event: "credit-low", notice: "info", facts: { owes: 1 } }],
+  });
+  const screen = terminal.screen();
+  const viewer = { language: "en", currency: "EUR" } as const;
+  assert.equal(screen.state, "told");
+  assert.match(drawPanelHtml(screen, "en"), /Photocopy/);
+  for (const lines of [drawTextScreen(screen, viewer), drawTwoLinePages(screen, viewer).flat()])
+    assert.match(lines.join(" "), /9 \w*cop/i);
+  assert.equal(copier.payer, undefined);
+  await press("9");
+  assert.equal(copier.payer, "u-hugo");
 });
 
 test("where an empty list keeps the copier shut, the card opens it when it is shown again", async () => {
