@@ -54,7 +54,7 @@ export function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job):
 
 /**
  * Builds the API's view of a job that has not ended. The price shown is the one at `printer`, or by default
- * the one at the cheapest printer of the job's queue.
+ * the one at the cheapest printer of the job's queue that keeps the pages' size.
  */
 export function buildJobView(
   context: Core &

@@ -185,7 +185,7 @@ function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: Print
 
 /**
  * Returns the price of releasing the job now, at the given printer or else at the cheapest one that can print
- * it.
+ * it. A printer that needs agreement to another size counts only if all of them do.
  */
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const stored = state.jobs.job(query.job);
@@ -203,10 +203,13 @@ function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
     const priced = priceRelease(state, job, printer, ticket, state.engines);
     if (isRefusal(priced)) {
       if (isRefusal(best)) best = priced;
-    } else if (isRefusal(best) || priced.quote.total < best.total) best = priced.quote;
+    } else if (isRefusal(best) || isBetterQuote(priced.quote, best)) best = priced.quote;
   }
   return best;
 }
+
+const isBetterQuote = (quote: Quote, other: Quote): boolean =>
+  quote.asksSize === other.asksSize ? quote.total < other.total : !quote.asksSize;
 
 function listDelegations(state: StateReader, user: UserId): Delegation[] {
   return [...state.scan("/q/delegation/")].filter(

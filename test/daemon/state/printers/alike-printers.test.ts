@@ -11,6 +11,7 @@ import type { Command } from "#state/commands.ts";
 import { answerQuery } from "#state/queries.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
+import { sendSizedJob } from "../jobs/sized-jobs.ts";
 import { changeAmelie, sendJob } from "../limits/counted-jobs.ts";
 import { operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
 import type { World } from "../world.ts";
@@ -135,6 +136,17 @@ test("a job checked once for a set of identical printers gets the same result as
     "document-format-not-supported",
   ])
     assert.ok(seen.has(code), code);
+});
+
+test("a waiting plan is priced at the plotter, not at the cheaper printer that would shrink it", () => {
+  const { world, capabilities } = sendSizedJob({ pages: [[594, 841]], mode: "pull" });
+  const job = "j1" as JobId;
+  const plotter = { ...capabilities, media: ["iso_a1_594x841mm"] };
+  addPrinters(world, job, [{ capabilities }, { capabilities: plotter }]);
+  const state: StateReader = { ...toReader(world), engines: ["ghostscript"] };
+  const [shrunk, plotted] = [0, 1].map((n) => answerQuery({ name: "quote", job, printer: nameOf(n) }, state));
+  assert.partialDeepStrictEqual([shrunk, plotted], [{ total: 500, asksSize: true }, { total: 1000 }]);
+  assert.deepEqual(answerQuery({ name: "quote", job }, state), plotted);
 });
 
 test("pricing a job takes no more work for 200 printers than for 20, if only their rooms and notes differ", () => {
