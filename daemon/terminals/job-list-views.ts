@@ -8,6 +8,7 @@ import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, lacksOnlyColorRight } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
+import { nameUnusualSizes } from "#words/printing/page-sizes.ts";
 import {
   affordableRows,
   chosenRows,
@@ -84,6 +85,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     // The sides of a rest are no multiple of its copies.
     copies: row.ticket.resumeAt ? 1 : row.ticket.copies,
     ...defined({ rest: toRestView({ ...row.job, ticket: row.ticket }) }),
+    ...defined({ pageSizes: nameUnusualSizes(row.job, row.ticket) }),
     checking: isChecking(row),
     color: price ? price.impressionsColor > 0 : hasColor(row),
     ...defined({ impressions, colorEstimated: price && row.job.document?.facts?.estimated }),

@@ -19,6 +19,7 @@ import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
+import { nameUnusualSizes } from "#words/printing/page-sizes.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { describePictures } from "./job-contents.ts";
 import { printersForJob } from "./job-printers.ts";
@@ -62,6 +63,7 @@ export function buildMyJobView(
     colored:
       (countImpressions({ ...job, ticket: { ...job.ticket, color: "auto" } })?.impressionsColor ?? 0) > 0,
     pages: formatPageRanges(job.ticket.pageRanges),
+    ...defined({ pageSizes: nameUnusualSizes(job, job.ticket) }),
     ...(held && isSentTwice(job) ? { sentTwice: true as const } : {}),
     ...(held && job.holdUntil && !lock && printsAutomatically(context, job) ? { later: job.holdUntil } : {}),
     ...(held && lock ? { lock } : {}),

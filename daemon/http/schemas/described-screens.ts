@@ -99,6 +99,9 @@ const listedJob = z
       .exactOptional()
       .describe("Another printer for the job. `here`: at this terminal. `inPart`: it omits an option."),
     checking: z.boolean().describe("The document is still being inspected."),
+    pageSizes: optionalString.describe(
+      "The sizes of the document's pages, such as `A1`, unless all have the usual one.",
+    ),
     twoSided: optionalFlag,
     sentTwice: optionalFlag,
     unverified: optionalFlag,

@@ -119,6 +119,7 @@ function describeDocument(row: RowView, order: OrderView | undefined, viewer: Pa
   return [
     row.sentTwice && say("job.twice"),
     row.impressions && say("screen.pages", { n: row.impressions }),
+    row.pageSizes,
     row.impressions && say(row.color ? "screen.color" : "screen.mono"),
     row.twoSided && say("sides.two-sided-long-edge"),
     order && order.printers.length > 1 && printerText(viewer, row.printer),

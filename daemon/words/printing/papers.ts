@@ -16,15 +16,23 @@ export function toShownSize(size: SizeClass, service = "print"): SizeClass {
   return size === "a4" ? "letter" : size === "a3" ? "ledger" : size;
 }
 
-/** A sheet that has no name, such as one cut from a roll, goes by its dimensions. */
-export function nameSize(language: Language, { size, millimetres }: NamedPaper): string {
+/** Returns the name of a standard size, such as "A1" or "Arch D". */
+export function findSheetName({ size, millimetres }: NamedPaper): string | undefined {
   const [width, length] = millimetres ?? [];
-  if (width === undefined || length === undefined)
-    return findPaperName(size) ?? say(language, size === "large" ? "printed.large" : "printed.other");
+  if (width === undefined || length === undefined) return findPaperName(size);
   const [sheet = ""] =
     Object.entries(largeSheets).find(([, each]) => isSameSize(toPoints([width, length]), each)) ?? [];
+  return findPaperName(sheet);
+}
+
+/** A sheet that has no name, such as one cut from a roll, goes by its dimensions. */
+export function nameSize(language: Language, paper: NamedPaper): string {
+  const [width, length] = paper.millimetres ?? [];
   return (
-    findPaperName(sheet) ?? `${formatCount(language, width / 10)} × ${formatCount(language, length / 10)} cm`
+    findSheetName(paper) ??
+    (width === undefined || length === undefined
+      ? say(language, paper.size === "large" ? "printed.large" : "printed.other")
+      : `${formatCount(language, width / 10)} × ${formatCount(language, length / 10)} cm`)
   );
 }
 

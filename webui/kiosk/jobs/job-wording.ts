@@ -114,7 +114,7 @@ function buildJobWording(words: Words): JobWording {
       ];
     },
     amount,
-    facts: (row) => [amount(row), ink(row)].filter((text) => text !== "").join(" · "),
+    facts: (row) => [amount(row), row.pageSizes, ink(row)].filter(Boolean).join(" · "),
     offer: (...rows) => offerSentences(words, sumOffered(rows)),
     price: ({ price, offer, refusal, checking, away, lock }) =>
       away

@@ -229,15 +229,16 @@ function JobSummary({ job }: { readonly job: MyJobView }) {
       ? []
       : [
           say("portal.pages", { n: pages }),
+          job.pageSizes,
           isInColor && impressionsColor > 0 && impressionsColor < pages
             ? say("portal.color-pages", { n: impressionsColor })
             : say(isInColor ? "portal.in-color" : "portal.in-black"),
           copies > 1 && !job.rest?.page ? say("portal.copies-of", { n: copies }) : "",
-          job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
+          job.pages && say("portal.only-pages", { pages: job.pages }),
         ];
   return (
     <>
-      <Hint className="figures">{facts.filter((fact) => fact !== "").join(" · ")}</Hint>
+      <Hint className="figures">{facts.filter(Boolean).join(" · ")}</Hint>
       {job.colorEstimated && <Hint>{say("job.color-estimated")}</Hint>}
     </>
   );

@@ -104,6 +104,10 @@ export const myJobView = jobView
     pagePictures: optionalFlag.describe("Every page has a picture, not only the first."),
     colored: z.boolean().describe("True if the job has colour pages with its current settings."),
     pages: z.string().describe("The page ranges, such as `1-3, 5`; empty for all pages."),
+    pageSizes: z
+      .string()
+      .exactOptional()
+      .describe("The sizes of the document's pages, such as `A1`, unless all have the usual one."),
     documentPages: z
       .int()
       .exactOptional()

@@ -515,3 +515,22 @@ test("a box proposes the printer of its own building first", async () => {
   it.box.world.must({ name: "set-unit", by: { kind: "operator", name: "cli" }, unit });
   assert.equal(await proposed(), "lab");
 });
+
+test("a user's list names the page sizes of a document, unless they are the usual one", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  for (const sizes of [["a4"], ["a1", "a1"], ["a4", "a3"], ["other"]] as const) {
+    const pages = sizes.map((size, n) => ({ color: n === 0, size }));
+    const facts = packFacts({ pages, copiesInside: 1, engine: "test" });
+    it.box.hold(sizes.join(), userOf(it, "ann"), {
+      document: { format: "application/pdf", bytes: 4321, hash: "00", facts },
+    });
+  }
+  const jobs: MyJobView[] = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs;
+  assert.deepEqual(Object.fromEntries(jobs.map(({ title, pageSizes }) => [title, pageSizes])), {
+    a4: undefined,
+    "a1,a1": "A1",
+    "a4,a3": "A4, A3",
+    other: undefined,
+  });
+});
