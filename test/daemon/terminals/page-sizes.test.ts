@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import { keys } from "#state/storage/keys.ts";
 import { buildScreen } from "#terminals/session-screen.ts";
 import { sendSizedJob } from "#test/daemon/state/jobs/sized-jobs.ts";
@@ -19,8 +20,8 @@ test("a terminal's list names the size of a plan, but not that of a letter or of
     [900, 1800],
   ] as const;
   const jobs = sizes.map((size, n) => {
-    const sent = sendSizedJob({ pages: [size] }).world.get(keys.job("j1" as JobId));
-    return { ...buildJob(person.id, n + 1), document: sent?.document ?? assert.fail() };
+    const sent = sendSizedJob({ pages: [size] }).world.get(keys.job("j1" as JobId)) as Job;
+    return { ...buildJob(person.id, n + 1), document: sent.document ?? assert.fail() };
   });
   const simulation = new TerminalSimulation();
   simulation.receive({ name: "card", number });
