@@ -39,13 +39,15 @@ export class ListedUnits {
   }
 
   /**
-   * A unit's stored name comes first, as scripts send it. Then an activity's code, or a title that only one has.
+   * An activity's code comes first, then a unit's stored name, as scripts send it, then a title that only one has.
    * An accent may be saved as a character of its own, which looks the same and must not make a second unit.
    */
   toName(kind: UnitKind, listed: string): string {
-    if (this.#byName.has(toKey(kind, listed))) return listed;
+    const named = this.#byName.get(toKey(kind, listed));
+    if (named && named.code === undefined) return listed;
     const coded = kind === "activity" && this.#byCode.get(foldForSearch(listed));
     if (coded) return coded.name;
+    if (named) return listed;
     const composed = listed.normalize("NFC");
     if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, composed))) return composed;
     const [unit, another] = this.#byTitle.get(`${kind} ${foldForSearch(listed)}`) ?? [];

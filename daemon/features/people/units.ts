@@ -57,12 +57,16 @@ function validateZone(zone: string | undefined): Refusal | undefined {
   }
 }
 
-/** Finds an activity other than `except` that a print dialog would take this code for. */
-const findActivityCoded = (core: Core, code: string, except: string): Unit | undefined =>
-  listAllUnits(core, "activity").find(
-    ({ unit }) =>
-      unit.name !== except && [unit.name, unit.code ?? ""].map(foldForSearch).includes(foldForSearch(code)),
+/**
+ * Finds another activity that shows the code which this one would get. An activity without a code shows its name, and
+ * two such names may differ only in their capitals.
+ */
+function findActivityCoded(core: Core, name: string, code: string | undefined): Unit | undefined {
+  const shown = foldForSearch(code || name);
+  return listAllUnits(core, "activity").find(
+    ({ unit }) => unit.name !== name && foldForSearch(unit.code ?? (code ? unit.name : "")) === shown,
   )?.unit;
+}
 
 type UnitKey = Pick<Unit, "kind" | "name">;
 
@@ -79,7 +83,8 @@ export async function setUnit(
   const { version, manager: typed, boxes, zone, parents, department, ...rest } = change;
   if (namesNewField(unitFields, rest) && !core.accounting.query({ name: "every-box-updated" }))
     return refuse("upgrade-under-way");
-  const twin = rest.code ? findActivityCoded(core, rest.code, name) : undefined;
+  const changesCode = kind === "activity" && (rest.code !== undefined || !before);
+  const twin = changesCode ? findActivityCoded(core, name, rest.code) : undefined;
   if (twin) return refuse("already-exists", { kind, name: labelActivity(twin) });
   const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;

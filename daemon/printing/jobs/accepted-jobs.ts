@@ -279,7 +279,8 @@ export class Arrivals {
     const job = arrived.id;
     const header = new HeaderAccountReader();
     const found = await this.#inspectionQueue.run(() => this.#inspect(arrived, document, header));
-    const account = this.#chooseAccount(header.read());
+    const text = this.#chooseAccount(header.read());
+    const account = text && this.#deps.accounting.query({ name: "typed-account", text });
     // A client can send several documents in one job, and they must print in order. A document can be
     // released with a card as soon as its inspection result gives it a price. So wait until the results of
     // the earlier documents are recorded.

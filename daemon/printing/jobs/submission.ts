@@ -23,7 +23,7 @@ export interface Submission
   /** The printed job that this one repeats. */
   readonly repeats?: Pick<Job, "coverMarking">;
   /** The job whose printed file is submitted. If that is a converted PDF, it is not inspected again. */
-  readonly copyOf?: Pick<Job, "id" | "document">;
+  readonly copyOf?: Pick<Job, "id" | "document" | "activity">;
   readonly userAgent?: string;
 }
 

@@ -2,6 +2,7 @@
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { deriveFrom } from "../storage/kept-records.ts";
+import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
 import type { KeyReader, View } from "../storage/transaction-view.ts";
 
@@ -33,6 +34,21 @@ export const listAccountsLabeled = (state: StateReader, label: string): readonly
   [indexUnits, indexBudgets]
     .flatMap((index) => index(state).get(foldLabel(label)) ?? [])
     .map(([, owner]) => owner);
+
+/**
+ * Returns what a job stores for a typed account. That is the text, unless it is one activity's code and the name of
+ * another that has a new code. A job's `activity` is read as a name first, so it gets the name of the code's holder.
+ */
+export function readTypedAccount(state: StateReader, text: string): string {
+  const label = foldLabel(text);
+  const coded = listAccountsLabeled(state, text).flatMap(({ kind, name }) => {
+    const code = kind === "activity" ? state.get(keys.unit(kind, name))?.code : undefined;
+    return code === undefined ? [] : [{ name, code }];
+  });
+  const holder = coded.find(({ code }) => foldLabel(code) === label);
+  const isRenumbered = coded.some(({ name }) => name !== holder?.name && foldLabel(name) === label);
+  return holder && isRenumbered ? holder.name : text;
+}
 
 /** Runs that search for a decision or for a query. */
 export function searchAccounts(view: KeyReader | View | StateReader, label: string): readonly BudgetOwner[] {

@@ -214,7 +214,11 @@ function listMeanings(view: KeyReader, user: User, typed: string): readonly Budg
         each !== everyActivity && foldLabel(each) === foldLabel(name) ? [{ kind, name: each }] : [],
       ),
   );
-  const found = [...searchAccounts(view, name), ...own];
+  // This name may stand for a typed code (`readTypedAccount`), and must not be read as a code again.
+  const isName = view.get(keys.unit("activity", typed))?.code !== undefined;
+  const found = [...searchAccounts(view, name), ...own].filter(
+    (owner) => !isName || owner.kind !== "activity" || owner.name === typed,
+  );
   return [...new Map(found.map((owner) => [budgetAccount(owner), owner])).values()];
 }
 

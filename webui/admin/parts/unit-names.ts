@@ -76,11 +76,12 @@ export function useUnitNames(kind: UnitKind, typed = "") {
     (titleCounts.get(titleOf(name)) ?? 0) > 1 ? name : titleOf(name);
   const units = [...byName.values()];
   const namesByLabel = new Map(units.toReversed().map(({ name }) => [shownOf(name), name]));
+  const namesByCode = new Map(units.map(({ code, name }) => [code, name]));
   return {
     titleOf,
     shownOf,
-    /** Converts a picked or typed label back to the unit's name. */
-    wordOf: (label: string): string => namesByLabel.get(label) ?? label,
+    /** Converts a picked or typed label, or an activity's code, back to the unit's name. */
+    wordOf: (label: string): string => namesByLabel.get(label) ?? namesByCode.get(label) ?? label,
     isNew: (name: string): boolean => name.trim() !== "" && find(name.trim()) === null,
     choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
   };

@@ -2,6 +2,7 @@
 // recorded are handled by the accounting module.
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
 import type { JobId, QueueName } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isReleased, type Job, type Sender } from "#domain/jobs/job.ts";
@@ -182,14 +183,17 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   const pins = createBoundedQueue({ name: "PINs of jobs", clock, ...pinHashLimits });
-  /** Replaces a submission's PIN with a slow hash before it reaches the spool. */
-  const hashPin = async ({
+  /** Reads a submission's typed account, and replaces its PIN with a slow hash before it reaches the spool. */
+  const toSubmission = async ({
     password,
     encrypted: _,
     source = "ipp",
     ...rest
   }: IppSubmission): Promise<Submission> => {
-    const submission = { ...rest, source };
+    // A reprint carries the activity that its original has stored.
+    const text = rest.activity === rest.copyOf?.activity ? undefined : rest.activity;
+    const activity = text && accounting.query({ name: "typed-account", text });
+    const submission = { ...rest, source, ...defined({ activity }) };
     return password === undefined
       ? submission
       : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
@@ -208,13 +212,13 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       accept(submission, () =>
         withPriority(giveWay, async () =>
           intake.submit(
-            await hashPin(submission),
+            await toSubmission(submission),
             format as DocumentFormat,
             splitDocuments(submission.queue.name, format, document),
           ),
         ),
       ),
-    open: (submission) => accept(submission, async () => intake.open(await hashPin(submission))),
+    open: (submission) => accept(submission, async () => intake.open(await toSubmission(submission))),
     receive: (id, format, document, last) =>
       notifyIfRefused(intake.fresh(id), () =>
         withPriority(giveWay, () =>

@@ -56,7 +56,7 @@ export const createUploader =
             ticket: defaultTicket(queue),
             heldByClient: false,
             source,
-            ...defined({ activity: account }),
+            ...defined({ activity: account && accounting.query({ name: "typed-account", text: account }) }),
           },
           format,
           arriving.document,

@@ -29,7 +29,7 @@ import type { Refusal } from "#domain/refusal.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
 import { describeShare, listShareAccounts, shareLimitOf } from "#state/limits/remaining-quota.ts";
-import { listAccountsLabeled } from "#state/money/account-labels.ts";
+import { listAccountsLabeled, readTypedAccount } from "#state/money/account-labels.ts";
 import {
   budgetOf,
   budgetOfPurse,
@@ -68,6 +68,8 @@ import { emptyInScope, ifUserInScope } from "../scope-rules.ts";
 export interface BudgetQueries {
   /** The departments and activities that have this name, code or title. */
   "accounts-labeled": { input: { label: string }; answer: readonly BudgetOwner[] };
+  /** What a job stores for the account that its sender typed. */
+  "typed-account": { input: { text: string }; answer: string };
   /** The activity that a job of this user counts for, before any rule. */
   "named-activity": { input: { user: UserId; named: NamedAccount }; answer: string | undefined };
   /** That activity as it is shown, and whether the user has another to choose. */
@@ -123,6 +125,10 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
   "accounts-labeled": {
     answer: (state, { label }) => listAccountsLabeled(state, label),
     scope: emptyInScope,
+  },
+  "typed-account": {
+    answer: (state, { text }) => readTypedAccount(state, text),
+    scope: { whole: "An activity belongs to no site or department." },
   },
   "named-activity": {
     answer: (state, { user: id, named }) => {

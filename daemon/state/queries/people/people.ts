@@ -282,7 +282,7 @@ function listEndedUsers(state: StateReader): User[] {
     .filter((user) => !user.closed && !isUserActive(user, state.at));
 }
 
-/** An exact match comes first, then the one chosen last, then prefix matches. "None" comes last, where it is allowed. */
+/** The order is: this code, this name, the one chosen last, prefix matches, the others, and "none" where it is allowed. */
 function searchUserActivities(
   state: StateReader,
   { user: id, search = "", from = 0, limit }: Query<"activities-of">,
@@ -291,9 +291,10 @@ function searchUserActivities(
   const words = splitSearchWords(search);
   const searchText = foldForSearch(search.trim());
   const rankOf = ({ choice, name, code, text }: SearchableChoice): number => {
-    if (name === searchText || code === searchText) return 0;
-    if (choice.name === user?.lastActivity) return 1;
-    return searchText !== "" && text.startsWith(searchText) ? 2 : 3;
+    if (code === searchText) return 0;
+    if (name === searchText) return 1;
+    if (choice.name === user?.lastActivity) return 2;
+    return searchText !== "" && text.startsWith(searchText) ? 3 : 4;
   };
   const found = (user ? listChoices(state, user) : [])
     .filter(({ text }) => containsAllWords(text, words))

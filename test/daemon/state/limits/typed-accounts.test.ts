@@ -5,6 +5,7 @@ import type { JobId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { answerQuery } from "#state/queries.ts";
 import { Rehearsal } from "#state/release/release-explanation.ts";
 import { keys } from "#state/storage/keys.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
@@ -179,5 +180,30 @@ test("an activity replaces the typed budget of another activity, and a payer tha
     const job = sendJob(world, 1, 0, { activity });
     answer(world, job, "Choir");
     assert.deepEqual(printJob(world, job), ["activity:Choir", "Choir"]);
+  }
+});
+
+/** Choir and Band have each other's name as their code. */
+function createSwapped(activities: string[]): World {
+  const world = createSchool();
+  changeAmelie(world, { activities });
+  world.must({ name: "set-unit", by: operator, unit: { kind: "activity", name: "Choir", code: "Band" } });
+  world.must({ name: "set-unit", by: operator, unit: { kind: "activity", name: "Band", code: "Choir" } });
+  return world;
+}
+
+test("a code that is another activity's name never charges that one, even if the sender has no other", () => {
+  const world = createSwapped(["Choir"]);
+  const activity = answerQuery({ name: "typed-account", text: "choir " }, world.reader);
+  assert.equal(activity, "Band");
+  const job = sendJob(world, 1, 0, { activity });
+  assert.partialDeepStrictEqual(tryRelease(world, job), { refused: "purse-not-allowed" });
+});
+
+test("a search offers the activity with that code before the one with that name", () => {
+  const { reader } = createSwapped(["*"]);
+  for (const search of ["Choir", "Band"]) {
+    const { activities } = answerQuery({ name: "activities-of", user: amelie, search, limit: 1 }, reader);
+    assert.equal(activities[0]?.code, search);
   }
 });
