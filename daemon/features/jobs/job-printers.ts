@@ -144,10 +144,11 @@ function describeRuleEffects(
 ): Pick<JobPlace, "ruled" | "ruledActivity" | "keepsColor" | "cheaper"> {
   if (!ruled) return {};
   const { becomes, suggested, activity } = ruled;
+  const code = activity && accounting.query({ name: "unit", kind: "activity", unit: activity })?.unit.code;
   const suggestedQuote = suggested && findAllowedQuote(suggested);
   return {
     ...(becomes.length === 0 ? {} : { ruled: [...becomes] }),
-    ...defined({ ruledActivity: activity }),
+    ...defined({ ruledActivity: code ?? activity }),
     ...(becomes.includes("black") && mayKeepColor(accounting, job, printer)
       ? { keepsColor: true as const }
       : {}),

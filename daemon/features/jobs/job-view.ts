@@ -309,6 +309,7 @@ const toEndedJobView = (
     reason: row.reason,
     restJob: row.restJob,
   }),
+  ...toActivityCodeField(core, row.activity),
   ...userNameOf(core, row),
   ...userIdOf(core, row),
   ...toWatermarkField(job, row.watermarked),
@@ -316,6 +317,11 @@ const toEndedJobView = (
   ...(passThroughFormats.some((format) => format === row.report?.format) ? { colorEstimated: true } : {}),
   ...(row.verified === false ? { unproven: true } : {}),
 });
+
+function toActivityCodeField({ accounting }: Core, name: string | undefined): Pick<JobView, "activityCode"> {
+  const code = name && accounting.query({ name: "unit", kind: "activity", unit: name })?.unit.code;
+  return code && code !== name ? { activityCode: code } : {};
+}
 
 export const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
   isStamped ? { watermark: watermarkNumberOf(sentPartOf(job)) } : {};
@@ -358,6 +364,7 @@ export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"
     ...(owner ? { login: owner.login, userName: owner.name || owner.login } : {}),
     ...(copyOn ? { copyOn } : {}),
     ...defined({ printer: job.printer, activity: job.activity, fields: job.fields }),
+    ...toActivityCodeField(core, job.activity),
     ...(document ? { format: document.format, bytes: document.bytes } : {}),
     ...defined({ colorEstimated: document?.facts?.estimated }),
   };

@@ -48,11 +48,11 @@ test("a typed code leads to the activity that has it today, and a screen still c
   await releaseWithCard(box);
   await waitForEndedJobs(box, 4);
   const { jobs: ended } = await box.client.call("GET /api/v1/jobs", { query: { ended: "true" } });
-  assert.deepEqual(Object.fromEntries(ended.map((job) => [job.title, job.activity])), {
-    "27-002": "27-002 (2)",
-    "28-100": "27-002",
-    Driver: "27-002 (2)",
-    Chosen: "27-002",
+  assert.deepEqual(Object.fromEntries(ended.map((job) => [job.title, [job.activity, job.activityCode]])), {
+    "27-002": ["27-002 (2)", "27-002"],
+    "28-100": ["27-002", "28-100"],
+    Driver: ["27-002 (2)", "27-002"],
+    Chosen: ["27-002", "28-100"],
   });
 
   // Without a code, an activity shows its name, which must not be the code of another.

@@ -124,7 +124,12 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
       head: say("admin.job.printer"),
       text: ({ printer = "" }) => printerName(printer),
     },
-    activity: { key: "activity", head: say("admin.job.activity"), spare: true },
+    activity: {
+      key: "activity",
+      head: say("admin.job.activity"),
+      text: (job) => job.activityCode ?? job.activity ?? "",
+      spare: true,
+    },
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 

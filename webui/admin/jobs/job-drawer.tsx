@@ -147,7 +147,9 @@ function JobFacts({ job }: { readonly job: JobDetailsView }) {
         [say("admin.job.watermark"), job.watermark],
         [
           say("admin.job.activity"),
-          job.held ? (job.chosenActivity?.label ?? job.activity) : job.activity && activity,
+          job.held
+            ? (job.chosenActivity?.label ?? job.activityCode ?? job.activity)
+            : job.activity && activity,
         ],
         [say("admin.job.named-activity"), job.namedActivity],
         [say("acts.job.file"), job.title || undefined],

@@ -7,6 +7,7 @@ import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
+import { useUnitNames } from "../parts/unit-names.ts";
 
 const jobAttributes = ["department", "paidBy", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;
@@ -53,6 +54,7 @@ function describeFilter(
   { say, language }: Words,
   subject: (typeof filterNames)[number],
   value: string,
+  labelActivity: (name: string) => string,
 ): string {
   if (subject === "saved")
     return say("report.only", {
@@ -61,8 +63,11 @@ function describeFilter(
   if (subject === "paidBy")
     return value === ""
       ? say("report.without.department")
-      : say("report.only", { name: value.replace(/^activity:/, "") });
+      : say("report.only", {
+          name: value.replace(/^activity:(.*)/, (_, name: string) => labelActivity(name)),
+        });
   if (value === "" && subject !== "user") return say(`report.without.${subject}`);
+  if (subject === "activity") return say("report.only", { name: labelActivity(value) });
   const key = `report.${subject}.${value}`;
   return say("report.only", { name: isKey(key) ? fill(language, key, {}) : value });
 }
@@ -71,10 +76,13 @@ function describeFilter(
 export function ReportFilterPills({ narrowing: { texts, clear } }: { readonly narrowing: ReportFilters }) {
   const words = useWords();
   const { say, calendarDay } = words;
+  const { titleOf } = useUnitNames("activity");
   const { from, to } = texts;
   const pills = [
     ...filterNames.flatMap((name) =>
-      texts[name] === undefined ? [] : [{ names: [name], text: describeFilter(words, name, texts[name]) }],
+      texts[name] === undefined
+        ? []
+        : [{ names: [name], text: describeFilter(words, name, texts[name], titleOf) }],
     ),
     ...(isDay(from) && isDay(to)
       ? [

@@ -198,7 +198,23 @@ const ShareBar = ({ share }: { readonly share: number }) => (
   </Progress.Root>
 );
 
-/** The code becomes the activity's key. Until every box is updated, it is only that. */
+/**
+ * Adds an activity with its code as its key. A renumbered one may have kept that key, so the next are tried, as an import
+ * does. The box refuses a code that is in use. Until every box is updated, the code is only the key.
+ */
+async function addActivity(code: string, body: { title: string; client?: string }): Promise<UnitView> {
+  for (let n = 1; ; n++) {
+    const name = n === 1 ? code : `${code.slice(0, 56)} (${n})`;
+    try {
+      return await saveUnit("activity", name, { ...body, code, version: 0 });
+    } catch (error) {
+      const refusal = error instanceof Problem ? error.code : undefined;
+      if (refusal === "upgrade-under-way") return saveUnit("activity", code, { ...body, version: 0 });
+      if (refusal !== "changed-meanwhile") throw error;
+    }
+  }
+}
+
 function AddActivityForm() {
   const { say, labelled } = useWords();
   const [, navigate] = useLocation();
@@ -206,14 +222,7 @@ function AddActivityForm() {
   const { title, client } = form.values;
   const code = form.values.code.trim();
   const add = useAction(
-    async () => {
-      const body = { title, version: 0, ...(client.trim() === "" ? {} : { client }) };
-      return saveUnit("activity", code, { ...body, code }).catch((error: unknown) => {
-        if (error instanceof Problem && error.code === "upgrade-under-way")
-          return saveUnit("activity", code, body);
-        throw error;
-      });
-    },
+    () => addActivity(code, { title, ...(client.trim() === "" ? {} : { client }) }),
     (created) => navigate(unitUrl("activity", created.name)),
   );
   const route = "PUT /api/v1/activities/{name}";

@@ -7,7 +7,7 @@ import { ActionButton } from "#shared/buttons.tsx";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
-import { useWords, type Words } from "#shared/languages/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { mailedRoles } from "#words/choices.ts";
@@ -15,6 +15,7 @@ import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { allReports, mailedChoices, mayReadReport } from "./report-address.ts";
 
 /** Converts between roles and their translated labels, for the recipient field and the list. */
@@ -67,22 +68,23 @@ export function ScheduledMailsPage() {
 type Choices = Pick<ReportMailView, (typeof mailedChoices)[number]>;
 
 /** Names a mail's rows and filters. */
-const describeChoices = (
-  { say, printerName }: Words,
-  { by, printer, department, activity, group }: Choices,
-): string[] => [
-  ...(by ? [say("audit.fact", { name: say("report.mail.by"), value: say(`report.column.${by}`) })] : []),
-  ...[printer && printerName(printer), department, activity, group].flatMap((name) =>
-    name ? say("report.only", { name }) : [],
-  ),
-];
+function useChoiceLabels({ by, printer, department, activity, group }: Choices): string[] {
+  const { say, printerName } = useWords();
+  const { titleOf } = useUnitNames("activity");
+  return [
+    ...(by ? [say("audit.fact", { name: say("report.mail.by"), value: say(`report.column.${by}`) })] : []),
+    ...[printer && printerName(printer), department, activity && titleOf(activity), group].flatMap((name) =>
+      name ? say("report.only", { name }) : [],
+    ),
+  ];
+}
 
 function MailLine({ mail }: { readonly mail: ReportMailView }) {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const params = { mail: mail.id };
   const send = useApiAction("POST /api/v1/report-mails/{mail}/send", { params });
   const stop = useApiAction("DELETE /api/v1/report-mails/{mail}", { params });
+  const labels = useChoiceLabels(mail);
   const { nameOf } = useRoleLabels();
   const to = [...mail.to.map(nameOf), ...(mail.heads ? [say("report.mail.heads")] : [])].join(", ");
   return (
@@ -90,7 +92,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
       <Text size="sm" className="wraps">
         <b>{say(`report.${mail.report}`)}</b> · {say(`report.mail.span.${mail.span}`)} ·{" "}
         {say(`report.file.${mail.as}`)} · {to}
-        {describeChoices(words, mail).map((choice) => ` · ${choice}`)}
+        {labels.map((choice) => ` · ${choice}`)}
       </Text>
       <Group gap="xs">
         <ActionButton action={send} size="xs">
@@ -111,8 +113,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
 }
 
 function MailForm() {
-  const words = useWords();
-  const { say, labelled, optionsOf } = words;
+  const { say, labelled, optionsOf } = useWords();
   const [search] = useSearchParams();
   const may = usePermissions();
   const { names, recipientOf } = useRoleLabels();
@@ -143,6 +144,7 @@ function MailForm() {
       ...choices,
     },
   }));
+  const labels = useChoiceLabels(choices);
   return (
     <Form
       action={add}
@@ -179,7 +181,7 @@ function MailForm() {
         comboboxProps={{ position: "top" }}
         {...form.getInputProps("to")}
       />
-      {describeChoices(words, choices).map((choice) => (
+      {labels.map((choice) => (
         <Text key={choice} size="sm">
           {choice}
         </Text>

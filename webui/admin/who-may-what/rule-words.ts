@@ -11,7 +11,8 @@ import {
 
 export type Rule = RulesView["rules"][number];
 
-export type RuleWords = ConditionWording & Pick<Words, "say">;
+export type RuleWords = ConditionWording &
+  Pick<Words, "say"> & { readonly labelActivity?: (name: string) => string };
 
 /**
  * Returns the pattern to store for what was typed as a document's name. A stored pattern must match the whole
@@ -23,13 +24,16 @@ export function toTitlePattern(typed: string): string {
 }
 
 /** The first variable words of the clause name the action, and the second ones its terms. */
-export function buildActionClause({ language, say, titleOf }: RuleWords, action: Rule["action"]): Clause {
+export function buildActionClause(
+  { language, say, titleOf, labelActivity }: RuleWords,
+  action: Rule["action"],
+): Clause {
   switch (action.do) {
     case "suggest":
     case "redirect":
       return buildClause(language, `rule.then.${action.do}`, titleOf?.("printers", action.printer));
     case "activity":
-      return buildClause(language, "rule.then.activity", action.activity);
+      return buildClause(language, "rule.then.activity", labelActivity?.(action.activity) ?? action.activity);
     case "mail":
       return buildClause(language, "rule.then.mail", action.to);
     case "price":

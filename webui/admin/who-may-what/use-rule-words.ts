@@ -15,5 +15,10 @@ export function useRuleWords() {
     logins: (name) => data?.people.find(({ login }) => login === name)?.name,
     printers: words.printerName,
   };
-  return { ...words, titleOf: (list: ConditionName, name: string) => titles[list]?.(name) ?? name };
+  const labelActivity = useUnitNames("activity").titleOf;
+  return {
+    ...words,
+    labelActivity,
+    titleOf: (list: ConditionName, name: string) => titles[list]?.(name) ?? name,
+  };
 }

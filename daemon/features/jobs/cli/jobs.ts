@@ -182,7 +182,7 @@ function formatJobDetails(context: Context, job: Answer<"GET /api/v1/jobs/{job}"
     ["cli.head.since", date(job.createdAt)],
     ["cli.head.ended", date(job.endedAt)],
     ["thing.printer", job.printer],
-    ["admin.job.activity", job.activity],
+    ["admin.job.activity", job.activityCode ?? job.activity],
     ["admin.job.named-activity", job.namedActivity],
     ["cli.head.pages", job.impressions],
     ["cli.head.price", money(job.price)],

@@ -78,6 +78,10 @@ export const jobView = z
       .exactOptional()
       .describe("For an ended job: the title of that budget, if it has one."),
     activity: z.string().exactOptional().describe("Account or project named by the client."),
+    activityCode: z
+      .string()
+      .exactOptional()
+      .describe("The code that this activity has today, if it differs from `activity`."),
     chosenActivity: z
       .object({ name: z.string(), label: z.string() })
       .exactOptional()

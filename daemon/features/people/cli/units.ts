@@ -57,6 +57,7 @@ function declareVerbs(kind: UnitKind): Command[] {
         const units = await readUnits(context, kind);
         const lines = context.list(units, "cli.unit.none", [
           ["unit.name", "name"],
+          ...(units.some(({ code }) => code) ? [["activity.code", "code"] as const] : []),
           ["unit.title", "title"],
           ["unit.members", "members", "right"],
           ["unit.manager", ({ manager }) => manager?.login],

@@ -68,8 +68,11 @@ function formatRight(part: string, language: Language): string {
 function describeDetail(row: AuditRow, reader: ValueReader): string[] {
   const { language } = reader;
   if (row.move) {
-    const none = say(language, "audit.empty");
-    const values = { before: row.move.from ?? none, after: row.move.activity || none };
+    const codeOf = (unit: string | undefined): string =>
+      unit
+        ? (reader.accounting.query({ name: "unit", kind: "activity", unit })?.unit.code ?? unit)
+        : say(language, "audit.empty");
+    const values = { before: codeOf(row.move.from), after: codeOf(row.move.activity) };
     return [say(language, "audit.change", { field: say(language, "rule.activity"), ...values })];
   }
   if (!row.detail) return [];
