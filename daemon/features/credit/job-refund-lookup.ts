@@ -136,6 +136,7 @@ export function summarizeJobMoney(
   const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
     sumBy(refunds, (each) => partOf(each) ?? 0);
   const pagesGivenBack = sum(({ pages }) => pages);
+  const takenOff = sum(({ price }) => price);
   const open = charges.find(({ refund }) => !refund);
   const amount = open ? listPriceOfCharge(open, open.whole) : 0;
   const { movedFrom, reason = "" } = charge ?? {};
@@ -148,6 +149,7 @@ export function summarizeJobMoney(
   return {
     ...(lines ? { lines: listPriceLines(context, { lines, ...defined({ job: ending?.job }) }) } : {}),
     ...(refunds.length > 0 ? { givenBack: sum(({ legs }) => legs[0]?.amount) } : {}),
+    ...(takenOff > 0 ? { takenOff } : {}),
     ...(pagesGivenBack > 0 ? { pagesGivenBack } : {}),
     ...(open && open.whole.paid > 0
       ? { refundable: open.whole.paid, ...measureLapsed(context, open, open.whole.paid) }

@@ -222,4 +222,5 @@ test("a job that its owner paid by mistake goes to the establishment, and a type
     return report.total.values[0];
   };
   await untilEqual("the activity's cost", readCost, 300);
+  assert.equal((await box.client.call("GET /api/v1/jobs/{job}", { params: { job } })).takenOff, 700);
 });

@@ -108,7 +108,8 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
 function JobFacts({ job }: { readonly job: JobDetailsView }) {
   const words = useWords();
   const { say, money, priceText, when, count, language, printerName, fileSize } = words;
-  const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
+  const { createdAt, endedAt, price, charged, bytes } = job;
+  const givenBack = (words.charges && job.takenOff) || job.givenBack;
   const activity = useActivityLabel(job.held ? undefined : job.activity);
   const actor = job.by && nameActor(language, job);
   return (

@@ -12,6 +12,7 @@ export const jobMoney = z.object({
     .describe(
       "The part that was paid with free credit that has ended. Its refund adds nothing to the balance.",
     ),
+  takenOff: moneyOut.exactOptional().describe("Where the establishment paid: what the refunded pages cost."),
   pagesGivenBack: z.int().exactOptional().describe("Pages that were refunded."),
   refundablePages: z
     .object({
