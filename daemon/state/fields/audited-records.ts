@@ -131,7 +131,11 @@ export const auditedRecords = [
 
   audit(quotaActs, under("/q/quota/"), limits.quotaFields),
   audit(quotaActs, ofGroup("group-quotas"), limits.quotaFields),
-  audit(["budget set", "budget removed"], under("/q/budget/"), limits.budgetFields),
+  audit(
+    ["budget set", "budget removed"],
+    under("/q/budget/", ({ owner }) => owner.name),
+    limits.budgetFields,
+  ),
   audit(payerActs, under("/q/payer/"), limits.payerFields),
   audit(payerActs, ofGroup("group-payers"), limits.payerFields),
   audit(["right set"], readBy(readRightsRow, listGroupsWithOtherRights), limits.rightsFields),

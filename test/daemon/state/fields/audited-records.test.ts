@@ -160,3 +160,13 @@ test("a row for 2,000 new rules fits into a record, and counts the changes that 
   const omitted = 1 + 2 * rules.length - (lines.length - 1);
   assert.equal(lines.at(-1), `And ${omitted.toLocaleString("en")} more changes`);
 });
+
+test("of budgets that are opened together, each row shows only its own budget's terms", () => {
+  const budgets = [
+    { owner: { kind: "department", name: "Art" }, change: { pays: true } },
+    { owner: { kind: "department", name: "Maths" }, change: { unlimited: true } },
+  ];
+  const alone = budgets.flatMap((budget) => execute(createSchool(), ["open-budgets", { budgets: [budget] }]));
+  const together = execute(createSchool(), ["open-budgets", { budgets }]);
+  assert.deepEqual(describe(together, "en"), describe(alone, "en"));
+});
