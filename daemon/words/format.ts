@@ -138,11 +138,17 @@ export const formatMonth = (language: Language, month: string): string =>
 export const formatTime = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { timeStyle: "short" }, zone).format(at);
 
-/** Formats a recent date and time without the year, as in "15 déc., 18:57". */
-export const formatMoment = (language: Language, at: number, zone?: string): string =>
-  dateFormat(language, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" }, zone).format(
-    at,
-  );
+/** The option that adds the year to a date so far from `now` that it could be taken for another year's. */
+export const yearIfFar = (at: number, now: number): Pick<Intl.DateTimeFormatOptions, "year"> =>
+  Math.abs(now - at) > 300 * dayMs ? { year: "numeric" } : {};
+
+/** Formats a date and time, as in "15 déc., 18:57". Leave out `now` only for a time that is always recent. */
+export const formatMoment = (language: Language, at: number, zone?: string, now = at): string =>
+  dateFormat(
+    language,
+    { ...yearIfFar(at, now), day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" },
+    zone,
+  ).format(at);
 
 /** Formats a number with a fixed count of decimals, as in 1,00 or 1.00. */
 export const formatDecimal = (language: Language, value: number, digits: number): string =>

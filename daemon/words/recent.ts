@@ -18,7 +18,7 @@ function agoFormat(language: Language): Intl.RelativeTimeFormat {
 /** Formats a past time, as in "il y a 3 min", "hier, 16:25", "lundi, 16:25" or "15 déc., 18:57". */
 export function formatRecent(language: Language, at: number, now: number, zone?: string): string {
   const minutes = Math.floor((now - at) / 60_000);
-  if (minutes < 0 || now - at > 300 * dayMs) return formatWhen(language, at, zone);
+  if (minutes < 0) return formatWhen(language, at, zone);
   if (minutes < 60)
     return minutes === 0
       ? agoFormat(language).format(0, "second")
@@ -29,5 +29,5 @@ export function formatRecent(language: Language, at: number, now: number, zone?:
     if (dayOf(at) === dayOf(now - days * dayMs))
       return `${agoFormat(language).format(-days, "day")}, ${time}`;
   if (now - at < 6 * dayMs) return `${dateFormat(language, { weekday: "long" }, zone).format(at)}, ${time}`;
-  return formatMoment(language, at, zone);
+  return formatMoment(language, at, zone, now);
 }

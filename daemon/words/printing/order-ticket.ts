@@ -2,7 +2,7 @@
 import { noonOf } from "#domain/calendar.ts";
 import { isFinishKind } from "#domain/jobs/options/option-choices.ts";
 import type { OrderTicket } from "#domain/jobs/order-ticket.ts";
-import { dateFormat } from "../format.ts";
+import { dateFormat, yearIfFar } from "../format.ts";
 import { sizeLabel } from "../money/size-prices.ts";
 import { type Language, say } from "../say.ts";
 import { optionLabel, optionValueLabel } from "./option-labels.ts";
@@ -40,5 +40,8 @@ export function nameOrderChoices(language: Language, { ticket, paper, binding }:
 }
 
 /** Formats the day on which an order is needed, given as `2026-02-03`. */
-export const formatDueDay = (language: Language, day: string): string =>
-  dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, "UTC").format(noonOf(day, "UTC"));
+export function formatDueDay(language: Language, day: string, now: number): string {
+  const at = noonOf(day, "UTC");
+  const options = { ...yearIfFar(at, now), weekday: "long", day: "numeric", month: "long" } as const;
+  return dateFormat(language, options, "UTC").format(at);
+}

@@ -10,6 +10,7 @@ import {
   formatCount,
   formatDate,
   formatDay,
+  formatMoment,
   formatMoney,
   formatSpan,
   formatTime,
@@ -17,6 +18,7 @@ import {
   readAmount,
   roundToCoin,
 } from "#words/format.ts";
+import { formatDueDay } from "#words/printing/order-ticket.ts";
 import { formatRecent } from "#words/recent.ts";
 
 /** Replaces the no-break spaces that Intl uses with plain ones. */
@@ -119,6 +121,18 @@ test("a past time is shown by its age as now, minutes ago, today, yesterday, a w
   assert.deepEqual(ago(8 * 24 * 60), ["14 déc., 15:30", "14 Dec, 15:30"]);
   assert.match(ago(400 * 24 * 60)[0] ?? "", /2025/);
   assert.match(ago(-5)[0] ?? "", /2026/);
+});
+
+test("a date that could be taken for another year's is shown with its year", () => {
+  const now = Date.UTC(2028, 0, 10);
+  const inYear = (year: number): string => formatMoment("en", Date.UTC(year, 0, 4, 13, 13), "UTC", now);
+  assert.deepEqual([2027, 2028, 2029].map(inYear), [
+    "4 Jan 2027, 13:13",
+    "4 Jan, 13:13",
+    "4 Jan 2029, 13:13",
+  ]);
+  assert.equal(formatDueDay("fr", "2027-01-04", now), "lundi 4 janvier 2027");
+  assert.equal(formatDueDay("fr", "2028-01-04", now), "mardi 4 janvier");
 });
 
 test("a receipt shows its VAT in the currency's smallest coin, and a refund's is the opposite", () => {

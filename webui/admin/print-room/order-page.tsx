@@ -244,7 +244,10 @@ function Ticket({ order }: OrderProps) {
       <Facts facts={listChoices(words, order)} />
       <Facts
         facts={[
-          [say("orders.due"), due ? toUpperStart(formatDueDay(language, due)) : say("orders.due.none")],
+          [
+            say("orders.due"),
+            due ? toUpperStart(formatDueDay(language, due, Date.now())) : say("orders.due.none"),
+          ],
           [
             say("orders.asked-by"),
             <>

@@ -85,6 +85,6 @@ export function DueBadge({ order, isPill = false }: OrderProps & { readonly isPi
   const days = (Date.parse(order.due) - Date.parse(formatLocalTime(zone, Date.now()).slice(0, 10))) / dayMs;
   if (days < 0) return badge("needs", say("orders.due.late"));
   if (days < 2) return badge("waiting", say(days === 0 ? "orders.due.today" : "orders.due.tomorrow"));
-  const text = say("orders.due.on", { day: formatDueDay(language, order.due) });
+  const text = say("orders.due.on", { day: formatDueDay(language, order.due, Date.now()) });
   return isPill ? badge("held", text) : <span className={classes.quiet}>{text}</span>;
 }

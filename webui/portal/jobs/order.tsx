@@ -127,7 +127,7 @@ function OrderSummary({ order, hasFile }: { readonly order: MyOrderView; readonl
   return (
     <div className={classes.summary}>
       <p>{[numbered, size, paper, color, sides, finishing].filter(Boolean).join(" · ")}</p>
-      {due && <p>{say("order.for", { day: formatDueDay(language, due) })}</p>}
+      {due && <p>{say("order.for", { day: formatDueDay(language, due, Date.now()) })}</p>}
       {hasFile && (
         <Anchor
           inherit

@@ -3,9 +3,8 @@ import { Button, Divider, Stack, Text, Title } from "@mantine/core";
 import { IconChevronLeft, IconCircleCheck } from "@tabler/icons-react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import type { VisitView } from "#features/people/routes/visits.ts";
-import { useWords, useZone } from "#shared/languages/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
-import { formatMoment } from "#words/format.ts";
 import { listPrinters, toKnownPrinterState } from "../jobs/printer-choice.tsx";
 import { UnclaimedJobs, WithheldJob } from "../jobs/unclaimed-jobs.tsx";
 import classes from "./visit.module.css";
@@ -106,8 +105,6 @@ function CodeDigits({ code }: Pick<VisitView, "code">) {
 }
 
 export function VisitEnd({ visit }: Pick<Props, "visit">) {
-  const { say, language } = useWords();
-  return (
-    <Hint ta="center">{say("visit.ends", { at: formatMoment(language, visit.endsAt, useZone()) })}</Hint>
-  );
+  const { say, moment } = useWords();
+  return <Hint ta="center">{say("visit.ends", { at: moment(visit.endsAt) })}</Hint>;
 }

@@ -64,7 +64,7 @@ export interface Words {
   readonly date: (at: number) => string;
   /** Formats a date and time without seconds. */
   readonly when: (at: number) => string;
-  /** Formats a date and time without the year and seconds. */
+  /** Formats a date and time without seconds, and without the year if it is near. */
   readonly moment: (at: number) => string;
   /** Describes a job whose document is on an unreachable box. */
   readonly away: (away: AwayBox) => string;
@@ -199,7 +199,7 @@ export function useWords(): Words {
       priceText: (amount) => formatPrice(words.language, amount, currency),
       date: (at) => formatDate(words.language, at, zone),
       when: (at) => formatWhen(words.language, at, zone),
-      moment: (at) => formatMoment(words.language, at, zone),
+      moment: (at) => formatMoment(words.language, at, zone, Date.now()),
       away: (away) => unreachableBoxText(words.language, away, zone),
       printerName: (printer) => titles[printer] ?? printer,
     }),
