@@ -1,15 +1,15 @@
-// Shows a time in relative form, such as "3 min ago", on one line. Its tooltip gives the exact time.
+// Shows a time in relative form, such as "3 min ago". Its tooltip gives the exact time.
 import { Text } from "@mantine/core";
 import { useSyncExternalStore } from "react";
 import { formatRecent } from "#words/recent.ts";
 import { useWords, useZone } from "./languages/words.tsx";
 import { minuteMs } from "./time-units.ts";
 
-export function RelativeTime({ at }: { readonly at: number }) {
+export function RelativeTime({ at, mayWrap }: { readonly at: number; readonly mayWrap?: boolean }) {
   const { date, language } = useWords();
   const now = useSyncExternalStore(subscribe, currentMinute);
   return (
-    <Text className="figures" title={date(at)} style={{ whiteSpace: "nowrap" }}>
+    <Text className="figures" title={date(at)} style={{ whiteSpace: mayWrap ? "normal" : "nowrap" }}>
       {formatRecent(language, at, Math.max(now, at), useZone())}
     </Text>
   );

@@ -41,7 +41,7 @@ export function TimelineItem(props: TimelineItemProps) {
   return (
     <li className={classes.item} data-tone={tone} data-open={isOpen || undefined}>
       <div className={classes.time}>
-        <RelativeTime at={at} />
+        <RelativeTime at={at} mayWrap />
       </div>
       <span className={classes.dot}>
         <Icon size={14} stroke={1.8} aria-hidden />
