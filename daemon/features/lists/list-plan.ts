@@ -111,6 +111,9 @@ export async function planList(
   const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
   const groupsOf = (member: Membership) => accounting.query({ name: "groups-of", member });
+  // The query finds nobody outside the sender's reach.
+  const holderOf = (number: string) =>
+    accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
   const people: KnownPeople = {
     complete: (row) => {
       const user = people.byLogin(row.login);
@@ -118,7 +121,12 @@ export async function planList(
       return placeInReach(deps, kept.complete(settled, user, groupsOf));
     },
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
-    byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
+    byCard: (number) => holderOf(number)?.id,
+    nameHolder: (number) => {
+      // A source's report is stored, and read by others than its sender.
+      const holder = isSource ? undefined : holderOf(number);
+      return holder && `${holder.name} (${holder.login})`;
+    },
     byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
   };
   const plan = await planImport(list, people, currency, byRow);

@@ -103,6 +103,7 @@ export type RowProblem =
   | "credit-kept"
   | "card-twice"
   | "card-taken"
+  | "card-held" // the same, with the holder's name
   | "card-withheld" // a source's card is another user's, or one too many
   | "card-revoked" // somebody has taken a source's card from this user
   | "code-revoked"
@@ -144,6 +145,8 @@ export interface KnownPeople {
   /** Owner of a card. */
   byCard(number: string): User["id"] | undefined;
   byCode(code: string): User["id"] | undefined;
+  /** Names the owner of a card, if the sender may be told. */
+  nameHolder?(number: string): string | undefined;
 }
 
 const maxCellLength = 200;
@@ -304,7 +307,10 @@ function findTakenCardOrCode(
   const own = people.byLogin(login)?.id;
   const isOthers = (holder: User["id"] | undefined): boolean => holder !== undefined && holder !== own;
   const card = cards.find((each) => isOthers(people.byCard(each)));
-  if (card !== undefined) return { row, why: "card-taken", what: card };
+  if (card !== undefined) {
+    const holder = people.nameHolder?.(card);
+    return holder ? { row, why: "card-held", what: holder } : { row, why: "card-taken", what: card };
+  }
   return code !== undefined && isOthers(people.byCode(code))
     ? { row, why: "code-refused", what: code }
     : undefined;

@@ -229,6 +229,7 @@ export const imports = {
     "The closed account “{what}” may be this person's. If so, open it and choose “Join to another account”.",
   "import.why.card-twice": "This card is already on row {what}.",
   "import.why.card-taken": "Card {what} belongs to someone else.",
+  "import.why.card-held": "This card belongs to {what}.",
   "import.why.code-refused": "Choose another code, with more digits.",
   "import.why.too-long": "Too long: “{what}”.",
   "import.why.closed": "The account of {what} stays closed. Remove this person from the list or directory.",

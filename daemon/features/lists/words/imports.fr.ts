@@ -238,6 +238,7 @@ export const imports: Translation<typeof english> = {
     "Le compte fermé « {what} » est peut-être le sien. Si oui, ouvrez-le et choisissez « Fusionner avec un autre compte ».",
   "import.why.card-twice": "Cette carte est déjà à la ligne {what}.",
   "import.why.card-taken": "La carte {what} est à quelqu'un d'autre.",
+  "import.why.card-held": "Cette carte appartient à {what}.",
   "import.why.code-refused": "Choisissez un autre code, avec plus de chiffres.",
   "import.why.too-long": "Trop long : « {what} ».",
   "import.why.closed":

@@ -350,3 +350,10 @@ test("a longer name with the same login and birth date is the same person", asyn
   const { refused } = await school.send("imports", [head, "enoir;NOIR-GRIS;Eva;24/03/2011"]);
   assert.deepEqual([refused, school.user("enoir")?.name], [[], "Eva NOIR-GRIS"]);
 });
+
+test("a row with somebody else's card names that person", async () => {
+  await using school = await openSchool();
+  await school.send("imports", ["Login;Name;Card", "zoe;Zoé Noir;04A1B2C3"]);
+  const { refused } = await school.send("imports/preview", ["Login;Name;Card", "al;Al Vert;04A1B2C3"]);
+  assert.deepEqual(refused, [{ row: 2, why: "This card belongs to Zoé Noir (zoe)." }]);
+});

@@ -124,3 +124,17 @@ test("one site's imports do not end the undoing of anybody else's", async () => 
   assert.equal((await mustRequest(caller, "GET imports")).imports.length, 5);
   await asOwner(`DELETE imports/${id}`);
 });
+
+test("an import names a card's holder to a site's administrator only if the holder is of that site", async () => {
+  const head = "login,name,site,card";
+  await ask(
+    served.socket,
+    "POST imports",
+    `${head}\nnear,Ned Near,north,0A0A0A01\nfar,Fay Far,south,0A0A0A02\n`,
+  );
+  for (const route of ["POST imports/preview", "POST imports"]) {
+    const { text } = await ask(caller, route, `${head}\none,One,north,0A0A0A01\ntwo,Two,north,0A0A0A02\n`);
+    assert.match(text, /Ned Near/);
+    assert.doesNotMatch(text, /Fay Far|\(far\)/);
+  }
+});
