@@ -1,5 +1,5 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
-import { Button, Menu, SegmentedControl, Text } from "@mantine/core";
+import { Alert, Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { UserView } from "#features/people/routes/users.ts";
@@ -215,6 +215,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
         <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
       )}
       {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
+      {form === "close" && <Debts chosen={chosen} />}
       <ActionDetail form={form} fields={fields} />
       {form === "close" && (
         <TextField label={say("acts.users.typed", { n })} {...fields.bind("typed")} inputMode="numeric" />
@@ -229,6 +230,20 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
         {isMoney && amount !== undefined && ` · ${money(amount * n)}`}
       </SubmitButton>
     </Form>
+  );
+}
+
+/** Says who still owes money among the people whose accounts are to be closed. */
+function Debts({ chosen }: Pick<ActionFormProps, "chosen">) {
+  const { say, money } = useWords();
+  const debtors = chosen.flatMap(({ name, debt }) => (debt ? [{ name, debt }] : []));
+  if (debtors.length === 0) return null;
+  const total = debtors.reduce((sum, { debt }) => sum + debt, 0);
+  return (
+    <Alert color="yellow">
+      <Text size="sm">{say("admin.close.debt", { amount: money(total) })}</Text>
+      <Text size="sm">{debtors.map(({ name, debt }) => `${name} (${money(debt)})`).join(", ")}</Text>
+    </Alert>
   );
 }
 
