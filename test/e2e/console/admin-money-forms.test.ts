@@ -120,6 +120,7 @@ test("the console records a former user's remaining credit as paid out, and undo
   const { page, picture } = await consoleOn("/admin/accounts?show=left");
   await page.getByRole("link", { name: "Hugo Petit" }).click();
   await page.getByText(say("fr", "admin.account.closed.hint")).waitFor();
+  await page.getByText(say("fr", "admin.account.closed.return")).waitFor();
   await picture("leaver");
   const leaversPage = page.url();
   await page.getByRole("link", { name: say("fr", "visitors.refund"), exact: true }).click();

@@ -101,8 +101,12 @@ function Account({ user }: Props) {
 /** A closed account is addressed by its id, because its login may have been reused. */
 function ClosedAccount({ user }: Props) {
   const { say } = useWords();
+  const may = usePermissions();
   return (
     <>
+      {user.login !== "" && may("people.change") && may("money.correct") && (
+        <Text size="sm">{say("admin.account.closed.return")}</Text>
+      )}
       <Allowed to="money.see">
         <Section title={say("admin.statement")}>
           <AccountStatement of={user.id} />

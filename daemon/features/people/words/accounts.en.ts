@@ -53,6 +53,8 @@ export const accounts = {
   "admin.account.release.manual": "show their list",
   "admin.account.release.automatic": "print everything",
   "admin.account.administers.me": "Only another administrator can change your roles.",
+  "admin.account.closed.return":
+    "If this person comes back, add them again. Then choose “Join to another account” in this page's … menu.",
   "admin.account.closed.hint": "Refund the remaining credit by transfer, or in cash at a till.",
 
   "admin.credit.balance": "balance {amount}",

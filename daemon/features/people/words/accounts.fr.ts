@@ -56,6 +56,8 @@ export const accounts: Translation<typeof english> = {
   "admin.account.release.manual": "afficher sa liste",
   "admin.account.release.automatic": "tout imprimer",
   "admin.account.administers.me": "Seul un autre administrateur peut changer vos rôles.",
+  "admin.account.closed.return":
+    "Si cette personne revient, ajoutez-la de nouveau. Choisissez ensuite « Fusionner avec un autre compte » dans le menu … de cette page.",
   "admin.account.closed.hint": "Remboursez le crédit restant par virement, ou en espèces à la caisse.",
 
   "admin.credit.balance": "solde {amount}",
