@@ -46,7 +46,6 @@ export interface ReadingChoices
     GroupChoices,
     CardChoices {
   readonly sheet?: number | undefined;
-  readonly isNewYear?: boolean;
 }
 
 /** How a list was read. */
@@ -57,9 +56,7 @@ export interface ListReading
   readonly unused: UnusedParts;
   /** True if no column says who the people are. The plan is then empty. */
   readonly needsColumns: boolean;
-  /**
-   * The logins of listed people who keep their end date: a past one or, at a new school year, a future one.
-   */
+  /** The logins of listed people who keep an end date, past or future, that the list does not give. */
   readonly keptEnds?: readonly string[];
   /** The accounts that get another name. A newcomer who was given a leaver's login shows here. */
   readonly renamed?: readonly { readonly login: string; readonly before: string; readonly after: string }[];
@@ -132,11 +129,10 @@ export async function planList(
   const plan = await planImport(list, people, currency, byRow);
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
   const joining = { group, people };
-  const endsBy = choices.isNewYear ? Number.POSITIVE_INFINITY : clock.now();
   const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
   const keptEnds = await flatMapInTurns(knownRows, ({ login, endsAt, isOff }) => {
     const end = people.byLogin(login)?.endsAt;
-    return !isOff && endsAt === undefined && end !== undefined && end <= endsBy ? [login] : [];
+    return !isOff && endsAt === undefined && end !== undefined ? [login] : [];
   });
   const { columns, layout, headerRow, unreadEnds } = whole;
   const joined =

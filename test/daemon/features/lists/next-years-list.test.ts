@@ -234,6 +234,15 @@ test("the import ignores parents' names, and asks for a column mapping if it fin
   assert.equal((await preview("Name;Vorname;Klasse", "MÜLLER;Jan;7B", "MEIER;Eva;7B")).needsColumns, true);
 });
 
+test("any import says that a listed pupil's account is about to end", async () => {
+  await using school = await openSchool();
+  const year = "school-year?group=pupils&leave=4000000000000";
+  const all = ["Login;Nom", "al;Al Vert", "zoe;Zoé Noir"];
+  await school.send(year, all);
+  await school.send(year, all.slice(0, -1));
+  assert.deepEqual((await school.send("imports/preview", all)).keptEnds, ["zoe"]);
+});
+
 test("a mistyped pupil number in an import closes no account, and a confirmed namesake is added only once", async () => {
   await using school = await openSchool();
   const { send, user } = school;
