@@ -40,10 +40,7 @@ test("an administrator sees a user's debt, finds it listed after they leave, and
   await page.getByRole("checkbox", { name: /Amélie/ }).check();
   await page.getByRole("button", { name: say("fr", "acts.menu"), exact: true }).click();
   await page.getByRole("menuitem", { name: say("fr", "acts.users.close", { n: 1 }) }).click();
-  await page
-    .getByRole("dialog")
-    .getByText(/Reste dû\s:\s1,50\s€/)
-    .waitFor();
+  await waitForAmount(page.getByRole("dialog").getByText(/Reste dû\s:\s1,50\s€/));
   await box.client.call("DELETE /api/v1/users/{login}", { params, query: {} });
   await page.goto(new URL("/admin/refunds/debts", box.ready.http).href);
   await page.getByRole("checkbox", { name: "Amélie" }).check();
