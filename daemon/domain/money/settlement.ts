@@ -2,12 +2,12 @@
 import { type MoneyRow, movementOfRow } from "./ledger.ts";
 
 /**
- * A pay-out or a write-off can be taken back at any time. A payment or a correction can only while it is the last
- * row of a closed account, which takes no opposite booking. Being last also proves that it was not undone otherwise.
+ * A pay-out or a write-off can be taken back at any time. A payment can while it is its account's last row, which
+ * proves that it was not undone otherwise. So can a correction on a closed account, which takes no opposite one.
  */
-export function isSettlement(row: MoneyRow, isLastOfClosedAccount: boolean): boolean {
+export function isSettlement(row: MoneyRow, account: { isLast: boolean; isClosed: boolean }): boolean {
   if (row.by.kind === "box" || row.corrects || row.grants || row.suspense) return false;
   const movement = movementOfRow(row);
   if (movement === "pay-out" || movement === "write-off") return true;
-  return isLastOfClosedAccount && (movement === "top-up" || movement === "correction");
+  return account.isLast && (movement === "top-up" || (movement === "correction" && account.isClosed));
 }

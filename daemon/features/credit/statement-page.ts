@@ -26,10 +26,10 @@ export async function readStatementPage(
   const rows = core.books.statement(account, { limit: limit + 1, joined: user.joinedFrom, ...before });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
-  const newest = after === undefined && user.closed ? page[0] : undefined;
+  const newest = after === undefined ? page[0] : undefined;
   const ownersOfUndoable = new Map<string, string>(
     page
-      .filter((row) => isSettlement(row, row === newest))
+      .filter((row) => isSettlement(row, { isLast: row === newest, isClosed: user.closed }))
       .filter(({ id }) => !core.books.entry(rowId(takeBackCommandId(id), 0)))
       .map((row) => [row.id, row.user]),
   );

@@ -209,7 +209,8 @@ function takeBackSettlement(command: Command<"take-back-top-up">, view: View): {
   const user = view.get(keys.user(owner));
   const account = view.get(keys.account(userAccount(owner)));
   if (!user || !account || user.erasedAt !== undefined) return refuse("cannot-undo", { erased: 1 });
-  if (!isSettlement(row, user.closed && leg.n === account.n)) return refuse("cannot-undo");
+  if (!isSettlement(row, { isLast: leg.n === account.n, isClosed: user.closed }))
+    return refuse("cannot-undo");
   const reversal = { ...command, amount: money(-leg.amount) };
   const movement = movementOfRow(row);
   if (movement === "correction") return bookCorrection(reversal, view, corrects);
@@ -224,7 +225,8 @@ function takeBackSettlement(command: Command<"take-back-top-up">, view: View): {
   return moveCredit(reversal, view, {
     movement: movement === "pay-out" ? movement : "top-up",
     names: { ...taxReversal(view, { user: owner, payment: corrects, before, after }), corrects },
-    limit: "none",
+    // On an open account, a print may have reserved the payment, or another box hold it.
+    limit: movement === "top-up" && !user.closed ? "overdraft" : "none",
   });
 }
 

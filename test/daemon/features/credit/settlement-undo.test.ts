@@ -83,6 +83,27 @@ test("a leaver's credit that a correction took by mistake is theirs again", asyn
   assert.equal(await owed(), amount);
 });
 
+test("a payment to the wrong person leaves the takings, while it is the last row of their open account", async (t) => {
+  await using it = await startTestApi();
+  const before = it.box.world.rows.length;
+  const { id } = await must(it.web, "POST /users", { login: "milo" });
+  for (const paid of [10_000, amount])
+    await must(it.web, "POST /users/milo/top-ups", { amount: paid, reason });
+  const [last, earlier] = (await must(it.web, "GET /ledger/statements/milo")).rows;
+  assert.deepEqual([last.undoFor, earlier.undoFor], [id, undefined]);
+  const undo = (row: string) => ask(it.web, "POST /top-ups/reversals", { row, users: [id], reason });
+  assert.equal((await undo(earlier.id)).json.code, "cannot-undo");
+  assert.deepEqual((await undo(last.id)).json.done, [id]);
+  const books = new BooksFile(":memory:");
+  t.after(() => books.close());
+  books.append(it.box.world.rows.slice(before), { incarnation: "i", revision: 1 });
+  const [line] = sumPayments(books, { from: 0, to: Date.UTC(2100, 0) }).lines;
+  assert.deepEqual(
+    [(line?.taken ?? 0) - (line?.returned ?? 0), (await must(it.web, "GET /users/milo")).balance],
+    [10_000, 10_000],
+  );
+});
+
 test("a pay-out stays once the person is erased, and the refusal says why", async () => {
   await using it = await startTestApi();
   const { id, people, statement, undo, owed } = await addLeaver(it);
