@@ -9,5 +9,8 @@ export function isSettlement(row: MoneyRow, account: { isLast: boolean; isClosed
   if (row.by.kind === "box" || row.corrects || row.grants || row.suspense) return false;
   const movement = movementOfRow(row);
   if (movement === "pay-out" || movement === "write-off") return true;
-  return account.isLast && (movement === "top-up" || (movement === "correction" && account.isClosed));
+  if (!account.isLast) return false;
+  if (account.isClosed) return movement === "top-up" || movement === "correction";
+  // A list keeps count of what it has booked, and has an undo of its own.
+  return movement === "top-up" && row.id.startsWith("http.");
 }

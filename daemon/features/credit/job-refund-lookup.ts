@@ -223,7 +223,7 @@ export async function refundJob(
   if (isRefusal(outcome))
     return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
   return {
-    givenBack: price ?? amount,
+    givenBack: amount,
     pages: refundedPages(whole, command).pages,
     ...measureLapsed(core, found, amount),
     ...outcome,

@@ -221,12 +221,13 @@ function takeBackSettlement(command: Command<"take-back-top-up">, view: View): {
     const names = { ...takeBackWriteOff(view, owner, amount, row.at), corrects };
     return moveCredit({ ...command, amount: money(-amount) }, view, { movement, names, limit: "none" });
   }
+  // Unless a print, a copier or another box counts on the payment, the account may return to any debt that it had.
+  const isInUse = account.reserved > 0 || account.allowances > 0 || Boolean(account.slices?.length);
   const [before, after] = movement === "pay-out" ? [-leg.amount, 0] : [0, leg.amount];
   return moveCredit(reversal, view, {
     movement: movement === "pay-out" ? movement : "top-up",
     names: { ...taxReversal(view, { user: owner, payment: corrects, before, after }), corrects },
-    // On an open account, a print may have reserved the payment, or another box hold it.
-    limit: movement === "top-up" && !user.closed ? "overdraft" : "none",
+    limit: movement === "top-up" && isInUse && !user.closed ? "overdraft" : "none",
   });
 }
 

@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";
 import { sumPayments } from "#books/reports/payment-sums.ts";
+import type { RowId } from "#domain/ids.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { postRow } from "#domain/money/postings.ts";
+import { isSettlement } from "#domain/money/settlement.ts";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
 import { type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
@@ -102,6 +104,22 @@ test("a payment to the wrong person leaves the takings, while it is the last row
     [(line?.taken ?? 0) - (line?.returned ?? 0), (await must(it.web, "GET /users/milo")).balance],
     [10_000, 10_000],
   );
+});
+
+test("undoing a debtor's payment brings the debt back, and a list's payment is left to the list", async () => {
+  await using it = await startTestApi();
+  const { id } = await must(it.web, "POST /users", { login: "milo", limited: false });
+  const readLast = async (): Promise<StatementRow> =>
+    (await must(it.web, "GET /ledger/statements/milo")).rows[0];
+  await must(it.web, "POST /users/milo/adjustments", { amount: -20_000, reason });
+  await must(it.web, "POST /users/milo/top-ups", { amount, reason });
+  await must(it.web, "PATCH /users/milo", { limited: true });
+  await must(it.web, "POST /top-ups/reversals", { row: (await readLast()).id, users: [id], reason });
+  assert.equal((await readLast()).balance, -20_000);
+  assert.deepEqual(it.box.world.breaches(), []);
+  const [row] = it.box.world.rows.filter(isMoneyRow).slice(-2);
+  const listed = { ...(row ?? assert.fail()), id: `named.0123.${id}.1/0` as RowId };
+  assert.equal(isSettlement(listed, { isLast: true, isClosed: false }), false);
 });
 
 test("a pay-out stays once the person is erased, and the refusal says why", async () => {
