@@ -39,7 +39,7 @@ import {
   leaveCopies,
 } from "./unconfirmed-copies.ts";
 
-export interface CopierPointParts extends StandingParts {
+export interface CopierPointParts extends Omit<StandingParts, "isUnread"> {
   /** Says whether the same machine is printing a job now. */
   readonly isPrinting: () => boolean;
   /** Says whether the machine is known to have stopped, as with a jam or without paper. */
@@ -59,6 +59,8 @@ const watchPollMs = 5_000;
 /** The time to collect a print, lay an original on the glass and get a first copy, after the terminal's goodbye. */
 const firstCopyMs = 60_000;
 const responseTimeoutMs = 3_000;
+/** A shorter silence is a lost reading or two, whose pages the next one counts. */
+const unreadAfterMs = 10_000;
 /**
  * The box normally waits for the copier's counters to stop rising before it processes them. If they keep
  * rising for this long, it processes them anyway. This keeps the user signed in during a long copy job.
@@ -75,7 +77,7 @@ const terminalSignOutMs = 40_000;
 export class CopierPoint {
   /** The copies that the running trial has counted so far. */
   countedInTrial: number | undefined;
-  readonly #parts: CopierPointParts;
+  readonly #parts: CopierPointParts & StandingParts;
   readonly #booking: PageBooking;
   readonly #slices: SliceKeeper;
   readonly #stops: StopDetector;
@@ -114,9 +116,11 @@ export class CopierPoint {
   copiesInQuestion: UnbookedPages | undefined;
 
   constructor(parts: CopierPointParts) {
-    this.#parts = parts;
+    const isUnread = (): boolean =>
+      this.#silentSince !== undefined && parts.clock.now() - this.#silentSince >= unreadAfterMs;
+    this.#parts = { ...parts, isUnread };
     this.#booking = new PageBooking(parts, (pages) => {
-      const shares = this.#session ? listShares(parts, pages) : [];
+      const shares = this.#session ? listShares(this.#parts, pages) : [];
       return (charged) => this.#session && addBookedPages(this.#session, pages, charged, shares);
     });
     this.#slices = new SliceKeeper(parts);
@@ -388,8 +392,8 @@ export class CopierPoint {
       const isLong = this.#parts.clock.now() - this.#processedAt >= maxSettleMs;
       if (isStill || isLong || this.#parts.meter.open) await this.#processCounts(counts);
       await this.#updateLock();
-      reportIfChanged(this.#parts, this.#openSession);
     }
+    reportIfChanged(this.#parts, this.#openSession);
     await this.#booking.bookDue(
       filterUnsettledSessions(this.record.visits, this.#processedAt, this.#parts.meter.lateMs),
       this.#unconfirmed,

@@ -27,6 +27,8 @@ import { isOthersRun } from "./stalls.ts";
 
 export interface StandingParts extends PageBookingParts {
   readonly meter: CopierMeter;
+  /** Says whether the counters have been unreadable for a while. */
+  readonly isUnread: () => boolean;
   /** Replaces the state's own answer, which knows nothing of silent boxes or of other copiers' unbooked pages. */
   readonly queryTerms?: (query: Query<"copier-terms">) => CopierTerms | undefined;
 }
@@ -138,8 +140,9 @@ function findOutlook(
 ): Omit<CopierSessionTotals, "pages" | "amount" | "offered" | "hasOffer"> {
   const { terms: granted, unbooked } = standingOf(parts, session);
   if (!granted) return {};
-  if (isBusyFor(parts, session.user)) return { obstacle: "busy" };
   const { look, doubt } = parts.file.record;
+  const isUncounted = doubt !== undefined || parts.isUnread();
+  if (!isUncounted && isBusyFor(parts, session.user)) return { obstacle: "busy" };
   const hasLock = parts.meter.open !== undefined;
   const hasColor = look?.counts["copy-color"] !== undefined;
   // Without a counter for colour, every copy is judged as black.
@@ -148,7 +151,7 @@ function findOutlook(
     functions: granted.functions.filter((each) => hasColor || each !== "copy-color"),
   };
   const runsOn = hasLock ? pagesHeldBack(parts.copier, session.isVisitor) : 0;
-  const obstacle = hasLock && doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
+  const obstacle = isUncounted ? "right" : findCopyObstacle(terms, unbooked, runsOn);
   const only = hasColor ? findOnlyKind(terms, unbooked, runsOn) : undefined;
   // Without a lock, a lack of money forbids nothing: the person pays beyond a budget, and owes beyond their credit.
   if (!hasLock && obstacle === "budget") return { obstacle, paysBeyond: true };

@@ -157,6 +157,10 @@ export const copiers = {
   "doctor.copier-elsewhere.remedy": "On the Devices page, choose the box its reader is plugged into.",
   "doctor.copier-profile": "{name} has better counters than its profile reads.",
   "doctor.copier-profile.remedy": "Choose the profile {profile}, then make trial copies.",
+  "doctor.copier-silent": "The counters of {name} can't be read. Its copies aren't counted.",
+  "doctor.copier-silent.remedy":
+    "Check its address and SNMP community. If it was replaced, choose Recognise, then make trial copies.",
+  "doctor.copier-silent.remedy.coin-box": "Check the power, cable and address of its I/O module.",
   "admin.fix.copier": "See the copier",
   "admin.copiers.add": "Add a copier",
   "admin.copier.machine": "Also a printer",

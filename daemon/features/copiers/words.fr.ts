@@ -168,6 +168,11 @@ export const copiers: Translation<typeof english> = {
     "Sur la page Appareils, choisissez le boîtier où son lecteur est branché.",
   "doctor.copier-profile": "{name} a de meilleurs compteurs que ceux de son profil.",
   "doctor.copier-profile.remedy": "Choisissez le profil {profile}, puis faites les copies d'essai.",
+  "doctor.copier-silent": "Impossible de lire les compteurs de {name}. Ses copies ne sont pas comptées.",
+  "doctor.copier-silent.remedy":
+    "Vérifiez son adresse et sa communauté SNMP. S'il a été remplacé, choisissez Reconnaître, puis refaites les copies d'essai.",
+  "doctor.copier-silent.remedy.coin-box":
+    "Vérifiez l'alimentation, le câble et l'adresse de son module d'entrées-sorties.",
   "admin.fix.copier": "Voir le copieur",
   "admin.copiers.add": "Ajouter un copieur",
   "admin.copier.machine": "Aussi une imprimante",

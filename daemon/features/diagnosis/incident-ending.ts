@@ -92,8 +92,12 @@ const observers: Readonly<Partial<Record<FindingTopic, Observer>>> = {
     context.accounting.query({ name: "terminals" }).some((each) => each.name === name)
       ? undefined
       : "unsolved",
-  copier: ({ context }, name) =>
-    context.accounting.query({ name: "copiers" }).some((each) => each.name === name) ? undefined : "unsolved",
+  copier: ({ context }, name) => {
+    const copier = context.accounting.query({ name: "copiers" }).find((each) => each.name === name);
+    if (!copier) return "unsolved";
+    // A restart, or saving the copier, makes its silence look new.
+    return context.copiers.point(copier.name)?.silentSince === undefined ? undefined : "open";
+  },
   source: ({ context }, name) =>
     context.accounting.query({ name: "sources" }).some((each) => each.name === name && !each.paused)
       ? undefined

@@ -23,7 +23,7 @@ const linkTopics: ReadonlySet<FindingTopic> = new Set(["box", "cluster", "voters
 /** How long the effects of a cause may outlast it, until printers and servers have been asked again. */
 const afterEffectMs = 120_000;
 /** What any short outage of the network causes, such as the restart of a switch. */
-const effectsOfOutage: FindingSet = ["printer-unreachable", "device-absent"];
+const effectsOfOutage: FindingSet = ["printer-unreachable", "device-absent", "copier-silent"];
 /** A finding that begins this long after its possible cause is news, or has another. */
 const causeWindowMs = 600_000;
 

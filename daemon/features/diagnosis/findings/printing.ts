@@ -15,6 +15,7 @@ import { deviceFacts, deviceFindingCode, listLoneReaders } from "#features/termi
 import { printerDisplayName } from "#http/printer-titles.ts";
 import { isMeantWithoutPrinter } from "#settings/terminal-boxes.ts";
 import { formatCount, formatMoney } from "#words/format.ts";
+import { say } from "#words/index.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
 import { standstillSentence } from "#words/printing/standstill.ts";
@@ -71,6 +72,29 @@ export function* checkCopiers({
   for (const { name: subject, title: name = subject, ...copier } of accounting.query({ name: "copiers" }))
     if (copier.panel && copier.box === box && panels.problem)
       yield { level: "needs", code: "copier-panel", subject, facts: { name } };
+}
+
+/** How long a copier's counters may be unreadable, as while it restarts, before that is a problem. */
+const copierSilenceMs = 3 * 60_000;
+
+/** Reports copiers whose counters cannot be read, unless the whole machine is known to be off or out of service. */
+export function* checkSilentCopiers(
+  { accounting, clock, copiers }: DiagnosisContext,
+  status: BoxStatus,
+  language: Language,
+): Iterable<FindingFacts> {
+  for (const copier of accounting.query({ name: "copiers" })) {
+    const { name: subject, title: name = subject, printer } = copier;
+    const since = copiers.point(subject)?.silentSince;
+    if (since === undefined || clock.now() - since < copierSilenceMs) continue;
+    if (printer && accounting.query({ name: "printer", printer })?.outOfService) continue;
+    if (status.printers.some((each) => each.name === printer && each.state === "unreachable")) continue;
+    const remedy =
+      copier.interface === "coin-box"
+        ? { remedy: say(language, "doctor.copier-silent.remedy.coin-box") }
+        : {};
+    yield { level: "needs", code: "copier-silent", subject, facts: { name }, ...remedy };
+  }
 }
 
 export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {

@@ -89,6 +89,18 @@ test("after a copier's counters drop, a new setup test clears the alarm, and cop
   ]);
 });
 
+test("a copier whose counters can no longer be read becomes a task that says to recognise it", async (t) => {
+  const place = await startCopierBox(t, { address: "simulated:1", interface: "counters", trial: goodTrial });
+  const { copiers, clock, passUntil } = place;
+  Object.assign(copiers.panel(terminal) ?? assert.fail(), {
+    read: () => Promise.reject(new Error("no counters")),
+  });
+  await passUntil("the silence", () => copiers.point(library)?.silentSince !== undefined);
+  assert.doesNotMatch(await findingsOf(place), /copier-silent/);
+  clock.advance(3 * 60_000);
+  assert.match(await findingsOf(place), /"needs","code":"copier-silent"[^}]*(Recognise|Reconnaître)/);
+});
+
 test("a sent fax is charged to the signed-in user, and a received fax to nobody", { skip }, async (t) => {
   const { machine, signIn, booked, call, jobs } = await startSnmpCopierBox(t, "kyocera");
   await call("PUT", "prices/default", { copier: { fax: 1_000 } });

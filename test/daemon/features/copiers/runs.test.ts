@@ -47,7 +47,8 @@ const ways: Readonly<Record<string, Partial<Copier>>> = {
 function createMachine(hasLock: boolean, pass: (ms: number) => Promise<void>) {
   const counts = { copy: 0, "copy-color": 0 };
   let unlocked: ReadonlySet<string> = new Set();
-  const read = async () => ({ ...counts });
+  let isReadable = true;
+  const read = async () => (isReadable ? { ...counts } : Promise.reject(new Error("no counters")));
   const meter: CopierMeter = hasLock
     ? { lateMs: 3_000, lookMs: 250, read, open: async (functions) => void (unlocked = functions) }
     : { lateMs: 5_000, lookMs: 1_000, read };
@@ -56,7 +57,7 @@ function createMachine(hasLock: boolean, pass: (ms: number) => Promise<void>) {
       { pass, count: () => counts[counter]++, isLocked: () => hasLock && !unlocked.has(counter) },
       { firstMs: 0, ...run },
     );
-  return { meter, start };
+  return { meter, start, counts, setReadable: (is: boolean) => void (isReadable = is) };
 }
 
 async function startSchool(credit: number, { panel, ...settings }: Partial<Copier> = pulses) {
@@ -458,3 +459,32 @@ test("after somebody else's session at an idle copier, the next person is asked 
   await pass(6_000);
   assert.equal(heading(), "kiosk.copier");
 });
+
+for (const [way, copier] of Object.entries(ways)) {
+  test(`counted by ${way}, the terminal invites nobody to copy while the counters cannot be read`, async () => {
+    const { machine, signIn, pass, shown } = await startSchool(50_000, copier);
+    const first = await signIn();
+    machine.setReadable(false);
+    await pass(3_000);
+    assert.equal(shown()?.obstacle, undefined, "a few lost readings are no obstacle");
+    await pass(10_000);
+    assert.equal(shown()?.obstacle, "right");
+    first.end();
+    await pass(60_000);
+    await signIn();
+    assert.equal(shown()?.obstacle, "right");
+    machine.setReadable(true);
+    await pass(10_000);
+    assert.equal(shown()?.obstacle, undefined);
+  });
+
+  test(`counted by ${way}, the terminal invites nobody to copy after the counters went down`, async () => {
+    const { machine, signIn, pass, shown } = await startSchool(50_000, copier);
+    await signIn();
+    await machine.start({ sides: 3, paceMs: 1_000 });
+    await pass(10_000);
+    machine.counts.copy = 0;
+    await pass(5_000);
+    assert.equal(shown()?.obstacle, "right");
+  });
+}

@@ -13,6 +13,7 @@ import { IncidentReporter } from "#features/diagnosis/incidents.ts";
 import { sendQueuedMessages } from "#features/notifications/mail-queue-sender.ts";
 import type { PendingMail } from "#runtime/mail/pending-mail.ts";
 import { keys } from "#state/storage/keys.ts";
+import { addCopier } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { byBox, hall, operator } from "#test/daemon/state/school.ts";
 import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
 import { fakeThreeBoxes } from "./three-boxes.ts";
@@ -60,6 +61,32 @@ test("a certificate that expires is solved only by a new one", async (t) => {
   assert.match(await nextMails(), /^On corridor: .* expired .*$/);
   inForce.until += 365 * dayMs;
   assert.match(await nextMails(), /^Solved: .* expired .*$/);
+});
+
+test("a copier that cannot be read while its printer is fine is mailed, and solved only by a reading", async (t) => {
+  const { fake, deps, world, clock, nextMails } = await setUp(t);
+  const mailsOfSixMinutes = async (): Promise<string> => {
+    const mails: string[] = [];
+    for (let minute = 0; minute < 6; minute++) mails.push(await nextMails());
+    return mails.join("");
+  };
+  const setPrinter = (state: "unreachable" | "idle") =>
+    fake.conditions.set("hall", { name: "hall", state, reasons: [] });
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
+  world.must({ ...addCopier(), copier: { ...addCopier().copier, interface: "counters", printer: hall } });
+  let silentSince: number | undefined = clock.now();
+  Object.assign(deps.copiers, { point: () => ({ silentSince, record: {} }) });
+
+  setPrinter("unreachable");
+  assert.doesNotMatch(await mailsOfSixMinutes(), /counters/, "a machine that is off is one problem");
+  setPrinter("idle");
+  assert.doesNotMatch(await nextMails(), /counters/, "the copier may answer later than its printer");
+  assert.match(await mailsOfSixMinutes(), /^On corridor: The counters of .* can't be read/);
+  // Saving the copier restarts its controller.
+  silentSince = clock.now();
+  assert.equal(await mailsOfSixMinutes(), "");
+  silentSince = undefined;
+  assert.match(await nextMails(), /^Solved: .*The counters of /);
 });
 
 test("a stopped printer is not solved by going offline, being unknown or being removed", async (t) => {
