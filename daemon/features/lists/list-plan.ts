@@ -80,6 +80,24 @@ export interface ListPlan {
 
 const sampleRows = 6;
 
+/** Finds the owners of cards and codes, within the sender's reach. */
+function findHolders(
+  { accounting, secrets }: ListPlanDeps,
+  isSource: boolean,
+): Pick<KnownPeople, "byCard" | "byCode" | "nameHolder"> {
+  const holderOf = (number: string) =>
+    accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
+  return {
+    byCard: (number) => holderOf(number)?.id,
+    nameHolder: (number) => {
+      // A source's report is stored, and read by others than its sender.
+      const holder = isSource ? undefined : holderOf(number);
+      return holder && `${holder.name} (${holder.login})`;
+    },
+    byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
+  };
+}
+
 export async function planList(
   deps: ListPlanDeps,
   file: AsyncIterable<Uint8Array>,
@@ -108,9 +126,6 @@ export async function planList(
   const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
   const groupsOf = (member: Membership) => accounting.query({ name: "groups-of", member });
-  // The query finds nobody outside the sender's reach.
-  const holderOf = (number: string) =>
-    accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
   const people: KnownPeople = {
     complete: (row) => {
       const user = people.byLogin(row.login);
@@ -118,13 +133,7 @@ export async function planList(
       return placeInReach(deps, kept.complete(settled, user, groupsOf));
     },
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
-    byCard: (number) => holderOf(number)?.id,
-    nameHolder: (number) => {
-      // A source's report is stored, and read by others than its sender.
-      const holder = isSource ? undefined : holderOf(number);
-      return holder && `${holder.name} (${holder.login})`;
-    },
-    byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
+    ...findHolders(deps, isSource),
   };
   const plan = await planImport(list, people, currency, byRow);
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
