@@ -98,7 +98,7 @@ export const firstRunShots: readonly Shot[] = [
       const { page, say } = seen;
       await waitForHeading(seen, say("first-run.ready"));
       await page.getByRole("button", { name: say("first-run.test.print") }).click();
-      await page.getByText(say("first-run.test.printed", { amount: "" }).slice(0, 8)).waitFor();
+      await page.getByText(say("first-run.test.refunded")).waitFor();
     },
   },
 ];
