@@ -243,7 +243,7 @@ export interface CopierTerms {
   readonly isCutOff?: true;
 }
 
-/** Why somebody is to make no further copy. `right` also stands for its hours and the rules. */
+/** Why a person may not copy now. `right` also covers opening hours, print rules and unreadable counters. */
 export type CopyObstacle = "right" | "quota" | "credit" | "budget" | "cut-off";
 
 /** What one purse pays of a session's copies. */

@@ -42,7 +42,7 @@ export async function chooseActivity(
   by: Actor,
 ): Promise<Refusal | undefined> {
   const job = accounting.query({ name: "job", id });
-  // A script may send a name or a code, and this text is both, of two activities.
+  // Refuse a text that is one activity's name and another's code, since the caller could mean either.
   if (job && isHeld(job) && accounting.query({ name: "typed-account", text: activity }) !== activity)
     return refuse("purse-not-allowed", { account: activity, ambiguous: 1, typed: 1 });
   const owner = job?.sender.user && accounting.query({ name: "user", id: job.sender.user });

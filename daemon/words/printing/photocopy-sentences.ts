@@ -32,7 +32,7 @@ export interface CopierWording extends CopyWording {
   readonly currency: string;
 }
 
-/** Chooses the heading of an open copier. */
+/** Chooses the screen's heading during a copier session: that the person can copy, cannot, or has to wait. */
 export function copierHeadingKey({ obstacle, paysBeyond }: CopierSessionTotals) {
   if (obstacle === "busy") return "kiosk.copier-busy";
   return obstacle && !paysBeyond ? "kiosk.copier-locked" : "kiosk.copier";

@@ -35,7 +35,7 @@ test("a typed code leads to the activity that has it today, and a screen still c
   await waitForPricedJobs(box, 4);
 
   const params = { job: (await fetchHeldJobs(box)).find(({ title }) => title === "Chosen")?.id ?? "" };
-  // A script may send a name or a code.
+  // This text is one activity's name and another's code, so the release is refused.
   await assert.rejects(
     box.client.call("POST /api/v1/jobs/{job}/release", {
       params,

@@ -221,7 +221,7 @@ function takeBackSettlement(command: Command<"take-back-top-up">, view: View): {
     const names = { ...takeBackWriteOff(view, owner, amount, row.at), corrects };
     return moveCredit({ ...command, amount: money(-amount) }, view, { movement, names, limit: "none" });
   }
-  // Unless a print, a copier or another box counts on the payment, the account may return to any debt that it had.
+  // The undo may bring back an earlier debt, but must not take money that is reserved or lent to another box.
   const isInUse = account.reserved > 0 || account.allowances > 0 || Boolean(account.slices?.length);
   const [before, after] = movement === "pay-out" ? [-leg.amount, 0] : [0, leg.amount];
   return moveCredit(reversal, view, {

@@ -79,7 +79,7 @@ export class MovedChargeCheck implements Check {
       this.#report(`row ${id} offers ${counted.offered.pages} pages that no quota may offer`);
   }
 
-  /** A job that cost something and was not refunded can go to any other payer. The establishment may refuse it. */
+  /** Reports a refused move of a paid job that was not refunded. Refused moves to the establishment are not checked. */
   #checkAnswer({ command, outcome }: Answer): void {
     const refusal = refusalOf(outcome);
     if (
