@@ -78,7 +78,7 @@ export interface RefusalFacts extends ExtraFacts {
   "card-unsure": None; // the payment was cut off, perhaps after the card was debited
   "card-no-number": None; // the reader finds no serial number on the card
   "card-random-number": None; // the card shows a different number at each tap
-  "card-taken": None;
+  "card-taken": { patron?: string }; // the login of the patron whose library card it is
   "card-not-given": None; // no card came out of the dispenser
   "card-unread": None; // the dispenser issued a card, but no reader read it
   "card-unknown": None; // the card is not registered; its owner can sign in to add it

@@ -5,7 +5,9 @@ import { type Config, parseLibraryUrl, sipFieldPattern } from "#config/index.ts"
 import type { Core } from "#core.ts";
 import { ConnectionError, type ConnectionFailure } from "#domain/boxes/connection-failure.ts";
 import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
 import type { SourceName, UserId } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
 import { joinDigitGroups, patronOf } from "#domain/people/patron.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -20,7 +22,10 @@ import { LibraryError, type PatronAnswer, parsePatronAnswer, patronRequest } fro
 
 export interface PatronQuestion {
   readonly barcode: string;
-  /** Absent to ask only whether a patron who has an account may still print. */
+  /**
+   * Absent to ask only whether a patron who has an account may still print. For a number that is only among a
+   * patron's cards, the answer is then "patron-needs-pin" if the library knows it.
+   */
   readonly pin?: string;
   /** Set if this PIN has signed the patron in before. */
   readonly isRemembered?: boolean;
@@ -48,7 +53,7 @@ export interface Library {
 interface LibraryParts extends ConnectionParts, Pick<Core, "log" | "random" | "zone"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly newId: () => string;
-  readonly secrets: Pick<Secrets, "mac">;
+  readonly secrets: Pick<Secrets, "mac" | "cardIndexes">;
   readonly config: Pick<Config, "library">;
 }
 
@@ -95,16 +100,27 @@ export class LibrarySystem implements Library {
   async check(question: PatronQuestion): Promise<PatronVerdict> {
     const { accounting, clock } = this.#parts;
     const user = accounting.query({ name: "user-by-login", login: question.barcode });
-    if (!canSend(question) || (question.pin === undefined && !patronOf(user))) return "wrong";
+    const isAboutCard = question.pin === undefined && !patronOf(user);
+    const card = this.#findPatronsCard(question.barcode);
+    if (!canSend(question) || (isAboutCard && card === undefined)) return "wrong";
     if (this.lastProblem() && clock.monotonic() < (this.#failure?.skipUntil ?? 0)) return "away";
     const answer = await this.#talk(({ send }) => this.#ask(send, question, user));
     if (answer === "any-pin") return refuse("patron-without-pin");
     if (typeof answer === "string") return answer;
+    if (isAboutCard) return (answer.isKnown ?? answer.name !== "") ? refuse("patron-needs-pin") : "unknown";
     // Sierra and Polaris set flags for a missing PIN as for a block. The last known standing then holds.
     const isUnclear = answer.isPinRight === false && answer.blocks.includes("Barred");
     return isUnclear && !answer.blocks.includes("Expired")
       ? "away"
-      : this.#admit(user, this.#toFacts(answer));
+      : this.#admit(user, this.#toFacts(answer), card);
+  }
+
+  /** Returns the index under which a barcode is among the cards of a patron. */
+  #findPatronsCard(barcode: string): string | undefined {
+    const { accounting, secrets } = this.#parts;
+    return secrets
+      .cardIndexes(barcode)
+      .find((index) => patronOf(accounting.query({ name: "user-by-card", indexes: [index] })));
   }
 
   async #talk<T>(talk: (conversation: Conversation) => Promise<T>): Promise<T | "away"> {
@@ -196,28 +212,40 @@ export class LibrarySystem implements Library {
   }
 
   /** A blocked patron gets no account. One who has an account keeps it, with the block. */
-  async #admit(user: User | undefined, facts: PatronFacts): Promise<User | Refusal> {
+  async #admit(
+    user: User | undefined,
+    facts: PatronFacts,
+    card: string | undefined,
+  ): Promise<User | Refusal> {
     const { accounting } = this.#parts;
     const blocked = facts.patron.blocked && refuse("patron-blocked");
     if (!user) {
       const closed = accounting.query({ name: "closed-users", login: facts.patron.barcode });
       if (closed.some((each) => isSamePatron(each, facts))) return refuse("account-closed");
-      return blocked ?? this.#record(facts);
+      return blocked ?? this.#record(facts, card);
     }
     if (!patronOf(user) || !isSamePatron(user, facts)) return refuse("patron-taken");
-    if (holdsFacts(user, facts)) return blocked ?? user;
+    // A lost card among the further logins must not take the account back from the card that replaced it.
+    if (blocked && normalizeLogin(facts.patron.barcode) !== user.login) return blocked;
+    if (holdsFacts(user, facts) && !user.cards.some((each) => each === card)) return blocked ?? user;
     // While nothing can be stored, the patron goes on with the account as it is.
-    const recorded = await this.#record(facts).catch((error: unknown) => {
+    const recorded = await this.#record(facts, card).catch((error: unknown) => {
       if (error instanceof Fault) return user;
       throw error;
     });
     return blocked ?? (isRefusal(recorded) && recorded.refused === "box-cut-off" ? user : recorded);
   }
 
-  #record(facts: PatronFacts): Promise<User | Refusal> {
+  #record(facts: PatronFacts, card: string | undefined): Promise<User | Refusal> {
     const { accounting, newId } = this.#parts;
     const by = { kind: "box", name: "sign-in" } as const;
-    return accounting.execute({ name: "record-patron", by, user: newId() as UserId, ...facts });
+    return accounting.execute({
+      name: "record-patron",
+      by,
+      user: newId() as UserId,
+      ...facts,
+      ...defined({ card }),
+    });
   }
 
   #today(): string {

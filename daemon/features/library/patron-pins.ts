@@ -17,7 +17,7 @@ export function createPatronPins(
     if (config.library.url === undefined) return undefined;
     if (!user) return isBarcode(typed) ? typed : undefined;
     const patron = patronOf(user);
-    // The desk enters the barcode of a replacement card as a further login.
+    // A further login is the barcode of a replacement card, or of an account that was joined to this one.
     return patron && (user.logins?.includes(normalizeLogin(typed)) ? typed : patron.barcode);
   };
   return {
@@ -41,6 +41,14 @@ export function createPatronPins(
       // A slip of the finger, or a stranger's guess, says nothing against the remembered PIN.
       if (user && (verdict !== "wrong" || isRemembered)) passwords.forget(user.id);
       return typeof verdict === "string" ? undefined : verdict;
+    },
+    async isLibraryCard(holder, number) {
+      const barcode = barcodeOf(holder, holder.login);
+      if (barcode === undefined) return false;
+      const verdict = await library.check({ barcode: number });
+      // An outage must neither spare a library card its PIN, nor stop the badges that look nothing like one.
+      if (verdict === "away") return number.length === barcode.length;
+      return typeof verdict !== "string";
     },
     async checkStanding(user) {
       const barcode = barcodeOf(user, user.login);

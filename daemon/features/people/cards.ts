@@ -3,7 +3,9 @@
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
+import { patronOf } from "#domain/people/patron.ts";
 import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Outcome } from "#state/commands.ts";
@@ -33,6 +35,18 @@ export async function addCard(
   const outcome = await accounting.execute({ name: "add-card", by, user, ...card, ...options });
   cardClaims.recordOutcome(outcome, { user, ...card });
   return outcome;
+}
+
+/** A library card that has made an account of its own would go on opening that one. */
+export function refuseIfOtherPatrons(
+  { accounting }: Pick<CardParts, "accounting">,
+  user: User,
+  number: string,
+): Refusal | undefined {
+  const other = patronOf(user) && accounting.query({ name: "user-by-login", login: number });
+  return other && other.id !== user.id && patronOf(other)
+    ? refuse("card-taken", { patron: other.login })
+    : undefined;
 }
 
 /**

@@ -20,7 +20,7 @@ import { placeCharges } from "#words/place-usage.ts";
 import { closeUser, tryErasure } from "./account-closing.ts";
 import { previewUserAct } from "./act-preview.ts";
 import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
-import { addCard, toStoredCard } from "./cards.ts";
+import { addCard, refuseIfOtherPatrons, toStoredCard } from "./cards.ts";
 import { confirmCredentials } from "./credential-confirmation.ts";
 import {
   addQueueToken,
@@ -356,7 +356,10 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "POST /api/v1/users/{login}/cards": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) =>
-      toViewOrRefusal(context, await addCard(context, user, by, body)),
+      toViewOrRefusal(
+        context,
+        refuseIfOtherPatrons(context, user, body.number) ?? (await addCard(context, user, by, body)),
+      ),
     ),
 
   "GET /api/v1/users/{login}/cards": (context, { params }) =>

@@ -11,7 +11,7 @@ import {
 import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import { countOf, type TryCount } from "#domain/access/sign-in-lockout.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
-import { joinDigitGroups } from "#domain/people/patron.ts";
+import { joinDigitGroups, patronOf } from "#domain/people/patron.ts";
 import { hasValidSlip } from "#domain/people/slip.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { isPanelPlace } from "#domain/printers/copier-panel.ts";
@@ -154,7 +154,10 @@ class CredentialCheck implements SignIn {
     const found = await this.#tries.attempt(counts, description, () =>
       accounting.query({ name: "user-by-card", indexes }),
     );
-    if (!isRefusal(found)) return this.#completeUnlessPin(found, description);
+    if (!isRefusal(found))
+      return found.patron && (await this.#isReplacementCard(found, number))
+        ? refuse("patron-needs-pin")
+        : this.#completeUnlessPin(found, description);
     if (found.refused === "locked") return refuse("card-needs-secret");
     const endsAt = accounting.query({ name: "card", indexes })?.endsAt;
     return endsAt === undefined ? found : refuse("card-ended", { until: endsAt });
@@ -164,7 +167,8 @@ class CredentialCheck implements SignIn {
     const { accounting, secrets, clock } = this.#parts;
     const indexes = secrets.cardIndexes(number);
     const user = accounting.query({ name: "user-by-card", indexes });
-    if (this.#mayBeLibraryCard(number)) return this.#byLibraryCard(number, secret, place);
+    if (this.#mayBeLibraryCard(number) || (user?.patron && (await this.#isReplacementCard(user, number))))
+      return this.#byLibraryCard(number, secret, place);
     const count = user ? countOf("pin", user.id) : countOfUnknown(secrets, `card ${indexes[0]}`);
     const description = { way: "terminal", proof: "pin", user, place } as const;
     const answerAt = clock.monotonic() + wrongCardSecretMs;
@@ -223,12 +227,16 @@ class CredentialCheck implements SignIn {
     return found;
   }
 
-  /** A card that somebody else has registered here stays theirs. */
+  /** A card that somebody other than a patron has registered here stays theirs. */
   #mayBeLibraryCard(number: string): boolean {
     const { accounting, secrets } = this.#parts;
     if (!this.mayBeBarcode(number)) return false;
     const holder = accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
-    return !holder || holder.id === this.#findByLogin(number)?.id;
+    return !holder || (patronOf(holder) !== undefined && this.#findByLogin(number) !== undefined);
+  }
+
+  async #isReplacementCard(holder: User, number: string): Promise<boolean> {
+    return (await this.#parts.patrons?.isLibraryCard(holder, joinDigitGroups(number))) ?? false;
   }
 
   #findPatron(barcode: string): User | undefined {

@@ -8,6 +8,8 @@ export interface PatronPins {
   barcodeOf(user: User | undefined, typed: string): string | undefined;
   /** Returns undefined for a wrong barcode or PIN. */
   check(user: User | undefined, barcode: string, pin: string): Promise<User | Refusal | undefined>;
+  /** Says whether one of a patron's cards here is a library card, which needs its PIN, and not a badge. */
+  isLibraryCard(holder: User, number: string): Promise<boolean>;
   /** Refuses a blocked patron who signs in with a card or code of the box's own. */
   checkStanding(user: User): Promise<Refusal | undefined>;
 }

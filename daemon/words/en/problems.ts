@@ -253,6 +253,8 @@ export const problems = {
   "refused.password-common": "This password is too easy to guess. Try a few unrelated words.",
   "refused.card-awaited": "Card read. Confirm it on your page.",
   "refused.card-taken": "This card already belongs to someone. Ask an administrator to free it.",
+  "refused.card-taken.patron":
+    "This card already has the account “{patron}”. Same person? An administrator opens it and chooses “Join to another account”.",
   "refused.cannot-undo": "There is no change that can be undone.",
   "refused.cannot-undo.changed": "Nothing was undone: “{changed}” has been changed again since.",
   "refused.cannot-undo.used": "Nothing was undone: “{used}” is already in use.",

@@ -276,6 +276,8 @@ export const problems: Translation<typeof english> = {
   "refused.card-awaited": "Carte lue. Confirmez-la sur votre page.",
   "refused.card-taken":
     "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
+  "refused.card-taken.patron":
+    "Cette carte a déjà le compte « {patron} ». Même personne ? Un administrateur l'ouvre et choisit « Fusionner avec un autre compte ».",
   "refused.cannot-undo": "Aucune modification ne peut être annulée.",
   "refused.cannot-undo.changed": "Rien n'a été annulé : « {changed} » a de nouveau changé depuis.",
   "refused.cannot-undo.used": "Rien n'a été annulé : « {used} » sert déjà.",

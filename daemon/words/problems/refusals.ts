@@ -146,7 +146,7 @@ export const refusalRules = {
   "backup-not-made": { ...badGateway, more: { detail: ["detail"] } },
   "scan-not-delivered": { ...badGateway, more: { detail: ["detail"] } },
   "scan-not-made": { ipp: "server-error-device-error", http: 502, more: { detail: ["detail"] } },
-  "card-taken": conflict,
+  "card-taken": { ...conflict, more: { patron: ["patron"] } },
   "cannot-undo": {
     ...conflict,
     more: {

@@ -12,11 +12,14 @@ import { userOfLogin } from "#state/decide/users.ts";
 import { withMemberships } from "#state/people/service-groups.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { isSamePatron, type PatronFacts } from "../rules/patron-facts.ts";
+import { isOwnNewCard, isSamePatron, type PatronFacts } from "../rules/patron-facts.ts";
 
 export interface PatronCommands {
-  /** Stores what the library system says of a patron. `user` is the id for their account if they have none yet. */
-  "record-patron": { input: { user: UserId } & PatronFacts; answer: User };
+  /**
+   * Stores what the library system says of a patron. `user` is the id for their account if they have none yet.
+   * `card` is the barcode's index, if it was entered as a card here.
+   */
+  "record-patron": { input: { user: UserId; card?: string } & PatronFacts; answer: User };
 }
 
 export const patronCommands: CommandTable<PatronCommands> = {
@@ -28,17 +31,20 @@ export const patronCommands: CommandTable<PatronCommands> = {
 const groupGiver = { name: "library system" };
 
 function recordPatron(command: CommandOf<PatronCommands>, view: View): User | Refusal {
-  const { patron, displayName } = command;
+  const { patron, displayName, card } = command;
   const login = normalizeLogin(patron.barcode);
-  const known = findAccount(view, login, command);
+  const known = findAccount(view, login, command) ?? findCardHolder(view, command);
   const before =
     known ??
     createUser({ user: command.user, login, displayName: displayName || patron.barcode }, view, {
       limited: true,
     });
   if (isRefusal(before)) return before;
+  // Left among the cards, the barcode would sign in without a PIN once it has been replaced in its turn.
+  if (card !== undefined && before.cards.includes(card)) view.delete(keys.card(card));
   const changed = {
     ...before,
+    cards: before.cards.filter((each) => each !== card),
     login,
     name: displayName || before.name,
     patron,
@@ -51,6 +57,13 @@ function recordPatron(command: CommandOf<PatronCommands>, view: View): User | Re
   if (patron.number) view.put(keys.linked(patron.number.subject), user.id);
   appendAuditRow(view, command, known ? "user changed" : "user added", login);
   return user;
+}
+
+/** Finds the account at which the desk has entered a replacement card. */
+function findCardHolder(view: View, command: CommandOf<PatronCommands>): User | undefined {
+  const entered = command.card === undefined ? undefined : view.get(keys.card(command.card));
+  const holder = entered && view.get(keys.user(entered.user));
+  return holder && patronOf(holder) && isOwnNewCard(holder, command) ? holder : undefined;
 }
 
 /** Finds the account by the barcode, or for a replaced card by the system's own number. */

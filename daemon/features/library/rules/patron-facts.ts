@@ -20,8 +20,16 @@ export function isSamePatron({ patron: before, name }: User, { patron, displayNa
   if (before.number && before.number.issuer === patron.number?.issuer)
     return before.number.subject === patron.number.subject;
   if (displayName === "" || displayName === name || name === before.barcode) return true;
-  const known = listWords(name);
-  const given = listWords(displayName);
+  return isSameName(name, displayName);
+}
+
+/** Says whether a replacement card is this account's. Anybody may enter a card, so a missing name proves nothing. */
+export const isOwnNewCard = (user: User, facts: PatronFacts): boolean =>
+  isSamePatron(user, facts) && isSameName(user.name, facts.displayName);
+
+function isSameName(one: string, other: string): boolean {
+  const known = listWords(one);
+  const given = listWords(other);
   return isPartOf(known, given) || isPartOf(given, known);
 }
 

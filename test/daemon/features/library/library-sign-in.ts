@@ -63,7 +63,7 @@ export async function startSignIn(t: TestContext, settings: Partial<Config["libr
   const patrons = createPatronPins(config, library, passwords);
   const signIn = createSignIn({ ...parts, patrons, recordSecurityEvent: () => undefined });
   return {
-    ...{ world, clock, library, signIn, guard },
+    ...{ world, accounting, clock, library, signIn, guard },
     set: (change: Partial<Config["library"]>) => Object.assign(config.library, change),
     enter: async (login = barcode, pin = "4711") =>
       nameOf(await signIn.byPassword(login, pin, { at: "sign-in-page", address: "192.0.2.1" })),

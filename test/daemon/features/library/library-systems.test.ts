@@ -77,6 +77,14 @@ for (const name of Object.keys(accentedNames) as (keyof typeof accentedNames)[])
     world.must({ name: "add-card", by: operator, user: account(ordinary.barcode).id, index: "C0FFEE" });
     assert.equal(nameOf(await signIn.byCard("C0FFEE", "hall")), ordinary.name);
   });
+
+  test(`${name}: a library card among a patron's cards is not taken for a badge`, async (t) => {
+    const { enter, world, account, signIn, ordinary, accented } = await setUp(t, name);
+    await enter(ordinary.barcode, ordinary.pin);
+    const user = account(ordinary.barcode).id;
+    world.must({ name: "add-card", by: operator, user, index: accented.barcode });
+    assert.equal(nameOf(await signIn.byCard(accented.barcode, "hall")), "patron-needs-pin");
+  });
 }
 
 test("a FOLIO that checks no PIN lets nobody in, until the site accepts the number alone", async (t) => {
