@@ -358,7 +358,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     withUser(context, params.login, async (user) =>
       toViewOrRefusal(
         context,
-        refuseIfOtherPatrons(context, user, body.number) ?? (await addCard(context, user, by, body)),
+        (body.unlessTaken && refuseIfOtherPatrons(context, user, body.number)) ||
+          (await addCard(context, user, by, body)),
       ),
     ),
 

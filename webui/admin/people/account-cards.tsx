@@ -76,7 +76,12 @@ function AddCardForm({ login, cards, close }: AddCardProps) {
     "POST /api/v1/users/{login}/cards",
     {
       params: { login },
-      body: { number, replace: cards > 0 && !keepsOld, ...(endsAt === 0 ? {} : { endsAt }) },
+      body: {
+        number,
+        unlessTaken: true,
+        replace: cards > 0 && !keepsOld,
+        ...(endsAt === 0 ? {} : { endsAt }),
+      },
     },
     close,
   );

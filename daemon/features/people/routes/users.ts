@@ -268,6 +268,10 @@ export const userRoutes = defineRoutes("people", {
         number: cardNumber,
         endsAt: time.min(0).exactOptional(),
         replace: z.boolean().exactOptional(),
+        unlessTaken: z
+          .boolean()
+          .exactOptional()
+          .describe("If true, a patron is not given a library card that has made an account of its own."),
       })
       .describe("`endsAt` is when a loaned card expires. With `replace`, the other cards stop working."),
     answer: userView,
