@@ -1,15 +1,14 @@
 // Writes the mail that says whom a change harmed that nobody watched, in the lines of the console's panel.
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import { roles } from "#domain/people/user.ts";
-import { boxOrigin } from "#features/network/index.ts";
 import { toConsequencesView } from "#http/consequences-view.ts";
 import { findReach } from "#http/operator-scope.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
-import type { Mail } from "#runtime/mail/smtp.ts";
 import { describeCauses } from "#words/change-causes.ts";
 import { listConsequences } from "#words/consequences.ts";
 import { formatWhen } from "#words/format.ts";
 import type { Language } from "#words/index.ts";
+import type { WrittenMail } from "./alarm-mail.ts";
 import { findRecipientsByRole } from "./mail-recipients.ts";
 import type { NotificationsContext } from "./service.ts";
 
@@ -21,14 +20,13 @@ export async function buildChangeMails(
   context: NotificationsContext,
   id: string,
   recipients: readonly { readonly to: string; readonly language: Language }[],
-): Promise<Mail[]> {
+): Promise<WrittenMail[]> {
   const configured: readonly string[] = context.settings.config.mail.anomalies;
   const holders = findRecipientsByRole(
     context,
     roles.filter((role) => configured.includes(role)),
   );
-  const origin = boxOrigin(context, "outside");
-  const mails: Mail[] = [];
+  const mails: WrittenMail[] = [];
   for (const { to, language } of recipients) {
     const user = holders.find(({ email }) => email.toLowerCase() === to);
     const hidesPeople = user !== undefined && !hasPermission(user, "people.see");
@@ -39,7 +37,6 @@ export async function buildChangeMails(
     const text = [
       `${describeCauses(language, change.causes)} · ${formatWhen(language, change.at, context.zone)}`,
       listConsequences(language, view).join("\n"),
-      ...(origin ? [`${origin}/admin`] : []),
     ];
     mails.push({ to, language, subject: view.harms[0]?.sentence ?? "", text: text.join("\n\n") });
   }

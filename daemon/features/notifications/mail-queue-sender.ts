@@ -19,12 +19,12 @@ import {
 import { minuteMs } from "#domain/time-units.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { isAboutOneMail } from "#runtime/mail/mail-failure.ts";
-import type { Mail } from "#runtime/mail/smtp.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { formatWhen } from "#words/format.ts";
 import { fill, type Language, say, toFullLanguage } from "#words/index.ts";
 import { messageSentence } from "#words/messages.ts";
 import { chooseLanguage } from "#words/offered-languages.ts";
+import { describeIncidentPrinter, signAlarm, type WrittenMail } from "./alarm-mail.ts";
 import { buildChangeMails } from "./change-mail.ts";
 import { findRecipientsByRole } from "./mail-recipients.ts";
 import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
@@ -101,7 +101,8 @@ export async function sendMailOrder(
 ): Promise<void> {
   const site = ["incident", "toner", "change"].includes(order.kind) ? findSiteName(context) : undefined;
   for (const built of await buildMails(context, order)) {
-    const mail = site ? { ...built, subject: `${site}: ${built.subject}` } : built;
+    const signed = order.kind === "message" ? built : signAlarm(context, built);
+    const mail = site ? { ...signed, subject: `${site}: ${signed.subject}` } : signed;
     const id = hash("sha256", `${order.id}\n${mail.to}`, "base64url");
     const user = order.kind === "message" ? order.user : undefined;
     const options = {
@@ -175,7 +176,7 @@ const formatMessage = (
 ): string =>
   messageSentence(language, message, currency, message.title || say(language, "portal.untitled"), zone);
 
-async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
+async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly WrittenMail[]> {
   if (order.kind === "incident") return buildIncidentMails(context, order);
   if (order.kind === "recovery") return buildRecoveryMails(context, order);
   if (order.kind === "change")
@@ -222,7 +223,7 @@ function describeOrder({ accounting }: Core, language: Language, message: Messag
 }
 
 /** Every administrator is notified, whoever else the settings name. */
-function buildRecoveryMails(context: NotificationsContext, order: MailOrder & RecoveryNotice): Mail[] {
+function buildRecoveryMails(context: NotificationsContext, order: MailOrder & RecoveryNotice): WrittenMail[] {
   const { id, at, step, where } = order;
   const facts =
     order.step === "console"
@@ -253,8 +254,7 @@ const findSiteName = ({ accounting, config }: NotificationsContext): string | un
 async function buildIncidentMails(
   context: NotificationsContext,
   { id, texts, since, isOver }: MailOrder & { readonly kind: "incident" },
-): Promise<readonly Mail[]> {
-  const origin = boxOrigin(context, "outside");
+): Promise<readonly WrittenMail[]> {
   return findIncidentRecipients(context, id).flatMap(({ to, language }) => {
     const found = texts[toFullLanguage(language)];
     if (!found) return [];
@@ -262,17 +262,13 @@ async function buildIncidentMails(
     const subject = isOver
       ? say(language, "mail.incident.over", { sentence: found.sentence })
       : found.sentence;
-    const text = isOver
-      ? [say(language, "mail.incident.since", { at })]
-      : [found.remedy, say(language, "mail.incident.since", { at })];
-    return [
-      {
-        to,
-        language,
-        subject,
-        text: [subject, ...text, ...(origin ? [`${origin}/admin`] : [])].join("\n\n"),
-      },
+    const text = [
+      subject,
+      ...(isOver ? [] : [found.remedy]),
+      ...describeIncidentPrinter(context, language, id),
+      say(language, "mail.incident.since", { at }),
     ];
+    return [{ to, language, subject, text: text.join("\n\n") }];
   });
 }
 

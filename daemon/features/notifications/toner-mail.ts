@@ -2,10 +2,11 @@
 import type { MailOrder } from "#domain/reports/mail-queue.ts";
 import { type Language, say } from "#words/index.ts";
 import { supplyName, tonerDaysText } from "#words/printing/supplies.ts";
+import { describeMachine } from "./alarm-mail.ts";
 
 export function buildTonerMail(
   language: Language,
-  { device: { label, model, serial }, supplies }: MailOrder & { readonly kind: "toner" },
+  { device, supplies }: MailOrder & { readonly kind: "toner" },
 ): { readonly subject: string; readonly text: string } {
   const names = supplies.map(({ name }) => supplyName(language, name));
   const lines = supplies.map(({ level, days }, place) =>
@@ -15,9 +16,8 @@ export function buildTonerMail(
       level,
     }),
   );
-  const device = [label, model, serial && say(language, "meter.serial.named", { serial })];
   return {
-    subject: say(language, "toner.mail.subject", { printer: label, supplies: names.join(", ") }),
-    text: [lines.join("\n"), device.filter(Boolean).join("\n"), say(language, "toner.mail.why")].join("\n\n"),
+    subject: say(language, "toner.mail.subject", { printer: device.label, supplies: names.join(", ") }),
+    text: [lines.join("\n"), describeMachine(language, device), say(language, "toner.mail.why")].join("\n\n"),
   };
 }

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { turnMs } from "#domain/boxes/rollout.ts";
-import type { BoxId, ProviderName, UserId } from "#domain/ids.ts";
+import type { BoxId, PrinterName, ProviderName, UserId } from "#domain/ids.ts";
 import { dayMs, hourMs } from "#domain/time-units.ts";
 import { checkAlertRecipients } from "#features/diagnosis/findings/mail.ts";
 import { listLostTogether } from "#features/diagnosis/incident-causes.ts";
@@ -452,6 +452,30 @@ test("a mail about a solved problem gives its time as the problem's beginning", 
   fake.status = {};
   await nextMails();
   assert.match(texts.join(), /^Solved: .*\n\nThe problem began on /);
+});
+
+test("an alarm names its box and links to the console, and one about a printer names the machine", async (t) => {
+  const { fake, deps, world, loseAttic, nextMails } = await setUp(t);
+  const texts: string[] = [];
+  deps.mailer.send = async ({ text }) => texts.push(text) > 0;
+  const uri = "ipp://192.0.2.5/ipp/print";
+  const machine = { identity: { serial: "CN4711" }, capabilities: { makeModel: "Acme 500" } };
+  for (const name of [hall, "attic" as PrinterName]) {
+    const value = { name, uri, ...machine };
+    world.records.set(keys.printer(name), { value, revision: world.revision });
+  }
+  for (const state of ["stopped", "idle"] as const) {
+    fake.conditions.set("hall", { name: "hall", state, reasons: [] });
+    await nextMails();
+    const text = texts.splice(0).join();
+    assert.match(text, /\n\nhall\nAcme 500\nSerial number CN4711\n\n/);
+    assert.match(text, /\n\nSent by the box corridor\.\nhttp:\/\/127\.0\.0\.1:8080\/admin$/);
+  }
+  Object.assign(deps.certificates, { publicName: "print.school.example" });
+  loseAttic();
+  await nextMails();
+  assert.match(texts.join(), /^The box attic .*\nhttp:\/\/print\.school\.example:8080\/admin$/s);
+  assert.doesNotMatch(texts.join(), /Acme/, "a printer with the name of the box is another machine");
 });
 
 test("in a cluster a subject begins with the establishment, and names only the faulty box", async (t) => {

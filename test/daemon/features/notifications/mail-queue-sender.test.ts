@@ -176,5 +176,6 @@ test("a change that nobody watched is mailed once, with names only for those who
     /directory univ.*1 person has another payer.*marguerite.*budget Registry/s,
   );
   assert.match(read("tech").join(), /1 person has another payer/);
+  assert.match(read("tech").join(), /Sent by the box .*:8080\/admin/s);
   assert.doesNotMatch(read("tech").join(), /marguerite/);
 });
