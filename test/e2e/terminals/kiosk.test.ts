@@ -405,6 +405,8 @@ test("an unpaired screen shows instructions, and one that loses its box reconnec
   await box.kill();
   const notice = page.getByRole("heading", { name: "Reconnexion" });
   await notice.waitFor();
+  // The screen cannot know whether anything prints.
+  await page.getByText("Connexion perdue.", { exact: true }).waitFor();
   await picture("lost-800");
   await restartBoxProcess(t, box.data, { args: ["--http", host] });
   await notice.waitFor({ state: "detached" });

@@ -112,7 +112,7 @@ export const kiosk = {
 
   "kiosk.connecting": "Connecting this screen…",
   "kiosk.lost": "Reconnecting",
-  "kiosk.lost.hint": "Connection lost. Printing continues.",
+  "kiosk.lost.hint": "Connection lost.",
   "kiosk.unbound": "This screen isn't linked to a printer",
   "kiosk.unbound.hint":
     "In the console, open this printer's terminal, then “Link a screen”. Open the address it shows here.",

@@ -115,7 +115,7 @@ export const kiosk: Translation<typeof english> = {
 
   "kiosk.connecting": "Connexion de cet écran…",
   "kiosk.lost": "Reconnexion",
-  "kiosk.lost.hint": "Connexion perdue. L'impression en cours continue.",
+  "kiosk.lost.hint": "Connexion perdue.",
   "kiosk.unbound": "Cet écran n'est lié à aucune imprimante",
   "kiosk.unbound.hint":
     "Dans la console, ouvrez le terminal de cette imprimante, puis « Lier un écran ». Ouvrez ici l'adresse affichée.",
