@@ -55,3 +55,17 @@ export function searchAccounts(view: KeyReader | View | StateReader, label: stri
   if ("scan" in view) return listAccountsLabeled(view, label);
   return ("stamp" in view && view.stamp.accountsLabeled?.(label)) || [];
 }
+
+/** Replaces each code in a person's activities by the name of its activity. It would otherwise become a second one. */
+export function withActivityNames<T extends { readonly activities?: readonly string[] }>(
+  view: View,
+  given: T,
+): T {
+  const toName = (text: string): string => {
+    if (view.get(keys.unit("activity", text))) return text;
+    const hasCode = ({ name }: BudgetOwner): boolean =>
+      foldLabel(view.get(keys.unit("activity", name))?.code ?? "") === foldLabel(text);
+    return searchAccounts(view, foldLabel(text)).find(hasCode)?.name ?? text;
+  };
+  return given.activities ? { ...given, activities: [...new Set(given.activities.map(toName))] } : given;
+}

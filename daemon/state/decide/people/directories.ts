@@ -28,6 +28,7 @@ import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { sourceFields, userFields } from "#state/fields/people.ts";
+import { withActivityNames } from "#state/money/account-labels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -464,8 +465,8 @@ function pickSourceFields(view: View, { source, fields }: Command<"sync-person">
     ({ name }) => name !== source && (view.get(keys.source(name))?.order ?? Number.POSITIVE_INFINITY) < order,
   );
   const taken = new Set(earlier.flatMap((each) => each.fields));
-  const activities = fields.activities && keepOptionalActivities(fields.activities, user);
-  const given = { ...fields, ...defined({ activities }) };
+  const { activities } = withActivityNames(view, fields);
+  const given = { ...fields, ...(activities && { activities: keepOptionalActivities(activities, user) }) };
   return Object.fromEntries(Object.entries(given).filter(([field]) => !taken.has(field)));
 }
 

@@ -16,6 +16,7 @@ import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import type { EditedField } from "#state/fields/field-table.ts";
 import { userFields } from "#state/fields/people.ts";
+import { withActivityNames } from "#state/money/account-labels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -107,7 +108,12 @@ function addUser(command: Command<"add-user">, view: View): User | Refusal {
     // These two are stored even when they are empty.
     ...defined({ department, groups }),
     ...(email ? { email, enteredEmail: email } : {}),
-    ...withoutEmpty<Partial<User>>({ ...pickFields(command, personFieldNames), kind, endsAt, listKeys }),
+    ...withoutEmpty<Partial<User>>({
+      ...withActivityNames(view, pickFields(command, personFieldNames)),
+      kind,
+      endsAt,
+      listKeys,
+    }),
   };
   const tooMany = checkGroupCount(groups);
   if (tooMany) return tooMany;
@@ -168,18 +174,19 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
   // An erased user has no login. A change that was sent before the erasure must not bring their data back.
   if (!before || before.login === "") return notFound("user", command.user);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
-  const renamed = changeLogin(view, before, command.change);
+  const change = withActivityNames(view, command.change);
+  const renamed = changeLogin(view, before, change);
   if (isRefusal(renamed)) return renamed;
-  const refused = checkGroupCount(command.change.groups) ?? validateChange(view, before, command.change);
+  const refused = checkGroupCount(change.groups) ?? validateChange(view, before, change);
   if (refused) return refused;
-  const given = { ...before, ...command.change };
+  const given = { ...before, ...change };
   // An operator who gives a password to somebody who left a source has decided to keep them.
   const { leftSource: _decided, ...kept } = before;
   const changed = withoutEmpty<User>(
     {
-      ...(command.change.password && command.by.kind === "operator" ? kept : before),
-      ...command.change,
-      ...keepAliases(view, before, command.change),
+      ...(change.password && command.by.kind === "operator" ? kept : before),
+      ...change,
+      ...keepAliases(view, before, change),
       ...renamed,
       activities: keepOptionalActivities(given.activities ?? [], given),
       version: nextVersion(before),
@@ -192,9 +199,9 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
   view.put(keys.user(user.id), user);
   if (user.login !== before.login) removeNamesake(view, before);
   // The box now has an administrator, so from now on nobody can use a code to become its first one.
-  if (command.change.roles?.includes("administrator") && !view.get(keys.claim))
+  if (change.roles?.includes("administrator") && !view.get(keys.claim))
     view.put(keys.claim, { user: user.id, at: view.at });
-  const fields = Object.keys(command.change).filter(
+  const fields = Object.keys(change).filter(
     (field) => field !== "enteredEmail" && field !== "optionalActivities",
   );
   appendAuditRow(view, command, "user changed", user.login, fields.join(", "));

@@ -1,7 +1,7 @@
 // Tests the account that a sender types in a print dialog: how it is found, and when the job waits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "#domain/ids.ts";
+import type { JobId, SourceName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isRefusal } from "#domain/refusal.ts";
@@ -10,7 +10,7 @@ import { Rehearsal } from "#state/release/release-explanation.ts";
 import { keys } from "#state/storage/keys.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { amelie, asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
-import type { World } from "../world.ts";
+import { box, type World } from "../world.ts";
 import { lastJobRow, letters, setBudget, setPayer, theatre } from "./budget-fixtures.ts";
 import { changeAmelie, print, release, sendJob, settle, tryRelease } from "./counted-jobs.ts";
 
@@ -206,4 +206,23 @@ test("a search offers the activity with that code before the one with that name"
     const { activities } = answerQuery({ name: "activities-of", user: amelie, search, limit: 1 }, reader);
     assert.equal(activities[0]?.code, search);
   }
+});
+
+test("a membership that is given by an activity's new code leads to that activity, and makes no second one", () => {
+  const world = createSchool();
+  world.must({ name: "set-unit", by: operator, unit: { kind: "activity", name: "27-002", code: "MR-100" } });
+  const activities = ["mr-100", "27-002", "chess"];
+  const expected = ["27-002", "chess"];
+  const change = { name: "change-user", by: operator, user: amelie, change: { activities } } as const;
+  assert.deepEqual(world.must(change).activities, expected);
+
+  const leo = { user: "u-leo" as UserId, login: "leo", displayName: "Leo", limited: true };
+  assert.deepEqual(world.must({ name: "add-user", by: operator, ...leo, activities }).activities, expected);
+
+  const run = { by: operator, source: "firm" as SourceName, run: 1 };
+  world.must({ name: "set-source", by: operator, source: { name: run.source, kind: "directory" } });
+  world.must({ name: "begin-run", ...run, box, full: true });
+  const user = "u-mia" as UserId;
+  const entry = { user, returning: user, personId: "1", digest: "1", login: "mia", fields: { activities } };
+  assert.deepEqual(world.must({ name: "sync-person", ...run, ...entry }).user.activities, expected);
 });
