@@ -129,16 +129,20 @@ function useSettling(stage: string): boolean {
 /** A language chosen on the idle screen is reset after this time. */
 const languageTimeoutMs = 30_000;
 
-function findPerson(screen: KioskScreen | undefined): string | undefined {
+/** Returns who is signed in. A stopped print's screen hides their name, but is still their session. */
+function usePerson(screen: KioskScreen | undefined): string | undefined {
   const shown = screen?.state === "countdown" ? screen.under : screen;
-  return shown && "person" in shown && shown.person !== "" ? shown.person : undefined;
+  const named = shown && "person" in shown ? shown.person : undefined;
+  const [person, setPerson] = useState(named);
+  if (named !== "" && named !== person) setPerson(named);
+  return person;
 }
 
 /** Resets the language when a session ends. */
 function useLanguageReset(screen: KioskScreen | undefined): void {
   const { language, lend } = useWords();
   const state = screen?.state;
-  const person = findPerson(screen);
+  const person = usePerson(screen);
   // The next card can end a session without the idle screen in between.
   useEffect(() => (person === undefined ? undefined : () => lend(undefined)), [person, lend]);
   const previousStateRef = useRef(state);

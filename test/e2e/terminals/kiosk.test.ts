@@ -326,6 +326,23 @@ test("the touch screen explains a jam, offers to wait or cancel, and shows the r
   assert.equal((await fetchUser(box)).reserved, 0);
 });
 
+test("the touch screen keeps the chosen language through a jam, until the person leaves", {
+  skip: needs("window"),
+  timeout,
+}, async (t) => {
+  const { box, printer } = await startHall(t);
+  await send(box, "Essay");
+  printer.jam(1);
+  const { showsAgain, press, card } = await openKioskScreen(t, box, { size: medium });
+  await card();
+  await press(/Essay/);
+  await press("English");
+  await press(/Print 3 pages/);
+  await showsAgain("The printer has stopped", "stopped-english");
+  await press("Leave");
+  await showsAgain(/Présentez votre carte/, "idle-after-english");
+});
+
 test("with 18 jobs selected and credit for only 16, the touch screen offers to print those 16", {
   skip: needs("chromium-headless-shell"),
   timeout,
