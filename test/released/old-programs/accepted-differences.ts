@@ -8,6 +8,12 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     difference: /^rows was 20 and is 21$/,
     reason: "A backup takes all data out of the box, yet the audit trail had no row for it.",
   })),
+  ...["cluster-4", "cluster-5"].map((program) => ({
+    program,
+    difference: /^rows was 36 and is 37$/,
+    reason:
+      "A main box holds every secret, yet the audit trail did not say who had asked for a box to become one.",
+  })),
   {
     program: "test/e2e/money/cashless.test.ts",
     difference: /with no page printed it is refunded: waited \d+ s for the whole back on the card$/,
