@@ -11,7 +11,7 @@ import { usePress } from "./input/keys.ts";
 import { PrinterPicture } from "./jobs/printer-choice.tsx";
 import css from "./kiosk.module.css";
 import { AmountList } from "./money/amounts.tsx";
-import type { ScreenOf } from "./screens.ts";
+import { changeOf, type ScreenOf } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Mark, Tile } from "./tiles.tsx";
 import { useWording, type Wording } from "./wording.ts";
@@ -112,16 +112,13 @@ function PayerKeys({ screen: { copyPayers, copied, copier, payer } }: Props) {
 }
 
 /** Nothing prints from here, so the prices and the way to the list take the places of the two other keys. */
-export function CopierKeys({ screen: { copyPrices, jobs, noPrinter, slot, coins, credit, chosen } }: Props) {
+export function CopierKeys({ screen }: Props) {
+  const { copyPrices, jobs, noPrinter, slot, chosen } = screen;
   const { say, money } = useWording();
   const press = usePress();
   const { mono, color } = copyPrices ?? {};
   return (
-    <KeyBar
-      change={slot ? Math.min(coins?.amount ?? 0, credit ?? 0) : 0}
-      slot={slot}
-      badge={chosen === 0 ? "*" : undefined}
-    >
+    <KeyBar change={changeOf(screen)} slot={slot} badge={chosen === 0 ? "*" : undefined}>
       <div className={look.prices}>
         {mono !== undefined && (
           <AmountList

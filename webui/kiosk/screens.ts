@@ -29,6 +29,15 @@ const signInStates: ReadonlySet<KioskScreen["state"]> = new Set([
 /** Says whether a screen is one of the sign-in states. */
 export const isSignInState = (screen: KioskScreen): screen is SignInState => signInStates.has(screen.state);
 
+/** What a visitor gets back in coins. Copies are booked only at the end, so the credit does not show them yet. */
+export const changeOf = ({
+  slot,
+  coins,
+  credit,
+  copied,
+}: Pick<SessionState, "slot" | "coins" | "credit" | "copied">): number =>
+  slot ? Math.min(coins?.amount ?? 0, credit ?? 0, copied?.left ?? Number.POSITIVE_INFINITY) : 0;
+
 /** Says whether the list gives way to the open copier. */
 export const showsCopier = (screen: KioskScreen): boolean =>
   screen.state === "list" && screen.forCopies === true;

@@ -7,7 +7,7 @@ import frame from "../frame.module.css";
 import { KeyBar } from "../frame.tsx";
 import { type JobWording, useJobWording } from "../jobs/job-wording.ts";
 import { PrinterStatus, useTerminalPrinters } from "../jobs/printers.tsx";
-import type { KioskTouch, Order, Remedy, SessionState } from "../screens.ts";
+import { changeOf, type KioskTouch, type Order, type Remedy, type SessionState } from "../screens.ts";
 import { useWording } from "../wording.ts";
 import { usePress } from "./keys.ts";
 
@@ -30,8 +30,7 @@ export function SessionKeys(props: SessionKeysProps) {
   const { state } = screen;
   const starLeaves =
     state === "list" ? screen.chosen === 0 : ["releasing", "stopped", "result"].includes(state);
-  const knowsChange = screen.slot && (screen.order || state === "result");
-  const change = knowsChange ? Math.min(screen.coins?.amount ?? 0, screen.credit ?? 0) : 0;
+  const change = screen.order || state === "result" ? changeOf(screen) : 0;
   return (
     <KeyBar change={change} slot={screen.slot} badge={starLeaves ? "*" : undefined}>
       <PrinterKey {...props} />
