@@ -3,7 +3,7 @@ import type { MeterPeriod } from "#books/reports/meter-readings.ts";
 import type { Core } from "#core.ts";
 import { addDays } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import { detailCounters } from "#domain/printers/meter-reading.ts";
+import { detailCounters, type MeterReading } from "#domain/printers/meter-reading.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
@@ -13,10 +13,11 @@ import { formatDay } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import type { DeviceReportQuery } from "./device-reports.ts";
 import { listDevices, readMeterPeriods } from "./meter-readings.ts";
-import type { ReportTable, TableParts } from "./table.ts";
+import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
 
 /** A device's line names its latest breaks. Its list of readings has them all. */
 const maxBreakNotes = 5;
+const counters = ["total", ...detailCounters] as const;
 
 interface MeterLine extends MeterPeriod {
   readonly title: string;
@@ -37,7 +38,6 @@ export async function buildMeterReport(
   const found = await readMeterPeriods(core, { ...days, upTo, ...defined({ printer }) });
   if (isRefusal(found)) return found;
   const { lines, unread } = toLines(core, found, printer);
-  const counters = ["total", ...detailCounters] as const;
   const pages = lines.some(({ clicks }) => clicks) ? sumBy(lines, ({ clicks }) => clicks?.total ?? 0) : null;
   return {
     title: say(language, "report.meters"),
@@ -55,21 +55,7 @@ export async function buildMeterReport(
       { head: say(language, "meter.serial"), kind: "text" },
       { head: say(language, "meter.remark"), kind: "text" },
     ],
-    rows: lines.map(({ title, last, since, clicks }) => ({
-      key: last.printer,
-      name: title,
-      values: [
-        parseTimestamp(last.day),
-        ...counters.map((name) => last[name] ?? null),
-        clicks?.total ?? null,
-        clicks ? parseTimestamp(since) : null,
-      ],
-      // A CSV file has no notes, so the line itself says that pages are missing.
-      texts: [
-        last.serial ?? "",
-        [...new Set(clicks?.breaks.map((each) => say(language, `meter.break.${each.cause}`)))].join(", "),
-      ],
-    })),
+    rows: lines.flatMap((line) => toRows(language, line)),
     total: {
       key: "",
       name: say(language, "report.total"),
@@ -102,6 +88,37 @@ function toLines(
     ({ name }) => (only ?? name) === name && !lines.has(machineOf(name)),
   );
   return { lines: [...lines.values()], unread: unread.map(({ title }) => title) };
+}
+
+/**
+ * Returns a device's row, and then one with the last reading of each machine that it replaced: a lessor bills by
+ * serial number. The pages of them all are in the first row.
+ */
+function toRows(language: Language, { title, last, since, clicks }: MeterLine): ReportTableRow[] {
+  const listFigures = (reading: MeterReading): (number | null)[] => [
+    parseTimestamp(reading.day),
+    ...counters.map((name) => reading[name] ?? null),
+  ];
+  const breaks = clicks?.breaks ?? [];
+  const replaced = breaks.filter(({ cause }) => cause === "replaced").slice(-maxBreakNotes);
+  return [
+    {
+      key: last.printer,
+      name: title,
+      values: [...listFigures(last), clicks?.total ?? null, clicks ? parseTimestamp(since) : null],
+      // A CSV file has no notes, so the line itself says that pages are missing.
+      texts: [
+        last.serial ?? "",
+        [...new Set(breaks.map(({ cause }) => say(language, `meter.break.${cause}`)))].join(", "),
+      ],
+    },
+    ...replaced.map(({ before }) => ({
+      key: `${before.printer} ${before.day}`,
+      name: say(language, "meter.replaced", { name: title }),
+      values: [...listFigures(before), null, null],
+      texts: [before.serial ?? "", say(language, "meter.replaced.remark")],
+    })),
+  ];
 }
 
 function listNotes(language: Language, { title: name, last, clicks }: MeterLine, lastDay: string): string[] {

@@ -71,3 +71,21 @@ test("if one physical printer is registered twice, the mail to its lessor gives 
   await sendReportNow(deps, world.must({ name: "set-report-mail", by, mail: monthly }));
   assert.match((await server.mail(() => true)).text, /Total: 41,000/);
 });
+
+test("after a copier is swapped, the mail to its lessor also gives the old machine and its last reading", async () => {
+  await using server = await startSmtpServer();
+  const { deps, world } = furnishSite(server.port, { hall: "a.example" });
+  for (const [day, serial, black, color] of [
+    [-28, "OLD1", 40_000, 9_000],
+    [-14, "OLD1", 42_000, 9_300],
+    [-13, "NEW2", 100, 35],
+    [0, "NEW2", 1_800, 235],
+  ] as const) {
+    const reading = readingOf(day, { serial, black, color, total: black + color });
+    world.must({ name: "record-meter", by: byBox, box, reading });
+  }
+  await sendReportNow(deps, world.must({ name: "set-report-mail", by, mail: monthly }));
+  const { text } = await server.mail(() => true);
+  assert.match(text, /Black: 1,800\s+Colour: 235\s+Pages: 4,200.*Serial number: NEW2/s);
+  assert.match(text, /hall \(replaced\).*Black: 42,000\s+Colour: 9,300\s+Serial number: OLD1/s);
+});

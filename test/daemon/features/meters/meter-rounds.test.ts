@@ -156,7 +156,7 @@ test("the lessor's meter report lists each device once, and flags replaced board
   assert.ok(!isRefusal(table));
   assert.deepEqual(
     table.rows.map(({ key }) => key),
-    ["hall"],
+    ["hall", "hall 2026-03-02"],
   );
   assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,57,2026-03-01,"?'=B2"?,new serial number/);
   assert.deepEqual(table.notes, [
