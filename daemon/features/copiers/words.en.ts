@@ -102,7 +102,7 @@ export const copiers = {
   "copier.proof.none": "Not proven",
   "copier.feature.copies": "Copies apart from prints",
   "copier.feature.color": "Colour",
-  "copier.feature.sizes": "Paper size",
+  "copier.feature.sizes": "Paper size of copies",
   "copier.feature.scans": "Scans",
   "copier.feature.faxesSent": "Faxes sent",
   "copier.feature.faxesReceived": "Faxes received",

@@ -110,7 +110,7 @@ export const copiers: Translation<typeof english> = {
   "copier.proof.none": "Aucune preuve",
   "copier.feature.copies": "Copies hors impressions",
   "copier.feature.color": "Couleur",
-  "copier.feature.sizes": "Format du papier",
+  "copier.feature.sizes": "Format des copies",
   "copier.feature.scans": "Numérisations",
   "copier.feature.faxesSent": "Fax envoyés",
   "copier.feature.faxesReceived": "Fax reçus",

@@ -39,7 +39,10 @@ test("counters that a copier lacks are shown as unknown, and its scans are charg
   const { stdout } = await runQuoinInProcess(["copier", "list", "--data", place.it.data]);
   assert.match(stdout, /Other programs only +Copies apart from prints, Scans, Faxes sent, Faxes received/);
   const profiles = await runQuoinInProcess(["copier", "profiles", "--data", place.it.data]);
-  assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
+  assert.match(
+    profiles.stdout,
+    /^sharp +counters +Sharp +Recording of a real device +Paper size of copies$/m,
+  );
 });
 
 test("a Sharp copier set to read generic page counters raises a warning that recommends the Sharp counter profile", {
