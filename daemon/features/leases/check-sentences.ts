@@ -55,6 +55,7 @@ export function describeCheck(check: InvoiceCheck, wording: Wording): InvoiceChe
     invoice,
     verdict,
     title: say(language, nameVerdict(check)),
+    ...(check.unchecked.length > 0 && { unchecked: [...check.unchecked] }),
     amount,
     counters: counters.map((counter) => ({ ...counter, sentence: describeCounter(counter, language) })),
     prices: prices.map((price) => ({ ...price, sentence: describePrice(price, wording) })),
@@ -140,10 +141,11 @@ const describeClicks = (
   language: Language,
 ): string[] => (n > 0 ? [say(language, key, { kind: say(language, `lease.kind.${kind}`), n })] : []);
 
-function nameVerdict({ invoice, verdict, counters, doubts, refunded }: InvoiceCheck) {
+function nameVerdict({ invoice, verdict, counters, doubts, refunded, unchecked }: InvoiceCheck) {
   if (invoice.kind === "credit") return "lease.invoice.kind.credit";
   if (verdict === "over" || verdict === "above") return `lease.verdict.${verdict}` as const;
   if (doubts.includes("provisional")) return "lease.verdict.provisional";
+  if (verdict === "agrees" && unchecked.length > 0) return "lease.verdict.partly";
   if (verdict === "agrees" && (refunded > 0 || doubts.includes("evened-out")))
     return "lease.verdict.evened-out";
   const isAboutTerms = counters.length === 0 || (verdict === "agrees" && doubts.includes("minimum"));

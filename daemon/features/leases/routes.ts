@@ -342,6 +342,10 @@ const check = z
     invoice: invoiceOut,
     verdict,
     title: z.string().describe("The verdict in words."),
+    unchecked: z
+      .array(z.enum(clickKinds))
+      .exactOptional()
+      .describe("The clicks that the device made and that were not entered. The verdict leaves them out."),
     amount: moneyOut.describe("What was provably billed too much and is not yet credited, before VAT."),
     counters: z.array(
       z.object({

@@ -138,6 +138,7 @@ const verdictTones = {
 function CheckedInvoice({ printer, check }: { readonly printer: string; readonly check: InvoiceCheckView }) {
   const { say, language } = useWords();
   const { id, invoice, verdict, title, counters, prices, notes, advice } = check;
+  const tone = verdictTones[verdict];
   const isCredit = invoice.kind === "credit";
   const download = useAction(
     () => fetchFile(`/api/v1/leases/${printer}/invoices/${id}/file`),
@@ -156,7 +157,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
               .filter(Boolean)
               .join(" · ")}
           </Hint>
-          <StatusBadge tone={verdictTones[verdict]}>{title}</StatusBadge>
+          <StatusBadge tone={check.unchecked && tone === "ready" ? "unknown" : tone}>{title}</StatusBadge>
         </Group>
         {[...counters, ...prices].map((each) => (
           <Text

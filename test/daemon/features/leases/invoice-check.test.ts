@@ -225,7 +225,9 @@ test("a lease's running account is headed by its doubtful invoices while no amou
   const account = { counters: [], rent: { billed: 0, due: 0 }, missing: [], amount: 0 };
   const doubtful = { verdict: "above", count: 1, amount: 0 } as const;
   assert.deepEqual(describeAccount("fr", "EUR", account, doubtful), ["1 facture à éclaircir"]);
-  assert.deepEqual(describeAccount("fr", "EUR", account, undefined), ["Aucun montant à réclamer."]);
+  assert.deepEqual(describeAccount("fr", "EUR", account, undefined), [
+    "Rien à réclamer sur ce qui a pu être vérifié.",
+  ]);
 });
 
 test("if a lease invoice has both a wrong price and a wrong page count, the refund claimed is the amount billed minus due", () => {

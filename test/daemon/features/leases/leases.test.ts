@@ -313,7 +313,7 @@ test("the lease list flags an overbilled invoice until it is corrected", async (
   await quoin(it, `lease check hall ${days} --color 4210 --number F-1`);
   assert.match((await quoin(it, "lease list")).stdout, /hall .* 1 invoice too high: €13\.09 before VAT/);
   const { stdout } = await quoin(it, `lease check hall ${days} --color 3870 --number F-2`);
-  assert.match(stdout, /Black: clicks not checked.*replaces invoice F-1/s);
+  assert.match(stdout, /Partly checked.*Black: clicks not checked.*replaces invoice F-1/s);
   assert.doesNotMatch((await quoin(it, "lease list")).stdout, /invoice/i);
 });
 
