@@ -224,5 +224,8 @@ test("a membership that is given by an activity's new code leads to that activit
   world.must({ name: "begin-run", ...run, box, full: true });
   const user = "u-mia" as UserId;
   const entry = { user, returning: user, personId: "1", digest: "1", login: "mia", fields: { activities } };
-  assert.deepEqual(world.must({ name: "sync-person", ...run, ...entry }).user.activities, expected);
+  assert.deepEqual(
+    world.must({ name: "sync-person", ...run, ...entry, adopts: true }).user.activities,
+    expected,
+  );
 });
