@@ -1,5 +1,7 @@
 // The words by which a department or an activity can be typed as a job's account: name, code and title.
+import { defined } from "#domain/defined.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
+import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { deriveFrom } from "../storage/kept-records.ts";
 import { keys } from "../storage/keys.ts";
@@ -57,7 +59,7 @@ export function searchAccounts(view: KeyReader | View | StateReader, label: stri
 }
 
 /** Replaces each code in a person's activities by the name of its activity. It would otherwise become a second one. */
-export function withActivityNames<T extends { readonly activities?: readonly string[] }>(
+export function withActivityNames<T extends Pick<User, "activities" | "optionalActivities">>(
   view: View,
   given: T,
 ): T {
@@ -67,5 +69,10 @@ export function withActivityNames<T extends { readonly activities?: readonly str
       foldLabel(view.get(keys.unit("activity", name))?.code ?? "") === foldLabel(text);
     return searchAccounts(view, foldLabel(text)).find(hasCode)?.name ?? text;
   };
-  return given.activities ? { ...given, activities: [...new Set(given.activities.map(toName))] } : given;
+  const toNames = (texts: readonly string[] | undefined) => texts && [...new Set(texts.map(toName))];
+  const { activities, optionalActivities } = given;
+  return {
+    ...given,
+    ...defined({ activities: toNames(activities), optionalActivities: toNames(optionalActivities) }),
+  };
 }

@@ -215,6 +215,8 @@ test("a membership that is given by an activity's new code leads to that activit
   const expected = ["27-002", "chess"];
   const change = { name: "change-user", by: operator, user: amelie, change: { activities } } as const;
   assert.deepEqual(world.must(change).activities, expected);
+  const joined = world.must({ ...change, change: { activities, optionalActivities: ["MR-100"] } });
+  assert.deepEqual([joined.activities, joined.optionalActivities], [expected, ["27-002"]]);
 
   const leo = { user: "u-leo" as UserId, login: "leo", displayName: "Leo", limited: true };
   assert.deepEqual(world.must({ name: "add-user", by: operator, ...leo, activities }).activities, expected);
