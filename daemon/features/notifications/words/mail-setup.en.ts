@@ -68,7 +68,7 @@ export const mail = {
   "mail.message.why": "You chose to get these mails in your account.",
   "mail.incident.over": "Solved: {sentence}",
   "mail.incident.sender": "Sent by the box {box}.",
-  "mail.incident.since": "The problem began on {at}.",
+  "mail.incident.since": "The problem began on {at} at the latest.",
   "portal.notice.mail": "Also by mail",
   "portal.notice.mail.to": "Mails go to {email}.",
 

@@ -73,7 +73,7 @@ export const mail: Translation<typeof english> = {
   "mail.message.why": "Vous avez choisi ces e-mails dans votre compte.",
   "mail.incident.over": "Résolu : {sentence}",
   "mail.incident.sender": "Envoyé par le boîtier {box}.",
-  "mail.incident.since": "Le problème a commencé le {at}.",
+  "mail.incident.since": "Le problème a commencé au plus tard le {at}.",
   "portal.notice.mail": "Aussi par e-mail",
   "portal.notice.mail.to": "Les e-mails arrivent à {email}.",
 

@@ -451,7 +451,7 @@ test("a mail about a solved problem gives its time as the problem's beginning", 
   deps.mailer.send = async ({ text }) => texts.push(text) > 0;
   fake.status = {};
   await nextMails();
-  assert.match(texts.join(), /^Solved: .*\n\nThe problem began on /);
+  assert.match(texts.join(), /^Solved: .*\n\nThe problem began on .* at the latest\./);
 });
 
 test("an alarm names its box and links to the console, and one about a printer names the machine", async (t) => {
