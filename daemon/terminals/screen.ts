@@ -173,7 +173,7 @@ export interface BackgroundPrint {
   readonly printer: PrinterName;
   readonly impressions: number;
   readonly expected: number;
-  /** The printer has stopped. */
+  /** The printer has stopped, or is in too much trouble to take the print. */
   readonly stopped: boolean;
 }
 

@@ -7,6 +7,7 @@ import { isRuledAlike, parseEffect, purseOfEffect } from "#domain/limits/rule-ef
 import { creditOf, type UsableAmount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import { labelActivity } from "#domain/people/activity.ts";
+import { waitsForTrouble } from "#domain/printers/state-reasons.ts";
 import { sumAll, sumBy } from "#domain/sum.ts";
 import type { CreditView } from "#state/queries/money/credit.ts";
 import { basketView, jobView, listView, orderView, titleFor } from "./job-list-views.ts";
@@ -141,7 +142,7 @@ function backgroundPrintsOf({ background }: TerminalSession): {
   const prints = background.flatMap(({ current }): BackgroundPrint[] => {
     if (!current) return [];
     const { order, progress } = current;
-    const stopped = progress?.state === "stopped";
+    const stopped = progress?.state === "stopped" || waitsForTrouble(progress ?? {});
     return [
       {
         printer: order.printer,

@@ -14,7 +14,7 @@ import { ConnectionNotice } from "./connecting-notice.tsx";
 import { KioskHeader } from "./header.tsx";
 import { useHelp } from "./help/help.tsx";
 import { createPress, HasKeypadContext, PressProvider, useKeyboard } from "./input/keys.ts";
-import { TerminalPrintersProvider } from "./jobs/printers.tsx";
+import { TerminalPrintersProvider, withAwaitedStates } from "./jobs/printers.tsx";
 import css from "./kiosk.module.css";
 import { useLiveScreen } from "./live.ts";
 import { CurrentScreen } from "./screen.tsx";
@@ -52,7 +52,7 @@ function PairedKiosk({ view }: { readonly view: KioskView }) {
       <TimeZoneContext value={view.zone}>
         <PrinterTitlesContext value={view.printerTitles}>
           <PressProvider value={press}>
-            <TerminalPrintersProvider value={printers}>
+            <TerminalPrintersProvider value={withAwaitedStates(printers, screen)}>
               <HasKeypadContext value={view.hasKeypad || wasKeyboardUsed}>
                 <KioskLayout screen={screen} view={view} lost={lost} />
               </HasKeypadContext>

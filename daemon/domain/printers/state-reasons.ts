@@ -56,3 +56,22 @@ export function isPrinterWorking(reasons: readonly string[]): boolean {
   if (causes.includes("printer-holds-job")) return true;
   return causes.length > 0 && causes.every((cause) => busyReasons.includes(cause));
 }
+
+/** The part of a print's progress that says why it waits. */
+export interface PrintDelay {
+  readonly state?: string | undefined;
+  readonly reasons?: readonly string[] | undefined;
+  /** The number of this box's jobs that print first. */
+  readonly ahead?: number | undefined;
+}
+
+/** Whether a print waits for a printer that is known not to be printing, such as one that does not answer. */
+export const waitsForTrouble = ({ state, reasons = [] }: PrintDelay): boolean =>
+  state === "waiting" && reasons.length > 0 && !isPrinterWorking(reasons);
+
+/**
+ * Whether it is a print's turn, and its printer has stopped or is in too much trouble to take it. Leaving such a
+ * print stops it, since its pages would come out with nobody there.
+ */
+export const isStuck = (delay: PrintDelay): boolean =>
+  delay.state === "stopped" || (delay.ahead === undefined && waitsForTrouble(delay));

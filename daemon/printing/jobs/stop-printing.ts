@@ -6,6 +6,7 @@ import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { displayName } from "#domain/printers/printing.ts";
+import { isStuck } from "#domain/printers/state-reasons.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -124,8 +125,8 @@ export class Stops {
   #isStalled(job: JobId, printer: PrinterName): boolean {
     const { releases, monitor } = this.#deps;
     let isStalled = monitor.condition(printer).state === "stopped";
-    const unfollow = releases.running(job)?.follow(({ state }) => {
-      if (state === "printing" || state === "stopped") isStalled = state === "stopped";
+    const unfollow = releases.running(job)?.follow((progress) => {
+      isStalled = isStuck(progress) || (isStalled && progress.state !== "printing");
     });
     unfollow?.();
     return isStalled;

@@ -38,7 +38,8 @@ export const withPassingTroubleWaitedOut = (
     waitOut(device, deps, { signal, progress: () => undefined }, () =>
       device.capabilities(signal).catch(keepPassing),
     ),
-  print: (order, watcher) => waitOut(device, deps, watcher, () => tryToPrint(device, order, watcher)),
+  print: (order, watcher) =>
+    waitOut(device, deps, watcher, (last) => tryToPrint(device, order, watcher, last)),
 });
 
 /** Repeats `attempt` for as long as it returns a Fault. Throws the last one. */
@@ -46,12 +47,12 @@ async function waitOut<T>(
   device: PrinterDevice,
   { clock, silentSince }: PassingTroubleDeps,
   { signal, progress }: Pick<JobWatcher, "signal" | "progress">,
-  attempt: () => Promise<T | Fault>,
+  attempt: (last: Fault | undefined) => Promise<T | Fault>,
 ): Promise<T> {
   let last: { readonly fault: Fault; readonly since: number } | undefined;
   for (let pauseMs = minPauseMs; ; pauseMs = Math.min(maxPauseMs, pauseMs * 2)) {
     const triedAt = clock.monotonic();
-    const outcome = await attempt();
+    const outcome = await attempt(last?.fault);
     if (!(outcome instanceof Fault)) return outcome;
     // A request that the box itself broke off says nothing about the printer.
     if (signal.aborted) throw last?.fault ?? outcome;
@@ -82,10 +83,13 @@ function tryToPrint(
   device: PrinterDevice,
   order: PrintOrder,
   watcher: JobWatcher,
+  last: Fault | undefined,
 ): Promise<Evidence | Fault> {
   let mayHavePrinted = false;
   async function* document(): AsyncIterable<Uint8Array> {
     for await (const chunk of order.document()) {
+      // The printer has woken. Some drivers report nothing until it has the whole document.
+      if (!mayHavePrinted && last?.trouble === "printer-unreachable") watcher.progress({ state: "sending" });
       mayHavePrinted = true;
       yield chunk;
     }

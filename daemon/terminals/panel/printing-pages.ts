@@ -1,6 +1,6 @@
 // The pages of the terminal without scripts during and after a print. Pure.
 import { withPrice } from "#words/money/offered-pages.ts";
-import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
+import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import { outcomeText, resultSentences } from "../text/text-screen.ts";
@@ -58,7 +58,7 @@ export function stoppedPage(screen: ScreenOf<"stopped">, viewer: PanelViewer): P
     };
   });
   return {
-    heading: say(isPrinterWorking(reasons) ? "kiosk.delayed" : "kiosk.stopped"),
+    heading: say(isOnlyDelayed(screen) ? "kiosk.delayed" : "kiosk.stopped"),
     sentences: [
       say("kiosk.stopped.why", {
         printer: printerText(viewer, screen.printer),

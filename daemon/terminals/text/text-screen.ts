@@ -327,7 +327,7 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
       : wrapToCells(say(language, "screen.releasing.pages", { out: impressions, n: expected }), textColumns);
   const state = (): string => {
     if (screen.stopping) return say(language, "screen.releasing.stopping");
-    const progress = screen.state === "stopped" ? "stopped" : screen.progress;
+    const progress = screen.progress ?? (screen.state === "stopped" ? "stopped" : undefined);
     if (progress === "printing") return "";
     return (
       delaySentence(language, { ...screen, state: progress }) ?? say(language, "screen.releasing.sending")

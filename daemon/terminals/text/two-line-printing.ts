@@ -1,7 +1,7 @@
 // Draws the progress and the result of printing on a display of two lines.
 
 import { say } from "#words/index.ts";
-import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
+import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import {
@@ -38,9 +38,10 @@ function progressPages(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
   const count = out === undefined ? undefined : say(language, "pad.releasing.pages", { out, n });
   if (screen.stopping) return [[first, say(language, "pad.releasing.stopping")]];
   if (screen.state === "stopped") {
-    const heading = say(language, isPrinterWorking(screen.reasons) ? "pad.delayed" : "pad.stopped");
+    const heading = say(language, isOnlyDelayed(screen) ? "pad.delayed" : "pad.stopped");
+    const offersStop = screen.mayStop && screen.progress !== "waiting";
     return [
-      [heading, say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave")],
+      [heading, say(language, offersStop ? "pad.stopped.offer" : "pad.stopped.leave")],
       ...sentencePages(reasonsText(viewer, screen.reasons)),
       ...(screen.resumable ? [[heading, say(language, "pad.stopped.finish")] as const] : []),
       ...(screen.keeps ? sentencePages(say(language, "pad.stopped.keeps")) : []),

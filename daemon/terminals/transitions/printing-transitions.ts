@@ -8,6 +8,7 @@ import { hasStrength } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
 import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isStuck } from "#domain/printers/state-reasons.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { ConfirmedJob } from "../confirmed-job.ts";
 import { withFoundActivities } from "../found-activities.ts";
@@ -193,7 +194,7 @@ function handleReleaseInput(
   const hasLeftRest = state.name === "stopped" && input.name === "ended" && input.settled?.rest !== undefined;
   if (hasLeftRest && !isAway) return advanceRun(turn, encryptSession(turn, visit), run);
   if (!run.current) return isAway ? continueInBackground(turn, state, run) : advanceRun(turn, visit, run);
-  if (run.current.progress?.state === "stopped" && !run.current.stopping) {
+  if (isStuck(run.current.progress ?? {}) && !run.current.stopping) {
     const since = state.name === "stopped" ? state.since : turn.now;
     return requestRestPrices(turn, { name: "stopped", visit, run, since });
   }
@@ -202,9 +203,11 @@ function handleReleaseInput(
 
 /**
  * Whether to offer the user the option of cancelling a print. It is offered once the printer has been stopped
- * for long enough, which is decided by the code that sends jobs to printers.
+ * for long enough, which is decided by the code that sends jobs to printers, and at once if the printer has
+ * not taken the job.
  */
-export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
+export const mayStop = ({ current }: PrintRun): boolean =>
+  current?.progress?.mayStop === true || current?.progress?.state === "waiting";
 
 /**
  * Whether the printer has stopped and the terminal has been idle for so long that the next key press might

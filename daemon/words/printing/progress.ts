@@ -1,19 +1,21 @@
 // Says why a released job is not coming out of its printer at this moment. Pure.
-import { isPrinterWorking } from "#domain/printers/state-reasons.ts";
+import { isPrinterWorking, type PrintDelay, waitsForTrouble } from "#domain/printers/state-reasons.ts";
 import { type Language, say } from "../say.ts";
 import { standstillSentence } from "./standstill.ts";
 
-export { isPrinterWorking };
+export { isPrinterWorking, waitsForTrouble };
 
-interface Delay {
-  readonly state?: string | undefined;
-  readonly reasons?: readonly string[] | undefined;
-  /** The number of this box's jobs that print first. */
-  readonly ahead?: number | undefined;
-}
+/** Whether to say "not printing yet" of a stuck print, and not "stopped": the printer may only be waking up. */
+export const isOnlyDelayed = (screen: {
+  readonly progress?: string | undefined;
+  readonly reasons: readonly string[];
+}): boolean => screen.progress === "waiting" || isPrinterWorking(screen.reasons);
 
 /** Undefined while the job is being sent or printed. */
-export function delaySentence(language: Language, { state, reasons = [], ahead }: Delay): string | undefined {
+export function delaySentence(
+  language: Language,
+  { state, reasons = [], ahead }: PrintDelay,
+): string | undefined {
   if (state !== "waiting" && state !== "stopped") return undefined;
   const why = { reasons: standstillSentence(language, reasons) };
   const hasStopped = !isPrinterWorking(reasons);

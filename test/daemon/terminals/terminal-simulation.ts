@@ -77,6 +77,7 @@ export class TerminalSimulation {
     if (effects.some(({ name }) => name === "sign-in-by-card" || name === "signed-in"))
       this.#deserted = false;
     for (const effect of effects) this.#check(effect, before, input);
+    this.#checkLeaving(before, effects);
     // A card dispenser has its own time limit.
     const isDispensing = session.state.name === "card-sale" && session.state.waiting !== undefined;
     assert.equal(
@@ -93,6 +94,18 @@ export class TerminalSimulation {
         `a card got no answer in ${state.name}`,
       );
     return effects;
+  }
+
+  /** Nothing may come out later for somebody who left a printer that was in trouble with their own job. */
+  #checkLeaving({ state }: TerminalSession, effects: readonly Effect[]): void {
+    const shown = state.name === "countdown" ? state.under : state;
+    const current = "run" in shown ? shown.run.current : undefined;
+    if (!current?.progress?.reasons || current.progress.ahead !== undefined) return;
+    if (current.progress.reasons.includes("printer-busy")) return;
+    // The printer may have resumed in this very step.
+    const left = this.session.background.find((run) => run.current?.id === current.id)?.current;
+    if (left?.progress?.reasons && effects.some(({ name }) => name === "signed-out"))
+      assert.ok(left.stopping, "a print goes on after its owner left a printer that was not printing");
   }
 
   #check(effect: Effect, before: TerminalSession, input: Input): void {
@@ -291,7 +304,9 @@ export class TerminalSimulation {
     if (how % 8 === 0)
       return void this.receive({ name: "progress", id, progress: { state: "printing", impressions: how } });
     const jam = { state: "stopped", reasons: ["media-jam"], mayStop: how % 3 === 0 } as const;
-    if (how % 8 === 1) return void this.receive({ name: "progress", id, progress: jam });
+    const silence = { state: "waiting", reasons: ["printer-unreachable"] } as const;
+    if (how % 8 === 1)
+      return void this.receive({ name: "progress", id, progress: how % 5 < 2 ? silence : jam });
     if (!again) this.live.delete(order.job);
     if (how % 8 === 2)
       return void this.receive({

@@ -1,7 +1,7 @@
 // What the three keys say and do during a session. The green one only ever prints, at the price that it shows.
 import { IconChevronDown, IconChevronUp, IconPrinter } from "@tabler/icons-react";
 import { priceOrOfferedText, totalOrOfferedText } from "#words/money/offered-pages.ts";
-import { isPrinterWorking } from "#words/printing/progress.ts";
+import { isOnlyDelayed } from "#words/printing/progress.ts";
 import { KeyBadge, TouchButton } from "../controls.tsx";
 import frame from "../frame.module.css";
 import { KeyBar } from "../frame.tsx";
@@ -20,7 +20,7 @@ interface SessionKeysProps {
 }
 
 const hasPrinterStopped = (screen: SessionState): boolean =>
-  screen.state === "stopped" && !isPrinterWorking(screen.reasons);
+  screen.state === "stopped" && !isOnlyDelayed(screen);
 
 export function SessionKeys(props: SessionKeysProps) {
   const { screen, remedy } = props;

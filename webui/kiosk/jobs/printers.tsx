@@ -3,8 +3,9 @@ import { createContext, useContext } from "react";
 import { toneIcons, toneOfPrinter } from "#shared/layout/states.tsx";
 import { toneColor } from "#shared/layout/theme.ts";
 import { isKey } from "#words/index.ts";
+import { waitsForTrouble } from "#words/printing/progress.ts";
 import css from "../kiosk.module.css";
-import type { KioskView } from "../screens.ts";
+import type { KioskScreen, KioskView } from "../screens.ts";
 import { useWording } from "../wording.ts";
 
 type Printer = KioskView["printers"][number];
@@ -13,6 +14,21 @@ const PrintersContext = createContext<readonly Printer[]>([]);
 export const TerminalPrintersProvider = PrintersContext.Provider;
 
 export const useTerminalPrinters = (): readonly Printer[] => useContext(PrintersContext);
+
+/** Corrects the state of a printer that a print is waiting for, because its last poll may still say "ready". */
+export function withAwaitedStates(printers: readonly Printer[], screen: KioskScreen): readonly Printer[] {
+  const shown = screen.state === "countdown" ? screen.under : screen;
+  const own = shown.state === "releasing" || shown.state === "stopped" ? shown : undefined;
+  const behind = "behind" in shown ? shown.behind : undefined;
+  return printers.map((each): Printer => {
+    if (each.state === "stopped" || each.state === "unreachable") return each;
+    if (behind?.some(({ printer, stopped }) => stopped && printer === each.name))
+      return { ...each, state: "unreachable" };
+    if (!own || own.printer !== each.name || own.progress !== "waiting") return each;
+    const isInTrouble = waitsForTrouble({ state: own.progress, reasons: own.reasons });
+    return { ...each, state: isInTrouble ? "unreachable" : "processing" };
+  });
+}
 
 /** Lists this terminal's printers with their states. */
 export function PrinterStates({ named = true }: { readonly named?: boolean }) {

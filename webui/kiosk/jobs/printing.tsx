@@ -2,7 +2,7 @@
 
 import { IconPlayerStop, IconReceiptRefund } from "@tabler/icons-react";
 import { useContext, useState } from "react";
-import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
+import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
 import { Heading, KeyButton } from "../controls.tsx";
 import { HasKeypadContext, usePress } from "../input/keys.ts";
 import css from "../kiosk.module.css";
@@ -60,7 +60,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
 export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, resumable, keeps } = screen;
-  const isWorking = isPrinterWorking(screen.reasons);
+  const isDelayed = isOnlyDelayed(screen);
   const hasKeypad = useContext(HasKeypadContext);
   const priceAt = usePriceAtPrinter();
   const prices = new Map<string, string | undefined>(
@@ -85,7 +85,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
       <div className={tiles.beside} data-trouble>
         <PrinterPicture isJammed={screen.reasons.some((reason) => reason.includes("jam"))} />
         <div>
-          <Heading>{say(isWorking ? "kiosk.delayed" : "kiosk.stopped")}</Heading>
+          <Heading>{say(isDelayed ? "kiosk.delayed" : "kiosk.stopped")}</Heading>
           <p className={parts.clamped} role="status">
             {say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}{" "}
             {impressions !== undefined &&
@@ -104,7 +104,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
               lead={<Mark isRound />}
               isChosen
               label={say("kiosk.finish.here")}
-              note={!isWorking && say("kiosk.finish.here.hint")}
+              note={!isDelayed && say("kiosk.finish.here.hint")}
             />
             {further}
           </Tiles>

@@ -28,7 +28,10 @@ async function printDuring({ trouble, lastsMs, status, document, silentSince }: 
     status: async () => status ?? { state: "idle", reasons: [] },
     async print(order, watcher) {
       tries += 1;
-      if (clock.monotonic() - startedAt >= lastsMs) return { source: "ipp", final: "completed", sent: true };
+      if (clock.monotonic() - startedAt >= lastsMs) {
+        await buffer(order.document());
+        return { source: "ipp", final: "completed", sent: true };
+      }
       if (document) await buffer(order.document());
       if (document === "refuses") await watcher.refused?.();
       throw printerFault("not now", "later", trouble);
@@ -54,6 +57,11 @@ test("a printer that refuses connections for a minute gets the print, and its ow
     [outcome, updates[0]],
     ["completed", { state: "waiting", reasons: ["printer-unreachable"] }],
   );
+});
+
+test("a printer that has woken is no longer said not to answer while it takes the document", async () => {
+  const { updates } = await printDuring({ trouble: "printer-unreachable", lastsMs: 5_000 });
+  assert.deepEqual(updates.at(-1), { state: "sending" });
 });
 
 test("a printer that stays silent is given up, and at once if it has long been off", async () => {

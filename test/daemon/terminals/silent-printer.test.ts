@@ -1,0 +1,88 @@
+// Tests a terminal whose printer does not take a print, because it was just switched off or is waking up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import type { Input } from "#terminals/states-and-timeouts.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { press, startSessionWithCard } from "./terminal-simulation.ts";
+
+const silence: Progress = { state: "waiting", reasons: ["printer-unreachable"] };
+const back: Input = { name: "key", key: "back" };
+const viewer = { language: "en", currency: "EUR" } as const;
+
+function startPrint(progress: Progress) {
+  const life = startSessionWithCard("card-amelie");
+  press(life, "0", "enter", "enter");
+  const id = life.lastId;
+  const report = (next: Progress) => life.receive({ name: "progress", id, progress: next });
+  report(progress);
+  const screen = () => buildScreen(life.session, life.now);
+  return {
+    life,
+    report,
+    isStoppedBy: (input: Input) => life.receive(input).some(({ name }) => name === "stop"),
+    text: () => drawTextScreen(screen(), viewer).join(" "),
+    twoLines: () => drawTwoLinePages(screen(), viewer).flat().join(" "),
+  };
+}
+
+test("leaving a printer that does not take the print stops the print", () => {
+  const ways: Input[] = [
+    back,
+    { name: "touch", touch: { on: "leave" } },
+    { name: "card", number: "card-robot" },
+  ];
+  for (const reason of ["printer-unreachable", "media-empty-error", "printer-not-accepting"])
+    for (const way of ways)
+      assert.ok(
+        startPrint({ state: "waiting", reasons: [reason] }).isStoppedBy(way),
+        `${reason}, ${way.name}`,
+      );
+});
+
+test("the screen says what leaving does, and does not call a waking printer stopped", () => {
+  const { text, twoLines } = startPrint(silence);
+  assert.match(text(), /Waiting for the printer: it does not answer\..*\* leave and stop/);
+  assert.match(twoLines(), /Not printing yet \*leave and stop/);
+  assert.doesNotMatch(text() + twoLines(), /stopped/);
+});
+
+test("a print that the printer has not taken can be stopped at once, without signing out", () => {
+  const { life, isStoppedBy } = startPrint(silence);
+  assert.ok(isStoppedBy({ name: "key", key: "2" }));
+  assert.equal(life.session.state.name, "releasing");
+});
+
+test("somebody who waits for a sleeping printer without touching anything gets their pages", () => {
+  const { life, report } = startPrint(silence);
+  for (let seconds = 0; seconds < 85; seconds += 5) {
+    life.wait(5_000);
+    report(silence);
+  }
+  report({ state: "printing" });
+  assert.deepEqual(
+    life.session.background.map(({ current, left }) => [current?.stopping, left.length]),
+    [[undefined, 1]],
+  );
+});
+
+test("leaving does not stop a print that waits behind another, or for a busy printer", () => {
+  const waits: Progress[] = [
+    { ...silence, ahead: 1 },
+    { state: "waiting", reasons: ["printer-busy"] },
+    { state: "waiting" },
+  ];
+  for (const progress of waits) assert.ok(!startPrint(progress).isStoppedBy(back));
+});
+
+test("the idle screen does not say that a printer which does not answer is still printing", () => {
+  for (const progress of [silence, { ...silence, ahead: 1 }]) {
+    const { life, report, text } = startPrint({ state: "sending" });
+    life.receive(back);
+    assert.match(text(), /still printing/);
+    report(progress);
+    assert.doesNotMatch(text(), /still printing/);
+  }
+});
