@@ -89,11 +89,13 @@ export const maxIncidents = 20_000;
 /** A flapping incident is mailed at most once in this interval. */
 export const mailPauseMs = 60 * 60_000;
 
-/**
- * Whether to mail an incident now: this occurrence has not been mailed, and the pause since the last mail is
- * over.
- */
+/** An occurrence that lasts this long is no flapping. Unless it is mailed, the last word would stay "solved". */
+const lastingIncidentMs = 5 * 60_000;
+
+/** Whether to mail an incident now: this occurrence has not been mailed, and it lasts or the pause is over. */
 export const isIncidentMailDue = (
-  { isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">,
+  { isMailed, mailedAt, since }: Pick<Incident, "isMailed" | "mailedAt" | "since">,
   now: number,
-): boolean => !isMailed && (mailedAt === undefined || Math.abs(now - mailedAt) >= mailPauseMs);
+): boolean =>
+  !isMailed &&
+  (mailedAt === undefined || Math.abs(now - mailedAt) >= mailPauseMs || now - since >= lastingIncidentMs);

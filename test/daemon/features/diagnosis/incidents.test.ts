@@ -478,6 +478,24 @@ test("an alarm names its box and links to the console, and one about a printer n
   assert.doesNotMatch(texts.join(), /Acme/, "a printer with the name of the box is another machine");
 });
 
+test("a printer that stops again within the hour is mailed if it stays stopped, and not while it flaps", async (t) => {
+  const { fake, world, nextMails } = await setUp(t);
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
+  const passMinutes = async (minutes: number, ...reasons: string[]): Promise<string> => {
+    fake.conditions.set("hall", { name: "hall", state: reasons[0] ? "stopped" : "idle", reasons });
+    let mails = "";
+    for (let minute = 0; minute < minutes; minute++) mails += await nextMails();
+    return mails;
+  };
+  assert.match(await passMinutes(1, "door-open"), /door is open/);
+  assert.match(await passMinutes(1), /Solved/);
+  for (let round = 0; round < 3; round++)
+    assert.equal((await passMinutes(3, "door-open")) + (await passMinutes(1)), "");
+  assert.match(await passMinutes(6, "toner-empty"), /toner is empty/);
+  assert.equal(await passMinutes(10, "toner-empty"), "");
+  assert.match(await passMinutes(1), /Solved/);
+});
+
 test("in a cluster a subject begins with the establishment, and names only the faulty box", async (t) => {
   const { world, loseAttic, nextMails } = await setUp(t);
   world.must({ name: "set-establishment", by: operator, title: "Elm School" });
