@@ -1,4 +1,4 @@
-// Finds the customer at the cash desk by card, by name, or by the code or receipt of a visitor without an account.
+// Finds the customer at the cash desk by card, by name, or by the code, login or receipt of a visitor without an account.
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
@@ -27,6 +27,12 @@ function findVisitorByReceipt({ accounting, books }: Core, search: string): User
   return user?.visit === undefined ? [] : [user];
 }
 
+/** Finds a visitor by the whole login that their page shows. The search by name lists no running visit. */
+function findVisitorByLogin({ accounting }: Core, login: string): User[] {
+  const user = accounting.query({ name: "user-by-login", login });
+  return user?.visit === undefined ? [] : [user];
+}
+
 /** Lists the visitors who had this code for a visit that has ended. */
 async function listEndedVisitors({ accounting, visits }: TillsContext, search: string): Promise<User[]> {
   const digits = search.replace(/\s/g, "");
@@ -44,7 +50,11 @@ async function listMatches(context: TillsContext, search: string): Promise<User[
     accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ??
     findVisitorByCode(context, search);
   if (owner) return [owner];
-  const visitors = [...findVisitorByReceipt(context, search), ...(await listEndedVisitors(context, search))];
+  const visitors = [
+    ...findVisitorByLogin(context, search),
+    ...findVisitorByReceipt(context, search),
+    ...(await listEndedVisitors(context, search)),
+  ];
   const words = splitSearchWords(search);
   const query = { name: "people", sort: "name", down: false, words, limit: maxSearchResults } as const;
   const named = [false, true].flatMap((closed) => accounting.query({ ...query, closed, owed: closed }).users);

@@ -25,12 +25,17 @@ const words = (key: Key, values = {}): string => fill("fr", key, values);
 const customerCount = isSweep ? 15 : 3;
 const shared = shareHall();
 
-async function openAsCashier(t: TestContext, box: TestBox, paysOut = false): Promise<Window> {
+async function openAsCashier(
+  t: TestContext,
+  box: TestBox,
+  paysOut = false,
+  roles: ("cashier" | "operator")[] = ["cashier"],
+): Promise<Window> {
   await addAdministrator(box);
   const params = { login: "carl" };
   await box.client.call("POST /api/v1/users", { body: { login: "carl", name: "Carl Petit" } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
-  await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["cashier"] } });
+  await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles } });
   await box.client.call("PUT /api/v1/tills/{till}", {
     params: { till: "cdi" },
     body: { title: "CDI", mostHeld: 1_000_000, paysOut },
@@ -75,6 +80,25 @@ test("a cashier pays out a person who left, and Enter does not choose between na
   await page.getByRole("status").filter({ hasText: "cdi-1" }).waitFor();
   assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
   assert.equal((await box.client.call("GET /api/v1/users/{login}", { params })).balance, 0);
+});
+
+test("a payment that a cashier takes on a person's page goes into the till that they opened", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await box.client.call("POST /api/v1/users", { body: { login: "ines", name: "Inès Roux" } });
+  const { page } = await openAsCashier(t, box, false, ["cashier", "operator"]);
+  await page.goto(new URL("/admin/cash-desk", box.ready.http).href);
+  await page.getByLabel(words("till.float")).fill("50");
+  await page.keyboard.press("Enter");
+  await page.getByLabel(words("till.person")).waitFor();
+  await page.goto(new URL("/admin/accounts/ines?edit=top-up&amount=4000", box.ready.http).href);
+  const form = page.getByRole("dialog");
+  await form.getByRole("button", { name: /Encaisser 0,40/ }).click();
+  await form.waitFor({ state: "detached" });
+  const { tills } = await box.client.call("GET /api/v1/tills", {});
+  assert.equal(tills[0]?.held.cash, 504_000);
 });
 
 test("a cashier moves a payment to the right pupil, and the desk withdraws its confirmation", {

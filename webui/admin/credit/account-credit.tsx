@@ -1,17 +1,21 @@
 // Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
-// recorded in the ledger.
+// recorded in the ledger. A cashier whose till is open takes a payment with the till's own form.
 import { Text } from "@mantine/core";
 import type { UserView } from "#features/people/routes/users.ts";
-import { useAction } from "#shared/actions.ts";
+import type { TillView } from "#features/tills/routes.ts";
+import { useAction, useToast } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
+import { useOwnOpenTill } from "../tills/own-till.ts";
+import { AmountForm } from "../tills/payment.tsx";
 
 export interface CreditAct {
   readonly kind: "top-up" | "grant" | "adjustment";
@@ -32,10 +36,42 @@ interface Props {
 
 export function CreditDrawer({ user, act, close }: Props & { readonly act: CreditAct | undefined }) {
   const { say } = useWords();
+  const { till, isLoading } = useOwnOpenTill();
   return (
     <Aside title={act ? `${say(`admin.credit.${act.kind}`)} · ${user.name}` : ""} close={close}>
-      {act && <CreditForm user={user} act={act} close={close} />}
+      {act?.kind === "top-up" && till ? (
+        <TillForm user={user} till={till} asked={act.amount} close={close} />
+      ) : (
+        act && !isLoading && <CreditForm user={user} act={act} close={close} />
+      )}
     </Aside>
+  );
+}
+
+interface TillFormProps extends Props {
+  readonly till: TillView;
+  readonly asked: CreditAct["amount"];
+}
+
+function TillForm({ user, till, asked, close }: TillFormProps) {
+  const { say } = useWords();
+  const toast = useToast();
+  const { id, login, name, closed, debt } = user;
+  return (
+    <>
+      <Text c="dimmed" mb="sm">
+        {say("till.named", { name: till.title })}
+      </Text>
+      <AmountForm
+        till={till}
+        person={{ login, name, ...defined({ debt, closedId: closed ? id : undefined }) }}
+        asked={asked}
+        done={(sentence) => {
+          toast({ sentence });
+          close();
+        }}
+      />
+    </>
   );
 }
 

@@ -7,6 +7,7 @@ import type { Words } from "#shared/languages/words.tsx";
 import { undoWithinS } from "#shared/layout/toast.tsx";
 import { formatJobNumber, formatJobTitle } from "../jobs/job-words.ts";
 import { assertUndone } from "../parts/lists/bulk-result.ts";
+import { accountUrl } from "../parts/urls.ts";
 
 export interface CommandResult {
   readonly sentence: string;
@@ -19,6 +20,8 @@ export interface PaletteCommand {
   readonly more?: string;
   /** Confirmation text that states exactly what the command will do. */
   readonly sentence: string;
+  /** The page that a cashier whose till is open is led to instead, so that the payment goes into that till. */
+  readonly tillUrl?: string;
   /** Runs the command. `key` is an idempotency key, so a retry has no further effect. */
   readonly act: (key: string) => Promise<CommandResult>;
 }
@@ -40,6 +43,7 @@ export function buildTopUpCommand(
     id: `top-up ${user.id}`,
     name: say("admin.find.top-up.to", { name, amount: money(amount) }),
     more: login,
+    tillUrl: `${accountUrl(login)}?edit=top-up&amount=${amount}`,
     sentence: `${say("origin.taken.hint")} ${say("admin.find.top-up.sure", {
       name,
       login,

@@ -15,6 +15,7 @@ import { unitLabel, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl, endedJobUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
+import { useOwnOpenTill } from "../tills/own-till.ts";
 import type { PaletteCommand } from "./commands.ts";
 import { jobNumberPattern, type Verbs } from "./parse.ts";
 import { findPersonQuestion, findPlaces } from "./places.ts";
@@ -47,6 +48,7 @@ const minSearchLength = 3;
 export function useSearchResults(typed: string): SearchResults {
   const { say } = useWords();
   const matches = useCommandMatches(typed);
+  const { till } = useOwnOpenTill(matches !== undefined);
   const personAct = usePersonAct(typed.trim());
   // "Delete a pupil" begins like the command that deletes a job, but names no job.
   const isCommand = matches !== undefined && !matches.mayBeWords;
@@ -60,7 +62,10 @@ export function useSearchResults(typed: string): SearchResults {
     more: login,
   }));
   if (people) return { groups: [{ title: say("timeline.title"), found: people }] };
-  const found = matches.commands.map((command) => ({ name: command.name, more: command.more, command }));
+  const found = matches.commands.map((command): SearchResult => {
+    const { name, more, tillUrl } = command;
+    return till && tillUrl ? { name, more, at: tillUrl } : { name, more, command };
+  });
   return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], hint: matches.hint };
 }
 

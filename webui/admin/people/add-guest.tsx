@@ -19,6 +19,7 @@ import { AsideButton } from "../parts/frame/drawer.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import classes from "../parts/slip.module.css";
+import { OpenTillNotice } from "../tills/open-till-notice.tsx";
 
 const QrCode = lazy(() => import("#shared/qr-code.tsx"));
 
@@ -72,6 +73,7 @@ function GuestForm() {
         <MoneyInput label={say("guest.credit")} onAmount={form.set("credit")} />
       </Allowed>
       {(credit ?? 0) > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("creditAs")} />}
+      {(credit ?? 0) > 0 && creditAs === "taken" && <OpenTillNotice />}
       <FormFoot label={say("guest.make")} leftSection={<IconUserPlus size={18} aria-hidden />} />
     </Form>
   );

@@ -14,6 +14,7 @@ import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
+import { OpenTillNotice } from "../tills/open-till-notice.tsx";
 import { CardInput } from "./card-input.tsx";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
 
@@ -133,6 +134,7 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
         </Allowed>
       </SimpleGrid>
       {credit > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("origin")} />}
+      {credit > 0 && form.values.origin === "taken" && <OpenTillNotice />}
       <Allowed to="money.shown">
         <SwitchField
           label={say("admin.account.limited")}

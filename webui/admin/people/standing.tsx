@@ -35,10 +35,13 @@ export function StandingBadge({
   readonly user: UserView;
   readonly isPill?: boolean;
 }) {
+  const { say } = useWords();
   const state = findState(user);
+  // The box works out no standing for a visitor.
+  if (state === "unknown") return null;
   return (
     <StatusBadge tone={user.standing?.prepays ? "unknown" : tones[state]} isPill={isPill}>
-      {useWords().say(`person.state.${state}`)}
+      {say(`person.state.${state}`)}
     </StatusBadge>
   );
 }

@@ -21,6 +21,7 @@ import { MoreMenu } from "../parts/record.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
+import { OpenTillNotice } from "../tills/open-till-notice.tsx";
 import { ActPreviewList, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 
@@ -203,6 +204,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
     <Form action={run} isReady={preview.isReady} onSubmit={() => action && run.mutate(action)}>
       <AtMainBox act="approval" />
       {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
+      {form === "top-up" && <OpenTillNotice />}
       {isMoney && (
         <MoneyInput
           label={say("admin.credit.amount")}

@@ -284,12 +284,19 @@ function VisitorBill({ bill }: { readonly bill: VisitBill }) {
   );
 }
 
-function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
+interface AmountFormProps extends Pick<CustomerPanelProps, "till" | "done"> {
+  readonly person: Pick<TillPersonView, "login" | "closedId" | "name" | "debt" | "visit">;
+  /** The amount that the form starts with, such as the credit that was missing for a refused job. */
+  readonly asked?: number | undefined;
+}
+
+export function AmountForm({ till, person, asked, done }: AmountFormProps) {
   const { say, money, optionsOf, currency } = useWords();
   // A closed account takes no more than it owes.
   const due: number | undefined = person.closedId
     ? roundToCoin(person.debt ?? 0, currency, Math.floor)
-    : roundToCoin(person.visit?.due || (person.visit && person.debt) || 0, currency, Math.ceil) || undefined;
+    : roundToCoin(asked || person.visit?.due || (person.visit && person.debt) || 0, currency, Math.ceil) ||
+      undefined;
   const form = useFields({ amount: due, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
@@ -330,6 +337,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
           onAmount={form.set("amount")}
           disabled={pay.isPending}
           autoFocus
+          data-autofocus
           first={preset.first}
         />
         {due === undefined &&

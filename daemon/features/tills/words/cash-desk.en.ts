@@ -5,6 +5,7 @@ export const cashDesk = {
   "admin.page.closings": "Closings",
   "till.choose": "Till",
   "till.named": "Till “{name}”",
+  "till.bypassed": "Your till is open. Take cash there, or its count will be wrong.",
   "till.none": "No till at this box yet",
   "till.none.hint": "An administrator adds one on this page.",
   "till.beyond": "Pay in at least {amount}: this till may hold {most} in cash.",

@@ -8,6 +8,7 @@ export const cashDesk: Translation<typeof english> = {
   "admin.page.closings": "Clôtures",
   "till.choose": "Caisse",
   "till.named": "Caisse « {name} »",
+  "till.bypassed": "Votre caisse est ouverte. Encaissez-y les espèces, sinon son comptage sera faux.",
   "till.none": "Pas encore de caisse sur ce boîtier",
   "till.none.hint": "Un administrateur l'ajoute sur cette page.",
   "till.beyond": "Versez au moins {amount} : cette caisse peut contenir {most} en espèces.",

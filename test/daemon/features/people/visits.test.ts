@@ -182,6 +182,20 @@ test("a cashier can take a visitor's payment by six-digit code, which reveals no
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
 });
 
+test("a cashier finds a running visit by its whole login, and not by a part of it", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
+  const { code } = await must(await visitAt(it), "GET /me/visit");
+  const { login } = userOf(it, code);
+  await must(it.socket, "PUT /tills/desk", {});
+  const carl = await signInBrowser(it, "carl", ["cashier"]);
+  const find = async (search: string): Promise<string[]> =>
+    (await must(carl, `GET /tills/desk/people?search=${search}`)).people.map(
+      (person: TillPersonView) => person.login,
+    );
+  assert.deepEqual([await find(login), await find("visit-")], [[login], []]);
+});
+
 test("a cashier finds an ended visit by its code, receipt or login, and its refund leaves the drawer right", async () => {
   await using it = await startFurnishedApi();
   it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
