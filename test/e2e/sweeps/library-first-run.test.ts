@@ -194,6 +194,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   await tablet.page.addInitScript("localStorage.setItem('quoin-simulation', 'no')");
   await act(tablet.page.goto((await page.locator("b", { hasText: "/e/" }).textContent()) ?? ""));
   await page.getByText("Tablette liée").waitFor();
+  await page.getByText(say("fr", "first-run.reader.plug"), { exact: true }).waitFor();
   await show("photocopy");
   await press("Continuer");
   await see("Imprimez un essai");

@@ -21,9 +21,10 @@ import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
+import { ReaderPart } from "./terminal-reader.tsx";
 import { ScreenPart } from "./terminal-screen.tsx";
 
-export function PhotocopyStep({ isDone, next, back }: StepProps) {
+export function PhotocopyStep({ isDone, card, setCard, next, back }: StepProps) {
   const { say } = useWords();
   return (
     <WizardStep
@@ -33,12 +34,14 @@ export function PhotocopyStep({ isDone, next, back }: StepProps) {
       skip={isDone ? undefined : next}
       actions={isDone && <Button onClick={next}>{say("first-run.next")}</Button>}
     >
-      <Equipment />
+      <Equipment card={card} setCard={setCard} />
     </WizardStep>
   );
 }
 
-function Equipment() {
+type CardProps = Pick<StepProps, "card" | "setCard">;
+
+function Equipment(shown: CardProps) {
   const { say } = useWords();
   const { data, error } = useQuery(copiersQuery);
   const { data: places, error: placesError } = useQuery(placesQuery);
@@ -51,17 +54,17 @@ function Equipment() {
   const printer = printers.find(({ name }) => name === terminal?.printers[0]) ?? printers[0];
   if (!printer) return <Text>{say("first-run.photocopy.no-printer")}</Text>;
   if (!terminal) return <TerminalForm printer={printer.name} done={() => undefined} />;
-  return <CopyPoint printer={printer} terminal={terminal} copier={copier} />;
+  return <CopyPoint printer={printer} terminal={terminal} copier={copier} {...shown} />;
 }
 
-interface PointProps {
+interface PointProps extends CardProps {
   readonly printer: PrinterView;
   readonly terminal: SiteTerminal;
   readonly copier: CopierView | undefined;
 }
 
-/** One form installs the copier and the coin acceptor. The trials and the screen then follow by themselves. */
-function CopyPoint({ printer, terminal, copier }: PointProps) {
+/** One form installs the copier and the coin acceptor. The trials, the screen and the reader then follow by themselves. */
+function CopyPoint({ printer, terminal, copier, ...shown }: PointProps) {
   const { name, uri, color = false } = printer;
   const { say, printerName } = useWords();
   const [port, another] = useConnections("cash") ?? [];
@@ -115,7 +118,7 @@ function CopyPoint({ printer, terminal, copier }: PointProps) {
   const isPayable = terminal.devices.some(({ payment, state }) => payment && state === "ready");
   const isLocked = copier.control === "locked";
   return (
-    <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
+    <SimpleGrid cols={{ base: 1, md: isLocked ? 3 : 2 }} spacing="md">
       <Stack gap="xs">
         <CopierTrial copier={copier} startsAtOnce={!install.isIdle} />
         <Anchor component="button" ta="left" onClick={() => setCorrecting(true)} size="sm">
@@ -126,6 +129,7 @@ function CopyPoint({ printer, terminal, copier }: PointProps) {
         {isLocked && !isPayable && <TerminalDevices terminal={terminal} />}
       </Stack>
       {isLocked && <ScreenPart printer={printer} terminal={terminal} />}
+      {isLocked && <ReaderPart printer={printer} terminal={terminal} {...shown} />}
     </SimpleGrid>
   );
 }
