@@ -2,7 +2,7 @@
 // `doctor.device-CODE`.
 
 /**
- * The detail of a ccTalk fault is the device's bus address; that of an MDB fault is the adapter's own
+ * The detail of a ccTalk fault is the device's bus address, with a hopper's coin; that of an MDB fault is the adapter's own
  * message, if any.
  */
 export const paymentFaultCodes = [

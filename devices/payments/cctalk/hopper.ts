@@ -2,7 +2,7 @@
 // payout of zero coins verifies its PIN and the security bytes (the "key") that its payout command needs.
 import type { Hopper } from "#devices/cash.ts";
 import type { Timers } from "#devices/driver-interface.ts";
-import { type DeviceFault, toDeviceFault } from "#devices/faults.ts";
+import { DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";
 import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";
@@ -126,7 +126,9 @@ export class CoinHopper implements Hopper {
 
   async #updateTrouble(): Promise<void> {
     const code = await this.#diagnose();
-    this.trouble = code && faultAt(this.#at, code);
+    // Whoever refills a hopper knows it by its coin.
+    const coin = this.cents > 0 ? ` (${(this.cents / 100).toFixed(2)})` : "";
+    this.trouble = code && new DeviceFault(code, `${this.#at.address}${coin}`);
   }
 
   async #countWhenStopped(): Promise<number> {

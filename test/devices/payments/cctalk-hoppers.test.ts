@@ -75,6 +75,7 @@ test("an empty coin hopper is still reported empty after the box restarts, and p
   desk.machine.hopper.coins = 2;
   assert.equal(await give(desk, 5), 2);
   assert.deepEqual([desk.fault, canGive(desk)], ["hopper-empty", false]);
+  assert.match(desk.controls?.trouble?.detail ?? "", /^3 \(\d\.\d\d\)$/);
   await desk.start();
   assert.deepEqual(
     [desk.fault, await desk.finish(desk.controls?.hoppers[0]?.countDispensed())],
