@@ -8,6 +8,7 @@ import { type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld, isOwnerOnly, type Job } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
+import { patronOf } from "#domain/people/patron.ts";
 import { withRevoked } from "#domain/people/revoked-credentials.ts";
 import { isUserActive, type PersonSource, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -33,6 +34,7 @@ import { passReferencesOn } from "../references/passed-references.ts";
 import { listKeysThatMayName } from "../references/removed-things.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findHeir } from "../users.ts";
+import { changeLogin } from "./login-change.ts";
 import { closeUser, maxLogins, setLogins } from "./people.ts";
 
 export interface JoiningCommands {
@@ -80,7 +82,7 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
     : closeUser({ name: "close-user", by: command.by, user: from.id, jobs: [], reason: "joined" }, view);
   if (isRefusal(closed)) return closed;
   // The closing may have given `into` a login that the two had shared.
-  const joined = takeCredentials(view, from, view.get(keys.user(into.id)) ?? into);
+  const joined = takePatron(view, from, takeCredentials(view, from, view.get(keys.user(into.id)) ?? into));
   view.put(keys.user(into.id), joined);
   appendAuditRow(view, command, "users joined", from.login, `to ${into.login}`);
   return joined;
@@ -201,6 +203,19 @@ function takeCredentials(view: View, from: User, into: User): User {
     version: nextVersion(into),
   };
   return withoutEmpty<User>(setLogins(view, into, withRevoked(joined, from.revoked ?? [])), userFields);
+}
+
+/**
+ * Returns `into` as the patron that `from` was, unless it has a source, a password or a role of its own. The library
+ * is not asked about a barcode that is only a login, and it recognises its patron by the name that it gave.
+ */
+function takePatron(view: View, { id, name, patron }: User, into: User): User {
+  if (!patron || into.patron || into.sources?.length || !patronOf({ ...into, patron })) return into;
+  const subject = patron.number?.subject;
+  if (subject !== undefined && view.get(keys.linked(subject)) === id) view.put(keys.linked(subject), into.id);
+  // The library may have given the old card to somebody else, whose login it then is.
+  const renamed = changeLogin(view, into, { login: patron.barcode });
+  return setLogins(view, into, { ...into, ...(isRefusal(renamed) ? {} : renamed), name, patron });
 }
 
 /** A card that a source gave stays that source's to take away. Without a digest, its next run looks at it. */
