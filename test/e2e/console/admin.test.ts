@@ -328,3 +328,18 @@ test("the undo notice hides no content, and closes after ten seconds or at the n
   await page.getByRole("button", { name: "English" }).click();
   await page.locator("[data-toast]").waitFor({ state: "detached" });
 });
+
+test("closing an administrator's account warns of the recovery code and the mails", { skip }, async () => {
+  const { client } = (await shared()).box;
+  const params = { login: "dev" };
+  await client.call("POST /api/v1/users", { body: { ...params, name: "Dev Patel", limited: true } });
+  await client.call("PATCH /api/v1/users/{login}", {
+    params,
+    body: { roles: ["administrator"], email: "dev@dealer.example" },
+  });
+  await client.call("POST /api/v1/recovery-code", { body: params });
+  const { page } = await consoleOn("/admin/accounts/dev");
+  await chooseRareAct(page, "Fermer ce compte");
+  await page.getByText("Le code de récupération ne marchera plus.").waitFor();
+  await page.getByText("ne recevra plus les e-mails des administrateurs").waitFor();
+});

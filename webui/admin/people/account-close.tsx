@@ -8,7 +8,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
-import { derivedKey } from "#shared/queries.ts";
+import { derivedKey, useApi } from "#shared/queries.ts";
 import { ConsequenceLine, Consequences } from "../parts/consequences.tsx";
 import { EndingKeys } from "../parts/inputs/ending-keys.tsx";
 import { fetchPreview } from "../parts/review.tsx";
@@ -27,6 +27,8 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
     queryFn: () => fetchPreview(route, { params }),
     gcTime: 0,
   });
+  const isAdministrator = user.roles.includes("administrator");
+  const recovery = useApi("GET /api/v1/recovery-code", { enabled: isAdministrator }).data;
   const act = say("admin.close.act", { login: user.name });
   const remove = useApiAction(
     route,
@@ -39,6 +41,12 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
       {view ? (
         <Consequences view={view} stays={say("consequences.history")}>
           <ConsequenceLine Icon={IconMinus} sentence={say("admin.close.cards")} />
+          {recovery?.login === user.login && (
+            <ConsequenceLine Icon={IconAlertTriangle} sentence={say("admin.close.recovery-code")} />
+          )}
+          {isAdministrator && user.email && (
+            <ConsequenceLine Icon={IconAlertTriangle} sentence={say("admin.close.mails")} />
+          )}
           {user.debt !== undefined && (
             <ConsequenceLine
               Icon={IconAlertTriangle}

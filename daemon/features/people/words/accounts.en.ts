@@ -97,6 +97,9 @@ export const accounts = {
   "admin.join.act": "Join the accounts",
   "admin.close": "Close this account",
   "admin.close.cards": "Cards, code, PIN and password will stop working.",
+  "admin.close.recovery-code": "The recovery code will stop working. Make a new one.",
+  "admin.close.mails":
+    "They will no longer get the administrators' mails. Check who gets the mails about problems.",
   "admin.close.reason": "Reason (optional)",
   "admin.close.typed": "This cannot be undone. Type {login} to confirm",
   "admin.close.act": "Close {login}",

@@ -100,6 +100,9 @@ export const accounts: Translation<typeof english> = {
   "admin.join.act": "Fusionner les comptes",
   "admin.close": "Fermer ce compte",
   "admin.close.cards": "Cartes, code, PIN et mot de passe ne marcheront plus.",
+  "admin.close.recovery-code": "Le code de récupération ne marchera plus. Créez-en un autre.",
+  "admin.close.mails":
+    "Cette personne ne recevra plus les e-mails des administrateurs. Vérifiez qui reçoit ceux sur les problèmes.",
   "admin.close.reason": "Motif (facultatif)",
   "admin.close.typed": "C'est définitif. Tapez {login} pour confirmer",
   "admin.close.act": "Fermer {login}",
