@@ -1,8 +1,9 @@
-// Exports the closed sets that the console lists, because it imports the pure rules only through this folder.
+// Exports the closed sets and rules that the console uses, because it imports the pure rules only through this folder.
 export { printerFunctions } from "#domain/limits/access-right.ts";
 export { retentionKinds } from "#domain/people/personal-data-retention.ts";
 export { counterFeatures } from "#domain/printers/copier.ts";
 export { cardNotations } from "#domain/printers/copier-panel.ts";
+export { isReadingOf } from "#domain/printers/meter-reading.ts";
 export { alertCauses } from "#domain/reports/alert.ts";
 export { auditThings } from "#domain/reports/audit-acts.ts";
 export { mailedRoles } from "#domain/reports/report-mail.ts";

@@ -3,6 +3,7 @@ import { daysBetween } from "../calendar.ts";
 import type { CopierName } from "../ids.ts";
 import { sumBy } from "../sum.ts";
 import { dayMs } from "../time-units.ts";
+import { toIdentifier } from "./device-identity.ts";
 import type { Supply } from "./printer-supply.ts";
 
 /**
@@ -25,7 +26,7 @@ export interface MeterValues extends MeterCounters {
   /** Set if the device says that `total` counts sheets. Some say so and count sides. */
   readonly unit?: "sheets";
   readonly serial?: string;
-  /** Tells devices without a serial number apart: the UUID, or else the model. */
+  /** The serial number or UUID that the printer had on record then. The model, if the device tells neither. */
   readonly device?: string;
   readonly model?: string;
   readonly supplies: readonly Supply[];
@@ -43,6 +44,19 @@ export interface MeterReading extends MeterValues {
 
 /** The part of a reading by which it is compared with another. */
 export type DatedCounters = Omit<MeterReading, "printer" | "at" | "model" | "supplies">;
+
+/**
+ * Whether a reading is of the device that a printer has on record now. After a swap, the last one is not.
+ * `device` answers for printers that are known by a UUID, or spell their serial number otherwise over SNMP.
+ */
+export function isReadingOf(
+  { serial, model, device }: Pick<MeterValues, "serial" | "model" | "device">,
+  printer: { readonly serial?: string; readonly uuid?: string },
+): boolean {
+  const known = printer.serial ?? printer.uuid;
+  if (known === undefined) return device === undefined || device === model;
+  return device === known || toIdentifier(serial) === known;
+}
 
 const copierPrefix = "copier:";
 export const copierMeterName = (copier: CopierName): string => `${copierPrefix}${copier}`;

@@ -141,9 +141,9 @@ export class MeterRounds {
       const last = accounting.query({ name: "meter", printer })?.recent.at(-1)?.serial;
       return last !== undefined && values.serial !== undefined && values.serial !== last ? values : undefined;
     }
-    if (values.serial !== undefined) return values;
     const { identity } = accounting.query({ name: "printer", printer }) ?? {};
-    return { ...values, ...defined({ device: identity?.serial ?? identity?.uuid ?? values.model }) };
+    const withoutIpp = values.serial === undefined ? values.model : identity?.snmpSerial;
+    return { ...values, ...defined({ device: identity?.serial ?? identity?.uuid ?? withoutIpp }) };
   }
 
   /** Sends the waiting readings in order, until the cluster cannot be reached. */

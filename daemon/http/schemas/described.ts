@@ -390,9 +390,7 @@ const alertRow = z.object({
 const meterRow = z.object({
   ...rowBase,
   kind: z.literal("meter"),
-  reading: meterReading.extend({
-    device: optionalString.describe("Tells apart devices without a serial number."),
-  }),
+  reading: meterReading,
   legs,
 });
 

@@ -29,6 +29,7 @@ export const meterReading = z.object({
       "Whose counters these are: a make such as `kyocera`, `ipp`, or `standard` for the Printer MIB's.",
     ),
   serial: z.string().exactOptional(),
+  device: z.string().exactOptional().describe("Tells devices apart, even those without a serial number."),
   model: z.string().exactOptional(),
   supplies: z.array(supply).readonly(),
 });

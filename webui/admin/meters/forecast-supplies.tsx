@@ -5,16 +5,17 @@ import type { SupplyView } from "#features/printers/routes/printers.ts";
 import { useApi } from "#shared/queries.ts";
 import type { Slots } from "../parts/frame/slots.tsx";
 import { Supplies } from "../printers/printer/supplies.tsx";
-import { readingsQuery } from "../printers/queries.ts";
+import { currentReadingQuery } from "../printers/queries.ts";
 import { TonerOrder } from "./toner-order.tsx";
 
-export function ForecastSupplies({ printer: { name, supplies } }: Slots["printer-supplies"]) {
+export function ForecastSupplies({ printer }: Slots["printer-supplies"]) {
+  const { name, supplies } = printer;
   const toners = useApi("GET /api/v1/toner", { query: { printer: name } }).data?.supplies ?? [];
-  const reading = useQuery(readingsQuery({ printer: name, limit: 1 })).data?.readings[0];
+  const reading = useQuery(currentReadingQuery(printer)).data;
   return (
     <Supplies
       supplies={supplies}
-      forecasts={supplies.map((supply) => findForecast(toners, supply))}
+      forecasts={supplies.map((supply) => reading && findForecast(toners, supply))}
       aside={reading && <TonerOrder toners={toners} reading={reading} />}
     />
   );

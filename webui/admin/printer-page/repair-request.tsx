@@ -10,7 +10,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { mailUrl } from "../parts/urls.ts";
 import { describeAlert, describeStopReasons } from "../printers/printer/printer-state.tsx";
-import { printerHistoryQuery, readingsQuery } from "../printers/queries.ts";
+import { currentReadingQuery, printerHistoryQuery } from "../printers/queries.ts";
 
 export function RepairRequest({
   printer,
@@ -22,12 +22,12 @@ export function RepairRequest({
   const words = useWords();
   const { say, count } = words;
   const { name, title = name, comment, makeModel } = printer;
-  const readings = useQuery(readingsQuery({ printer: name, limit: 1 }));
+  const readings = useQuery(currentReadingQuery(printer));
   const history = useQuery(printerHistoryQuery(name));
   const establishment = useQuery(establishmentQuery).data?.name;
   const [typed, setTyped] = useState<string>();
   if (readings.isPending || history.isPending) return <Skeleton h={320} />;
-  const reading = readings.data?.readings[0];
+  const reading = readings.data;
   const { counter, recentJams = 0 } = history.data ?? {};
   const unknown = say("repair.unknown");
   const line = (label: string, value: string): string => say("repair.line", { label, value });
@@ -35,7 +35,7 @@ export function RepairRequest({
     say("repair.opening"),
     "",
     line(say("repair.model"), makeModel ?? reading?.model ?? unknown),
-    line(say("meter.serial"), reading?.serial ?? unknown),
+    line(say("meter.serial"), reading?.serial ?? printer.serial ?? unknown),
     line(
       say("repair.place"),
       [establishment, site, printer.place, title, comment].filter(Boolean).join(", "),

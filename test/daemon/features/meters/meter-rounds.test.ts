@@ -2,13 +2,16 @@
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { defined } from "#domain/defined.ts";
 import type { CopierName, PrinterName } from "#domain/ids.ts";
-import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import type { DeviceIdentity } from "#domain/printers/device-identity.ts";
+import { isReadingOf, type MeterReading } from "#domain/printers/meter-reading.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { MeterRounds } from "#features/meters/meter-rounds.ts";
 import { buildReportTable } from "#features/reports/build-report.ts";
 import { listReadings, readMeterReadings } from "#features/reports/meter-readings.ts";
+import { meterReading } from "#http/schemas/meter-reading.ts";
 import { reportToCsv } from "#test/daemon/features/reports/whole-files.ts";
 import { byBox, operator } from "#test/daemon/state/school.ts";
 import { box } from "#test/daemon/state/world.ts";
@@ -23,14 +26,18 @@ async function createSite(t: TestContext) {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const device = { total: 100, isOn: true, questions: 0 };
+  const label: { serial?: string } = {};
   const read = async () => {
     device.questions++;
-    return device.isOn ? { total: device.total, source: "standard", supplies: yellowAt(5) } : undefined;
+    return device.isOn
+      ? { ...label, total: device.total, source: "standard", supplies: yellowAt(5) }
+      : undefined;
   };
   const site = {
     deps,
     world,
     device,
+    label,
     addPrinter: (name: string, host: string) =>
       world.must({
         name: "set-printer",
@@ -212,4 +219,41 @@ test("the higher counter of another device without a serial number is not taken 
     listed.readings.map((each) => each.break ?? each.pages),
     [10, "replaced", 10],
   );
+});
+
+test("after a swap, the last reading is not taken for the new device's until that one has been read", async (t) => {
+  const { deps, world, startBox, pass, label } = await createSite(t);
+  const hall = { printer: "hall" as PrinterName, uri: "ipp://192.0.2.5/hall" };
+  const rounds = startBox();
+  const isLastReadingOf = async ({ serial, snmpSerial, uuid }: DeviceIdentity): Promise<boolean> => {
+    const listed = await listReadings(deps, { printer: "hall", limit: 1 });
+    assert.ok(!isRefusal(listed));
+    const reading = meterReading.parse(listed.readings[0]);
+    return isReadingOf(reading, defined({ serial: serial ?? snmpSerial, uuid }));
+  };
+  // Each device with the serial number that it tells over SNMP.
+  const devices: [DeviceIdentity, string][] = [
+    [{ serial: "RFC9902222" }, "RFC9902222"],
+    [{ serial: "RFD1103333" }, "0-RFD1103333"],
+    [{ uuid: "A" }, "CN4711"],
+    [{ snmpSerial: "CN9000" }, "cn 9000"],
+  ];
+  await rounds.run();
+  assert.equal(await isLastReadingOf({}), true, "a device that tells nothing of itself");
+  for (const [identity, serial] of devices) {
+    world.must({ name: "set-printer", by: operator, ...hall, answering: identity });
+    world.must({
+      name: "report-printer",
+      by: byBox,
+      printer: hall.printer,
+      found: { uri: hall.uri, identity },
+    });
+    label.serial = serial;
+    await rounds.run();
+    assert.equal(await isLastReadingOf(identity), false, serial);
+    pass(dayMs);
+    await rounds.run();
+    assert.equal(await isLastReadingOf(identity), true, serial);
+    assert.equal(await isLastReadingOf({}), false, `${serial}, replaced by one that tells nothing`);
+  }
 });

@@ -11,7 +11,7 @@ import type { PrinterView, RecordedAlertView } from "#features/printers/routes/p
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { formatDuration, toUpperStart } from "#words/format.ts";
-import { printerHistoryQuery, readingsQuery } from "../queries.ts";
+import { currentReadingQuery, printerHistoryQuery } from "../queries.ts";
 import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
 import { PrinterHabits } from "./printer-habits.tsx";
@@ -23,7 +23,7 @@ import { PaperLevels, Supplies } from "./supplies.tsx";
 export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
   const { say, count } = useWords();
   const { data: history, error } = useQuery(printerHistoryQuery(printer.name));
-  const reading = useQuery(readingsQuery({ printer: printer.name, limit: 1 })).data?.readings[0];
+  const reading = useQuery(currentReadingQuery(printer)).data;
   const { counter, waiting = 0, recentJams = 0 } = history ?? {};
   const jams = recentJams > 0 && say("printer.history.jams", { n: recentJams });
   return (
