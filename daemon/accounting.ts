@@ -55,7 +55,7 @@ export interface Accounting {
   /**
    * Returns the ledger rows that wait in the outbox, the part of the store from which they are copied to the
    * ledger file. They come oldest first, each with the store revision that committed it. Reads the whole
-   * outbox.
+   * outbox. In a rehearsal, they are the rows that its last command would write.
    */
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
@@ -222,7 +222,7 @@ export class BoxAccounting implements Accounting {
       query: (query) => answerQuery(query, rehearsal.reader),
       rehearse: () => this.rehearse(),
       follow: () => () => undefined,
-      rows: () => [],
+      rows: () => rehearsal.listLastRows().map((value) => toWaitingRow({ value, revision: this.revision })),
       revision: this.revision,
     };
   }

@@ -142,7 +142,9 @@ function scopeAccounting(accounting: Accounting, scope: OperatorScope): Accounti
     query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),
     rehearse: () => {
       const rehearsed = accounting.rehearse();
-      return scopeAccounting(rehearsed, buildScope({ accounting: rehearsed }, scope));
+      const scoped = scopeAccounting(rehearsed, buildScope({ accounting: rehearsed }, scope));
+      // A rehearsal has only the rows of the operator's own command.
+      return { ...scoped, rows: (limit) => rehearsed.rows(limit) };
     },
     follow: (listener) => accounting.follow(listener),
     rows: refuseWholeLedger,

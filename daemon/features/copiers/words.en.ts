@@ -144,7 +144,7 @@ export const copiers = {
   "unpaid-copies.copied-unconfirmed": "Session of {name}. Not confirmed.",
   "unpaid-copies.copied-after-session": "Session of {name}, or just after. Not confirmed.",
   "unpaid-copies.copied-denied": "Session of {name}, or just after. The answer was “No”.",
-  "unpaid-copies.charge": "Charge {name}",
+  "unpaid-copies.charge": "Charge {name} {amount}",
   "unpaid-copies.reason": "Copies made in their session",
   "review.copied-by-two": "Two people could have made these pages.[[ Nobody was charged.]]",
   "review.copied-beyond-credit": "The credit ended during the copies. The pages beyond it weren't charged.",

@@ -152,7 +152,7 @@ export const copiers: Translation<typeof english> = {
   "unpaid-copies.copied-unconfirmed": "Session ouverte par {name}. Pas de confirmation.",
   "unpaid-copies.copied-after-session": "Session ouverte par {name}, ou juste après. Pas de confirmation.",
   "unpaid-copies.copied-denied": "Session ouverte par {name}, ou juste après. Réponse : « Non ».",
-  "unpaid-copies.charge": "Débiter {name}",
+  "unpaid-copies.charge": "Débiter {name} de {amount}",
   "unpaid-copies.reason": "Copies faites pendant sa session",
   "review.copied-by-two": "Deux personnes ont pu faire ces pages.[[ Personne n'a été débité.]]",
   "review.copied-beyond-credit":

@@ -16,7 +16,7 @@ import {
   payerOfCharge,
   restMoveCommandId,
 } from "#domain/money/moved-charge.ts";
-import { chargeIdOf, orderOfCharge } from "#domain/money/refund-amount.ts";
+import { chargeIdOf, orderOfCharge, refundableOf } from "#domain/money/refund-amount.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withUser } from "#http/find-user.ts";
@@ -199,11 +199,28 @@ async function moveToActivity(
   );
 }
 
-/** Rehearses the move of a job's first charge that is not refunded. */
-export async function tryMove(core: Core, job: JobId, purse: Purse, by: Actor): Promise<object | Refusal> {
+/**
+ * Rehearses the move of a job's first charge that is not refunded or, with `login`, the charge of pages that were
+ * nobody's. Returns what the new payer would be charged.
+ */
+export async function tryMove(
+  core: Core,
+  job: JobId,
+  { purse, login }: { readonly purse: Purse; readonly login: MoveBody["login"] },
+  by: Actor,
+): Promise<{ readonly toCharge: Money } | Refusal> {
   const ending = core.books.endedJob(job);
-  const found = ending && chargesOfJob(core, ending).find(({ refund }) => !refund);
-  return found ? bookMove(rehearse(core), found, { purse }, by) : refuse("charge-not-movable");
+  const open = ending && chargesOfJob(core, ending).find(({ refund }) => !refund);
+  const found =
+    login === undefined ? (open ?? refuse("charge-not-movable")) : findMoving(core, job, { login });
+  if (isRefusal(found)) return found;
+  const tried = rehearse(core);
+  const outcome = await bookMove(tried, found, { purse }, by);
+  if (isRefusal(outcome)) return outcome;
+  for (const { row } of tried.accounting.rows(Number.POSITIVE_INFINITY))
+    if (row.kind === "charge") return { toCharge: refundableOf({ charge: row })?.paid ?? zero };
+  // A move that was already made writes nothing.
+  return refuse("charge-not-movable", { gone: 1 });
 }
 
 /** `activity:NAME` names the activity itself if that has no budget. */

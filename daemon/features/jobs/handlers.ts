@@ -143,12 +143,15 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/jobs/{job}": async (context, { params, query, language, by }) => {
     const job = await describeJob(context, params.job, language, query.printer);
-    const { payer, activity } = query;
+    const { payer, login, activity } = query;
     if (isRefusal(job) || (payer ?? activity) === undefined) return job;
     const id = resolveEndedJobId(context, params.job);
     const refuseWith = (tried: unknown) => ({ ...job, ...toRefusalField(context, tried, language) });
     if (isRefusal(id)) return refuseWith(id);
-    if (payer !== undefined) return refuseWith(await tryMove(context, id, payer, by));
+    if (payer !== undefined) {
+      const tried = await tryMove(context, id, { purse: payer, login }, by);
+      return isRefusal(tried) ? refuseWith(tried) : { ...job, ...tried };
+    }
     const move = await tryActivityMove(context, id, activity ?? "", by);
     return isRefusal(move) ? refuseWith(move) : { ...job, move };
   },

@@ -34,11 +34,15 @@ export function startRehearsal(state: StateReader, readStored: ReadableKeys["get
     if (!copies.has(records)) copies.set(records, Array.isArray(records) ? [...records] : records);
     return copies.get(records);
   };
+  let lastWrites: ReadonlyMap<string, string | undefined> = new Map();
+  const listLastRows = (): string[] =>
+    [...lastWrites].flatMap(([key, value]) => (key.startsWith("/k/row/") && value ? [value] : []));
   const execute = (command: Command, browserToken?: string): Outcome => {
     if (state.isAlone && !offlineRuleOf(command.name).startsWith("journal")) return refuse("box-cut-off");
     // Re-authentication and the approval of an amount are asked for the whole act, before it begins.
     const safeguards = defined({ administrators: safeguardsOf(command.by)?.administrators });
     const { outcome, writes } = decide({ ...command, safeguards }, read, browserToken);
+    lastWrites = writes;
     for (const [key, value] of writes) if (!key.startsWith("/k/")) written.set(key, value);
     const { lent, account } = (isRefusal(outcome) && outcome.with) || {};
     if (!lent || !account) return outcome;
@@ -59,5 +63,5 @@ export function startRehearsal(state: StateReader, readStored: ReadableKeys["get
     return { today: state, written: { keys: new Set(written.keys()), get: getParsed } };
   };
   const members = { get: { value: get }, scan: { value: scan }, rehearsal: { get: describe } };
-  return { execute, reader: Object.create(state, members) as StateReader };
+  return { execute, listLastRows, reader: Object.create(state, members) as StateReader };
 }

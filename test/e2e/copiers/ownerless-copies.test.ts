@@ -121,7 +121,7 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   const unconfirmed = page.getByRole("row", {
     name: /2 copies.*Session ouverte par Amélie.*Pas de confirmation/,
   });
-  await unconfirmed.getByRole("button", { name: "Débiter Lettres" }).waitFor();
+  await unconfirmed.getByRole("button", { name: /^Débiter Lettres de 0,08/ }).waitFor();
   await picture("unpaid-copies");
   await unconfirmed.getByRole("button", { name: "Débiter Lettres" }).click();
   await unconfirmed.waitFor({ state: "detached" });
@@ -134,7 +134,7 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   await page.getByRole("option").first().click();
   await page.getByRole("radio", { name: /Lettres/, checked: true }).waitFor();
   await picture("ownerless-charge");
-  await page.getByRole("button", { name: "Imputer ces pages" }).click();
+  await page.getByRole("button", { name: /^Imputer 0,24/ }).click();
   await page
     .getByText(/, réimputé/)
     .first()

@@ -119,7 +119,7 @@ test("a closed accounting month has a numbered statement for each budget, and an
   const form = page.getByRole("form", { name: "Réimputer à un autre payeur" });
   await picture("charge-move");
   await assertAccessible();
-  await form.getByRole("button", { name: /^Réimputer/ }).click();
+  await form.getByRole("button", { name: /^Réimputer \d/ }).click();
   await page.getByText(/Lettres.*réimputé/).waitFor();
   await page.goto(new URL("/admin/reports/show/departments", first.ready.http).href);
   await page.getByText("Qui a payé").click();

@@ -209,6 +209,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
         execute: async <N extends CommandName>(command: Command<N>) =>
           rehearsal.execute(command as Command) as Outcome<N>,
         query: (query) => answerQuery(query, rehearsal.reader),
+        rows: () =>
+          rehearsal.listLastRows().map((text, index) => ({ row: JSON.parse(text), revision: 0, index })),
       };
     },
     follow: (listener) => {

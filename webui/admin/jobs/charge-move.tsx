@@ -8,7 +8,7 @@ import type { Body } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
+import { ErrorAlert, Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { purseLabel } from "#words/money/purses.ts";
@@ -40,10 +40,10 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   );
   const wanted = chosen ?? (isOwnerless && data?.purses[0]?.purse);
   const purse = (payers.find((each) => each.purse === wanted) ?? payers[0])?.purse;
-  const { data: trial } = useApi("GET /api/v1/jobs/{job}", {
+  const { data: trial, error } = useApi("GET /api/v1/jobs/{job}", {
     params: { job: id },
-    query: { payer: purse ?? "credit" },
-    enabled: isOpen && !isOwnerless && !move.isPending,
+    query: { payer: purse ?? "credit", ...(isOwnerless && { login }) },
+    enabled: isOpen && data !== undefined && !move.isPending,
   });
   if (!movable || !(data || isOwnerless) || (purse === undefined && !isOpen)) return null;
   const title = say(isOwnerless ? "move.ownerless" : "move.open");
@@ -53,7 +53,11 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         {title}
       </Button>
     );
-  const isReady = data !== undefined && purse !== undefined && !trial?.refusal;
+  const toCharge = trial?.toCharge;
+  const isReady = data !== undefined && purse !== undefined && toCharge !== undefined;
+  // The establishment takes a job over at its price, and is charged nothing.
+  const amount = purse === "establishment" ? movable.amount : toCharge;
+  const verb = isOwnerless || amount !== movable.amount ? "move.charge" : "move.act";
   return (
     <Form
       action={move}
@@ -86,8 +90,9 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
       </Radio.Group>
       <Hint>{say(isOwnerless ? "move.ownerless.hint" : "move.hint")}</Hint>
       {trial?.refusal && !move.error && <ErrorAlert>{trial.refusal}</ErrorAlert>}
+      <ProblemNotice error={error} />
       <FormFoot
-        label={isOwnerless ? title : say("move.act", { amount: money(movable.amount) })}
+        label={isReady ? say(verb, { amount: money(amount ?? 0) }) : title}
         w="fit-content"
         row={false}
       />

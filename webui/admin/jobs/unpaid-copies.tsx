@@ -70,7 +70,7 @@ export function UnpaidCopies({ jobs }: { readonly jobs: readonly JobView[] }) {
 
 /** One press charges unconfirmed copies as that person's prints are charged. Any others need the job's form. */
 function Remedy({ job }: { readonly job: JobView }) {
-  const { say, language } = useWords();
+  const { say, money, language } = useWords();
   const { addressOf } = useAside();
   const person = job.review === "copied-unconfirmed" ? job.signedIn : undefined;
   const login = person?.login ?? "";
@@ -83,8 +83,13 @@ function Remedy({ job }: { readonly job: JobView }) {
     params: { job: job.id },
     body: { login, purse: payer?.purse ?? "credit", reason: say("unpaid-copies.reason") },
   });
+  const { data: trial } = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: job.id },
+    query: { login, payer: payer?.purse ?? "credit" },
+    enabled: payer !== undefined && !charge.isPending,
+  });
   if (job.price === undefined) return null;
-  if (!person || !payer || payer.purse === "establishment")
+  if (!person || !payer || trial?.toCharge === undefined)
     return (
       <LinkButton size="xs" href={addressOf(job.id)}>
         {say("payer.choose")}
@@ -95,6 +100,7 @@ function Remedy({ job }: { readonly job: JobView }) {
       <ActionButton action={charge} size="xs">
         {say("unpaid-copies.charge", {
           name: payer.purse === "credit" ? person.name : payerLabel(language, payer),
+          amount: money(trial.toCharge),
         })}
       </ActionButton>
       <ProblemNotice error={charge.error} />

@@ -4,11 +4,12 @@ export const chargeMoves = {
   "move.ownerless": "Imputer ces pages",
   "move.ownerless.person": "Qui les a faites",
   "move.ownerless.hint":
-    "Les tarifs et quotas de cette personne s'appliquent. Le crédit manquant devient une dette.",
+    "Les tarifs et quotas actuels de cette personne s'appliquent. Le crédit manquant devient une dette.",
   "cli.option.recharge-login": "Qui a fait des copies que personne n'a payées",
   "move.payer": "Nouveau payeur",
   "move.payer.hint": "Seuls ceux qui peuvent payer pour cette personne sont proposés.",
   "move.hint": "Le payeur actuel récupère tout. Les pages offertes ne comptent que si la personne paie.",
+  "move.charge": "Imputer {amount}",
   "move.act": "Réimputer {amount}",
   "move.activity.open": "Déplacer vers une autre activité",
   "move.activity.title": "Déplacer « {title} » vers",

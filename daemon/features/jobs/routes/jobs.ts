@@ -335,12 +335,16 @@ export const jobRoutes = defineRoutes("jobs", {
     query: z.strictObject({
       printer: printerName.exactOptional(),
       payer: purse.exactOptional(),
+      login: login
+        .exactOptional()
+        .describe("For copies that were charged to nobody: the person who made them."),
       activity: movedActivity.describe("Tries the move of an ended job to this activity, without making it."),
     }),
     answer: jobView.extend({
       places: z.array(jobPlace).exactOptional().describe("The printers on which the job could be printed."),
       order: z.string().exactOptional().describe("The print room order that this job belongs to."),
       refusal: z.string().exactOptional(),
+      toCharge: moneyOut.exactOptional().describe("What `payer` would be charged."),
       move: plannedMove.exactOptional(),
       ...jobMoney.shape,
     }),

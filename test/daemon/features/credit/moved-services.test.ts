@@ -1,10 +1,11 @@
 // Tests over the API that the charges of copies, scans and print-room orders move to another payer and back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "#domain/defined.ts";
 import type { CopierName, JobId, OrderId, PriceName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
-import { type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
 import { formatQuotaUsage, setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
 import { operator as by, byBox, hall, printedEvidence } from "#test/daemon/state/school.ts";
@@ -16,8 +17,8 @@ type Service = (it: ServedBox, user: UserId) => Promise<JobId>;
 
 /** Books ten sides at 0.04. */
 const useCopier =
-  (service: "copy" | "scan"): Service =>
-  async ({ box: { world, deps } }, user) => {
+  (service: "copy" | "scan") =>
+  async ({ box: { world, deps } }: ServedBox, user?: UserId): Promise<JobId> => {
     const copier = "library" as CopierName;
     const prices = { mono: money(400), scan: money(400) };
     world.must({ name: "set-price", by, profile: { name: "default" as PriceName, copier: prices } });
@@ -37,7 +38,7 @@ const useCopier =
       service,
       title: "",
       sides,
-      user,
+      ...defined({ user }),
     });
     return job;
   };
@@ -111,8 +112,41 @@ for (const [name, use] of Object.entries(services))
         purse: budget,
         charged: 4_000,
       });
-      await must(it.socket, `PUT /jobs/${job}/payer`, { purse: "credit", reason: "private" });
+      const { toCharge } = await must(it.socket, `GET /jobs/${job}?payer=credit`);
+      const moved = await must(it.socket, `PUT /jobs/${job}/payer`, { purse: "credit", reason: "private" });
+      assert.equal(toCharge, moved.charged);
       assert.deepEqual(await read(), [isOffered ? 50_000 : 46_000, 10_000, 4_000]);
       await must(it.socket, `PUT /jobs/${job}/refund`, { reason: "stain" });
       assert.deepEqual([await read(), world.breaches()], [[50_000, 10_000, 0], []]);
     });
+
+for (const [purse, amount] of [
+  ["credit", 2_400],
+  [budget, 3_000],
+] as const)
+  test(`the preview of charging nobody's copies to ${purse} names the amount that is then charged`, async () => {
+    await using it = await startFurnishedApi();
+    const { world, deps } = it.box;
+    const { id } = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+    await must(it.socket, "PATCH /users/ann", { department: "Lettres", groups: ["Staff"] });
+    await must(it.socket, "PATCH /budgets/department/Lettres", {});
+    await must(it.socket, "POST /budgets/department/Lettres/allocations", { amount: 10_000, reason: "term" });
+    const job = await useCopier("copy")(it);
+    // Since then the price has risen to 0.06. Ann pays half of it, and has two offered pages.
+    await must(it.socket, "PUT /prices/default", { copier: { mono: 600 }, groups: { Staff: 500 } });
+    setQuota(world, { kind: "user", name: id }, { pages: 2 }, { offered: { beyond: "credit" } });
+    const preview = await must(it.socket, `GET /jobs/${job}?payer=${purse}&login=ann`);
+    assert.partialDeepStrictEqual(preview, { price, toCharge: amount });
+    assert.equal((await must(it.socket, `GET /jobs/${job}`)).login, undefined);
+    assert.equal((await must(it.socket, `PUT /jobs/${job}/payer`, { purse, login: "ann" })).charged, amount);
+  });
+
+test("an administrator of one department also sees what a move would charge", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  await must(it.socket, "PATCH /users/ann", { department: "Lettres" });
+  await must(it.socket, "PUT /payers/user/ann", { pays: "establishment" });
+  const job = await useCopier("copy")(it, id);
+  const head = await signInBrowser(it, "head", ["administrator"], { departments: ["Lettres"] });
+  assert.equal((await must(head, `GET /jobs/${job}?payer=credit`)).toCharge, price);
+});
