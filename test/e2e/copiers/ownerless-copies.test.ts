@@ -8,6 +8,7 @@ import { startCopier } from "#test/fakes/copiers/copier.ts";
 import { pace, passDeviceTime, skipTimeDuring } from "#test/fakes/device-time.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, printJob, type TestBox, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen, type Screen } from "../support/browser/kiosk-screen.ts";
@@ -121,7 +122,7 @@ test("at a counted copier, copies go to the payer on the screen, and after a pri
   const unconfirmed = page.getByRole("row", {
     name: /2 copies.*Session ouverte par Amélie.*Pas de confirmation/,
   });
-  await unconfirmed.getByRole("button", { name: /^Débiter Lettres de 0,08/ }).waitFor();
+  await waitForAmount(unconfirmed.getByRole("button", { name: /^Débiter Lettres de 0,08/ }));
   await picture("unpaid-copies");
   await unconfirmed.getByRole("button", { name: "Débiter Lettres" }).click();
   await unconfirmed.waitFor({ state: "detached" });

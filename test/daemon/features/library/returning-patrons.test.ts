@@ -44,7 +44,7 @@ for (const login of [barcode, "zoe.lang"])
       assert.equal(nameOf(await signIn.byCardAndSecret(barcode, "4711", "hall")), "Zoé Lang");
       assert.deepEqual([await enter(barcode, "0000"), await enter()], ["sign-in-failed", "Zoé Lang"]);
       assert.partialDeepStrictEqual(account(login), { id: into, login: barcode });
-      assert.equal(world.get(keys.account(userAccount(into)))?.balance, 500);
+      assert.partialDeepStrictEqual(world.get(keys.account(userAccount(into))), { balance: 500 });
       assert.deepEqual(world.breaches(), []);
     });
 
