@@ -232,5 +232,5 @@ export const cashDesk = {
   "refused.till-elsewhere.named": "The till “{name}” belongs to the box {box}. Use that box's page.",
   "refused.till-keeps-cash": "This till may not pay money out.",
   "refused.till-open": "This till is open.",
-  "refused.till-open.named": "{by} opened the till “{name}”. They have to count it first.",
+  "refused.till-open.named": "{by} opened the till “{name}”. They or an administrator must count it first.",
 } as const;

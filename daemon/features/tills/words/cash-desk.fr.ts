@@ -251,5 +251,6 @@ export const cashDesk: Translation<typeof english> = {
     "La caisse « {name} » est sur le boîtier {box}. Ouvrez la page de ce boîtier.",
   "refused.till-keeps-cash": "Cette caisse ne peut pas rendre d'argent.",
   "refused.till-open": "Cette caisse est ouverte.",
-  "refused.till-open.named": "La caisse « {name} » est ouverte par {by}, qui doit d'abord la compter.",
+  "refused.till-open.named":
+    "La caisse « {name} » est ouverte par {by}. Cette personne ou un administrateur doit d'abord la compter.",
 };
