@@ -1,7 +1,7 @@
 // Builds the printing components that talk to printers, for `start.ts`.
 import { join } from "node:path";
 import type { PrinterName } from "#domain/ids.ts";
-import { type CountRange, countRange, paperOf } from "#domain/printers/lifetime-counter.ts";
+import { paperOf } from "#domain/printers/lifetime-counter.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
@@ -20,6 +20,7 @@ import type { PrinterDevice } from "./printers/drivers/driver-interface.ts";
 import { openTrust } from "./printers/drivers/ipp/certificate-pinning.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { PageCounts } from "./printers/hourly-counter-log.ts";
+import { shareOwnPrint } from "./printers/own-prints.ts";
 import { withPassingTroubleWaitedOut } from "./printers/passing-trouble.ts";
 import { type WatchPrint, withPrintWatcher } from "./printers/print-watcher.ts";
 import { PrinterMonitor, type PrinterMonitorDeps } from "./printers/printer-monitor.ts";
@@ -92,6 +93,7 @@ async function createMonitor(
 
 async function openPageCounts({
   data,
+  box,
   accounting,
   cutOff,
   clock,
@@ -105,6 +107,7 @@ async function openPageCounts({
         return printer !== undefined && deviceOf(printer) === device;
       }),
     isCutOff: () => cutOff.since() !== undefined,
+    share: (device, paper) => shareOwnPrint({ accounting, box }, device, paper),
     clock,
     log: log.child("printers"),
   });
@@ -121,15 +124,13 @@ function buildDelivery(
   watchPrint: WatchPrint,
 ): Delivery {
   const { accounting, config, clock, log } = parts;
-  // Records pages that the box prints for itself, such as cover sheets, because they are not part of any job
-  // in the ledger.
-  const recordOwnPages = (printer: PrinterName, count: CountRange): void =>
-    pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
+  const deviceAt = (printer: PrinterName): string => deviceOf({ uri: monitor.addressOf(printer) });
+  // Records pages that the box prints for itself, because they are not part of any job in the ledger.
   const withOwnPagesRecorded = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({
     ...device,
     async print(order, following) {
       const evidence = await device.print(order, following);
-      if (evidence.sent) recordOwnPages(printer, countRange(paperOf(order.expected)));
+      if (evidence.sent) await pages.reportOwn(deviceAt(printer), paperOf(order.expected));
       return evidence;
     },
   });
@@ -167,16 +168,14 @@ function buildDelivery(
       language: () => config.language,
       zone: parts.zone,
       taking,
-      own: (printer, count) => recordOwnPages(printer, { min: count, max: count }),
+      own: (printer, count) => pages.printedOwn(deviceAt(printer), { min: count, max: count }),
     }),
   });
   return {
     ...delivery,
     runExclusive: (printer, signal, act) =>
       delivery.runExclusive(printer, signal, (device) =>
-        pages.duringOwn(deviceOf({ uri: monitor.addressOf(printer) }), () =>
-          act(withOwnPagesRecorded(printer, taking(device, printer))),
-        ),
+        pages.duringOwn(deviceAt(printer), () => act(withOwnPagesRecorded(printer, taking(device, printer)))),
       ),
   };
 }

@@ -1,6 +1,7 @@
 // Models how a printer's lifetime page counter counts. Its stated unit is unreliable: Ricoh's says "sheets"
 // but adds two per duplex sheet, and many count A3 twice.
 import type { ExpectedPages } from "../jobs/charges/page-count-evidence.ts";
+import { hourMs } from "../time-units.ts";
 
 export interface CountingWay {
   /**
@@ -26,6 +27,15 @@ export interface JobPaper {
   /** The printer was told to use both sides. */
   readonly duplex: boolean;
 }
+
+/** Paper that a box used without a job: a test page, a calibration print, or the copies of a trial. */
+export interface OwnPrint extends JobPaper {
+  /** When it had come out, in ms since 1970. */
+  readonly at: number;
+}
+
+/** How long counter readings and own prints are kept: a little more than the week that the console shows. */
+export const counterRetentionMs = 8 * 24 * hourMs;
 
 export const paperOf = ({ impressions, copies, duplex, large = 0 }: ExpectedPages): JobPaper => ({
   sides: impressions,

@@ -8,6 +8,7 @@ import type { ReleaseMode } from "../people/user.ts";
 import type { PrinterAccounting } from "./accounting-code.ts";
 import type { CalibrationRecord } from "./calibration-record.ts";
 import type { DeviceIdentity } from "./device-identity.ts";
+import type { OwnPrint } from "./lifetime-counter.ts";
 import type { Capabilities } from "./printer-capabilities.ts";
 import type { Habit } from "./printer-habits.ts";
 import type { QueueDefaults } from "./queue-defaults.ts";
@@ -62,6 +63,8 @@ export interface Printer {
   readonly countsNothing?: true;
   /** Its last calibration: why it failed, or what it printed and what a person saw. */
   readonly calibration?: CalibrationRecord;
+  /** What any box printed here without a job in recent days, oldest first. It explains the counter at every box. */
+  readonly ownPrints?: readonly OwnPrint[];
   /** What it was seen to refuse or ignore. `capabilities` has their effect. */
   readonly habits?: readonly Habit[];
   /** The media type in which it gets every document that the box can convert. Chosen by the box if absent. */

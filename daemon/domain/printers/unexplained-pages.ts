@@ -13,6 +13,7 @@ import {
   countingWays,
   type JobPaper,
   maxCounterLagMs,
+  type OwnPrint,
 } from "./lifetime-counter.ts";
 import type { LifeCount } from "./printing.ts";
 
@@ -101,6 +102,16 @@ export function toExplainedPaper(row: JobRow): ExplainedPaper | undefined {
     ...defined({ coverSheetAt }),
   };
 }
+
+/** An own print is reported after it came out. Its colour is not recorded, so any side may have had some. */
+export const explainOwnPrint = (print: OwnPrint): ExplainedPaper => ({
+  ...print,
+  color: print.sides,
+  largeColor: print.large,
+  booked: "late",
+  measured: 0,
+  isUncounted: false,
+});
 
 export interface UnexplainedPages {
   readonly pages: number;

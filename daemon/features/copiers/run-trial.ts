@@ -29,11 +29,9 @@ export async function runTrial(
   if (shared) return shared;
   const title = copier.title ?? copier.name;
   if (part !== "counted" && part !== "stopped" && !copier.trial) return refuse("copier-trial-first");
-  // Announced first, because the printer's own counter may be read while the copies are made.
   const printer = copier.printer && core.accounting.query({ name: "printer", printer: copier.printer });
   const device = printer ? deviceOf(printer) : copier.address.toLowerCase();
-  if (part !== "scan") core.pages?.printedOwn(device, { min: made, max: part === "a3" ? 2 * made : made });
-  const trial = await point
+  const running = point
     .trial(async (meter) => {
       // The operator is already on the way to the copier, so the trial does not wait for this reading.
       const host = copier.interface === "counters" ? toOwnHost(copier.address) : "";
@@ -55,6 +53,13 @@ export async function runTrial(
       return found;
     })
     .catch(() => refuse("copier-silent", { name: title }));
+  // The copies are reported even if the trial fails, because they may have been made.
+  const copies = { sides: made, sheets: made, large: part === "a3" ? made : 0, duplex: false };
+  if (part !== "scan")
+    await core.pages?.duringOwn(device, async () =>
+      running.finally(() => core.pages?.reportOwn(device, copies)),
+    );
+  const trial = await running;
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
   const mergedTrial = mergeTrialPart(copier.trial, part, trial);

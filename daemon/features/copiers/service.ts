@@ -9,7 +9,7 @@ import type { Panels } from "./panel/panels.ts";
 export interface CopiersService {
   readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;
   readonly panels: Pick<Panels, "server" | "problem" | "sync">;
-  readonly pages?: Pick<PageCounts, "printedOwn">;
+  readonly pages?: Pick<PageCounts, "duringOwn" | "reportOwn">;
   readonly trialLog?: TrialWatcher;
 }
 

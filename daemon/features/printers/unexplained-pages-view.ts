@@ -6,7 +6,7 @@ import { noPrices, pricePlainPages, pricesFor } from "#domain/jobs/charges/price
 import { money } from "#domain/money/money.ts";
 import { maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
-import { findUnexplainedPagesByDay } from "#domain/printers/unexplained-pages.ts";
+import { explainOwnPrint, findUnexplainedPagesByDay } from "#domain/printers/unexplained-pages.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
 import type { ClientAnswer } from "#http/route.ts";
 import { lastDays } from "#runtime/days.ts";
@@ -40,7 +40,11 @@ export async function findUnexplainedPages(
     listLedgerNames(context, device),
     Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,
   );
-  const countsByDay = findUnexplainedPagesByDay(counted, printedJobs, {
+  const ownPrints = context.accounting
+    .query({ name: "printers" })
+    .flatMap((each) => (deviceOf(each) === device ? (each.ownPrints ?? []) : []));
+  const papers = [...printedJobs, ...ownPrints.map(explainOwnPrint)].sort((a, b) => a.at - b.at);
+  const countsByDay = findUnexplainedPagesByDay(counted, papers, {
     days: days.map(({ from }) => from),
     box: context.box,
   });
@@ -88,6 +92,8 @@ const cache = new WeakMap<
     readonly at: number;
     /** If set, the result holds only while the ledger has this many rows. */
     readonly rows: number | undefined;
+    /** The time of the latest own print. Its pages may have been counted here before another box reported it. */
+    readonly ownPrintAt: number;
     readonly found: readonly UnexplainedTotal[];
   }
 >();
@@ -101,12 +107,14 @@ export async function listUnexplainedTotals(
 ): Promise<readonly UnexplainedTotal[]> {
   const { books, clock, startedAt } = context;
   const cached = cache.get(books);
-  const isValid = cached && clock.monotonic() - cached.at < cacheTtlMs;
+  const printers = context.accounting.query({ name: "printers" });
+  const ownPrintAt = Math.max(0, ...printers.map(({ ownPrints }) => ownPrints?.at(-1)?.at ?? 0));
+  const isValid = cached && clock.monotonic() - cached.at < cacheTtlMs && cached.ownPrintAt === ownPrintAt;
   if (isValid && (cached.rows ?? books.rowCount) === books.rowCount) return cached.found;
   // After a power cut, the ledger may still be fetching the jobs that the counters show already.
   const rows = clock.now() - startedAt < cacheTtlMs ? books.rowCount : undefined;
   const found = await computeUnexplainedTotals(context);
-  cache.set(books, { at: clock.monotonic(), rows, found });
+  cache.set(books, { at: clock.monotonic(), rows, ownPrintAt, found });
   return found;
 }
 

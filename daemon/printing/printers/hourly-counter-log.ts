@@ -2,7 +2,13 @@
 // prints from a USB stick, and jobs sent directly to the printer. The readings are kept in one file. Losing
 // that file means that a week of counter readings cannot be compared with the jobs, but no money is affected.
 import { z } from "zod";
-import { type CountRange, maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
+import {
+  type CountRange,
+  counterRetentionMs,
+  countRange,
+  type JobPaper,
+  maxCounterLagMs,
+} from "#domain/printers/lifetime-counter.ts";
 import type { LifeCount } from "#domain/printers/printing.ts";
 import type { CountedInterval, CountedPages } from "#domain/printers/unexplained-pages.ts";
 import { hourMs } from "#domain/time-units.ts";
@@ -10,9 +16,6 @@ import type { Clock } from "#runtime/clock.ts";
 import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
 import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
-
-/** A little more than the week that the console shows. */
-const retentionMs = 8 * 24 * hourMs;
 
 /**
  * How many individual increases of the page counter are kept besides the hourly totals. They are used to work
@@ -56,6 +59,8 @@ export interface PageCountsDeps {
    * covers the pages of the whole outage.
    */
   readonly isCutOff?: () => boolean;
+  /** Tells every box of paper that this one used without a job. Resolves to false if they cannot be told. */
+  readonly share?: (device: string, paper: JobPaper) => Promise<boolean>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -87,9 +92,14 @@ export class PageCounts {
   }
 
   /**
-   * Notes a cover sheet, test page, calibration print or trial copy, with the range of pages that it may add to the
-   * counter.
+   * Reports a test page, a calibration print or trial copies to every box, since each reads the same counter. If
+   * that fails, at least this box's readings leave them out.
    */
+  async reportOwn(device: string, paper: JobPaper): Promise<void> {
+    if (!(await this.#deps.share?.(device, paper))) this.printedOwn(device, countRange(paper));
+  }
+
+  /** Leaves pages out of this box's next readings. Other boxes learn of a cover sheet from its job's row. */
   printedOwn(device: string, { min, max }: CountRange): void {
     const known = this.#records.get(device);
     if (known === undefined) return;
@@ -117,7 +127,7 @@ export class PageCounts {
     if (this.#printingOwn.has(device) || this.#deps.isCutOff?.() || this.#deps.isBusy(device)) return;
     const now = this.#deps.clock.now();
     const known = this.#records.get(device);
-    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - retentionMs);
+    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - counterRetentionMs);
     // A different unit or a lower count means that the printer was replaced or reset, so start over.
     if (known === undefined || known.last.unit !== count.unit || count.count < known.last.count) {
       this.#records.set(device, {
@@ -142,7 +152,7 @@ export class PageCounts {
       last: count,
       stretches: pages > 0 ? addToHourlyInterval(stretches, move) : stretches,
       moves: (pages > 0 ? [...moves, move] : moves)
-        .filter(({ until }) => until > now - retentionMs)
+        .filter(({ until }) => until > now - counterRetentionMs)
         .slice(-maxMoves),
       ...(isOwnLagging ? { own: { min: own.min - ownPages, max: own.max - ownPages, at: own.at } } : {}),
     });

@@ -70,6 +70,7 @@ export const printerFields = {
   evidence: inert,
   countsNothing: { decidesRelease: true, isInternal: true },
   calibration: inert,
+  ownPrints: inert,
   habits: indirect,
 } as const satisfies ReleaseTable<Printer>;
 

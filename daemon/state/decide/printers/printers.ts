@@ -9,6 +9,7 @@ import { defined } from "#domain/defined.ts";
 import { type CopierName, isName, type PrinterName, type QueueName } from "#domain/ids.ts";
 import { type CalibrationRecord, isContradicted } from "#domain/printers/calibration-record.ts";
 import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
+import { counterRetentionMs, type JobPaper } from "#domain/printers/lifetime-counter.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { applyHabits, asAnnounced, changeHabits, type HabitChange } from "#domain/printers/printer-habits.ts";
 import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
@@ -64,6 +65,8 @@ export interface PrinterCommands {
       habits?: { uri: string } & HabitChange;
       /** Replaces the record of the last calibration. It too is left out until every box is updated. */
       calibration?: CalibrationRecord | "none";
+      /** Paper that the box has just used without a job. It too is left out until every box is updated. */
+      ownPrint?: JobPaper;
     } & PageEvidence;
     answer: Done;
   };
@@ -151,7 +154,7 @@ function carryMeasurementsOver(
 ): Partial<Printer> {
   const restored = {
     ...pickCountingFields(command),
-    ...defined({ calibration: command.calibration, habits: command.habits }),
+    ...defined({ calibration: command.calibration, habits: command.habits, ownPrints: before?.ownPrints }),
   };
   if (!before) return restored;
   const { formerModel, ...measured } = withoutEdited(before, printerFields);
@@ -203,9 +206,23 @@ function reportPrinter(command: Command<"report-printer">, view: View): Done | R
     ...(capabilities ? { capabilities } : {}),
     ...describeCalibration(command, before, view),
     ...describeDevice(command, before, isMeasured),
+    ...addOwnPrint(command, before, view),
   });
   view.addToCount(keys.config, 1);
   return done;
+}
+
+/** Keeps a printer's record small, even if a script prints test pages all day. */
+const maxOwnPrints = 100;
+
+function addOwnPrint(
+  { ownPrint }: Command<"report-printer">,
+  { ownPrints = [] }: Printer,
+  view: View,
+): Pick<Printer, "ownPrints"> {
+  if (!ownPrint || !isEveryBoxUpdated(view)) return {};
+  const recent = ownPrints.filter(({ at }) => at > view.at - counterRetentionMs);
+  return { ownPrints: [...recent, { ...ownPrint, at: view.at }].slice(-maxOwnPrints) };
 }
 
 /** A printer that a person has contradicted is no longer calibrated. Any other failure leaves its way of counting. */

@@ -2,10 +2,11 @@
 // pages of known jobs are not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierName, PriceName, PrinterName } from "#domain/ids.ts";
+import type { BoxId, CopierName, PriceName, PrinterName } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { listUnexplainedTotals } from "#features/printers/unexplained-pages-view.ts";
+import { shareOwnPrint } from "#printing/printers/own-prints.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
@@ -144,4 +145,29 @@ test("pages whose job reaches the ledger just after a start are no longer report
     sheets: 20,
   } as Row);
   assert.deepEqual(await count(), []);
+});
+
+test("another box's calibration sheets and trial copies are not reported as printed without Quoin", async () => {
+  await using it = await startTestApi();
+  const { world, deps, counted } = it.box;
+  const printer = "hall" as PrinterName;
+  world.must({ name: "set-printer", by, printer, uri: "ipp://hall.example/ipp/print" });
+  const now = deps.clock.now();
+  counted.set("hall.example", { stretches: [{ since: now - 60_000, until: now, pages: 30, color: 0 }] });
+  const count = async () => (await listUnexplainedTotals(deps)).map(({ pages }) => pages);
+  assert.deepEqual(await count(), [30]);
+
+  const otherBox = { accounting: deps.accounting, box: "upstairs" as BoxId };
+  for (const paper of [
+    { sides: 6, sheets: 4, large: 0, duplex: true },
+    { sides: 1, sheets: 1, large: 0, duplex: false },
+    { sides: 3, sheets: 3, large: 0, duplex: false },
+  ])
+    assert.equal(await shareOwnPrint(otherBox, "hall.example", paper), true);
+  // The lowest figure that fits: this counter may count the two blank backs.
+  assert.deepEqual(await count(), [18]);
+
+  world.must({ name: "set-printer", by, printer, uri: "socket://hall.example" });
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/printers/hall/unexplained");
+  assert.equal(json.days[0].pages, 18);
 });

@@ -65,9 +65,17 @@ test("a terminal or a copier that also serves others cannot be taken over", asyn
   await assertRefused("POST copiers/common/trial", {});
   await asNorth("PUT copiers/near", { printer: "hall", address: "near.example" });
   const own: unknown[] = [];
-  Object.assign(served.box.deps, { pages: { printedOwn: (_: string, pages: unknown) => own.push(pages) } });
+  const pages = {
+    duringOwn: (_: string, print: () => Promise<unknown>) => print(),
+    reportOwn: async (_: string, paper: unknown) => own.push(paper),
+  };
+  Object.assign(served.box.deps, { pages });
   assert.equal((await asNorth("POST copiers/near/trial", {})).trial.counted, 3);
-  assert.deepEqual(own, [{ min: 3, max: 3 }], "the trial's copies are not pages printed without Quoin");
+  assert.deepEqual(
+    own,
+    [{ sides: 3, sheets: 3, large: 0, duplex: false }],
+    "the trial's copies are not pages printed without Quoin",
+  );
 });
 
 test("a counter file is read only if all its codes are those of the site's people", async () => {

@@ -20,6 +20,7 @@ async function setUpCounter(t: TestContext) {
       log: discardingLog,
       isBusy: () => state.busy,
       isCutOff: () => state.cutOff,
+      share: async () => !state.cutOff,
     });
   const pages = await open();
   const note = (count: number, color?: number): void =>
@@ -128,5 +129,20 @@ test("pages that are counted while the box is cut off are logged only once its l
   state.cutOff = false;
   note(520);
   assert.deepEqual(seen(), [[20, 0]]);
+  await pages.close();
+});
+
+test("a test page is subtracted from this box's readings only if the other boxes could not be told of it", async (t) => {
+  const { state, pages, note, seen } = await setUpCounter(t);
+  const testPage = { sides: 1, sheets: 1, large: 0, duplex: false };
+  note(500);
+  state.cutOff = true;
+  await pages.reportOwn("hall", testPage);
+  state.cutOff = false;
+  note(501);
+  assert.deepEqual(seen(), []);
+  await pages.reportOwn("hall", testPage);
+  note(502);
+  assert.deepEqual(seen(), [[1, 0]]);
   await pages.close();
 });
