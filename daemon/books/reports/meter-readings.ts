@@ -19,6 +19,8 @@ export interface MeterPeriod {
   /** The day from whose reading `clicks` count: the last one before the period, or else the first within. */
   readonly since: string;
   readonly clicks?: CountedClicks<ChainedReading>;
+  /** If the device was replaced in the period: the share of each machine, the newest first. */
+  readonly machines?: readonly MeterPeriod[];
 }
 
 /**
@@ -92,10 +94,20 @@ export function sumMeterPeriods(
     ];
     left -= readings.length;
     if (left < 0) return undefined;
-    const [first] = readings;
-    const last = readings.at(-1);
-    if (first && last)
-      periods.push({ last, since: first.day, ...defined({ clicks: countClicks(readings) }) });
+    const [period] = toPeriod(readings);
+    const starts = period?.clicks?.breaks.flatMap(({ cause, after }) =>
+      cause === "replaced" ? readings.indexOf(after) : [],
+    );
+    const machines = starts?.length
+      ? [0, ...starts].flatMap((start, place) => toPeriod(readings.slice(start, starts[place]))).reverse()
+      : undefined;
+    if (period) periods.push({ ...period, ...defined({ machines }) });
   }
   return periods;
+}
+
+function toPeriod(readings: readonly ChainedReading[]): MeterPeriod[] {
+  const [first] = readings;
+  const last = readings.at(-1);
+  return first && last ? [{ last, since: first.day, ...defined({ clicks: countClicks(readings) }) }] : [];
 }

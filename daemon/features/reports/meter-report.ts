@@ -3,7 +3,7 @@ import type { MeterPeriod } from "#books/reports/meter-readings.ts";
 import type { Core } from "#core.ts";
 import { addDays } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import { detailCounters, type MeterReading } from "#domain/printers/meter-reading.ts";
+import { detailCounters } from "#domain/printers/meter-reading.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
@@ -90,35 +90,21 @@ function toLines(
   return { lines: [...lines.values()], unread: unread.map(({ title }) => title) };
 }
 
-/**
- * Returns a device's row, and then one with the last reading of each machine that it replaced: a lessor bills by
- * serial number. The pages of them all are in the first row.
- */
-function toRows(language: Language, { title, last, since, clicks }: MeterLine): ReportTableRow[] {
-  const listFigures = (reading: MeterReading): (number | null)[] => [
-    parseTimestamp(reading.day),
-    ...counters.map((name) => reading[name] ?? null),
-  ];
-  const breaks = clicks?.breaks ?? [];
-  const replaced = breaks.filter(({ cause }) => cause === "replaced").slice(-maxBreakNotes);
-  return [
-    {
-      key: last.printer,
-      name: title,
-      values: [...listFigures(last), clicks?.total ?? null, clicks ? parseTimestamp(since) : null],
-      // A CSV file has no notes, so the line itself says that pages are missing.
-      texts: [
-        last.serial ?? "",
-        [...new Set(breaks.map(({ cause }) => say(language, `meter.break.${cause}`)))].join(", "),
-      ],
-    },
-    ...replaced.map(({ before }) => ({
-      key: `${before.printer} ${before.day}`,
-      name: say(language, "meter.replaced", { name: title }),
-      values: [...listFigures(before), null, null],
-      texts: [before.serial ?? "", say(language, "meter.replaced.remark")],
-    })),
-  ];
+/** Returns a row for the device, and one for each machine that it replaced: a lessor bills by serial number. */
+function toRows(language: Language, line: MeterLine): ReportTableRow[] {
+  // A CSV file has no notes, so the line itself says that pages are missing.
+  const causes = new Set(line.clicks?.breaks.map(({ cause }) => say(language, `meter.break.${cause}`)));
+  return (line.machines ?? [line]).map(({ last, since, clicks }, place) => ({
+    key: place === 0 ? last.printer : `${last.printer} ${last.day}`,
+    name: place === 0 ? line.title : say(language, "meter.replaced", { name: line.title }),
+    values: [
+      parseTimestamp(last.day),
+      ...counters.map((name) => last[name] ?? null),
+      clicks?.total ?? null,
+      clicks ? parseTimestamp(since) : null,
+    ],
+    texts: [last.serial ?? "", place === 0 ? [...causes].join(", ") : say(language, "meter.replaced.remark")],
+  }));
 }
 
 function listNotes(language: Language, { title: name, last, clicks }: MeterLine, lastDay: string): string[] {

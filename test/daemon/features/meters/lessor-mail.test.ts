@@ -86,6 +86,6 @@ test("after a copier is swapped, the mail to its lessor also gives the old machi
   }
   await sendReportNow(deps, world.must({ name: "set-report-mail", by, mail: monthly }));
   const { text } = await server.mail(() => true);
-  assert.match(text, /Black: 1,800\s+Colour: 235\s+Pages: 4,200.*Serial number: NEW2/s);
-  assert.match(text, /hall \(replaced\).*Black: 42,000\s+Colour: 9,300\s+Serial number: OLD1/s);
+  assert.match(text, /Black: 1,800\s+Colour: 235\s+Pages: 1,900.*Serial number: NEW2/s);
+  assert.match(text, /hall \(replaced\).*Black: 42,000\s+Colour: 9,300\s+Pages: 2,300.*Serial number: OLD1/s);
 });

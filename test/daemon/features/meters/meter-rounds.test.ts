@@ -165,7 +165,7 @@ test("the lessor's meter report lists each device once, and flags replaced board
     table.rows.map(({ key }) => key),
     ["hall", "hall 2026-03-02"],
   );
-  assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,57,2026-03-01,"?'=B2"?,new serial number/);
+  assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,7,2026-03-03,"?'=B2"?,new serial number/);
   assert.deepEqual(table.notes, [
     "hall: new serial number. Pages between 2 March 2026 and 3 March 2026 are unknown.",
     "hall: last read on 4 March 2026.",
