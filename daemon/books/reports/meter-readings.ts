@@ -1,7 +1,12 @@
 // Reads the devices' meter readings from the ledger.
 import { addDays, type Period } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import { type ChainedReading, type CountedClicks, countClicks } from "#domain/printers/meter-reading.ts";
+import {
+  type ChainedReading,
+  type CountedClicks,
+  countClicks,
+  listMeterSteps,
+} from "#domain/printers/meter-reading.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { meterDaySql, meterPrinterSql } from "../schema.ts";
 
@@ -94,20 +99,18 @@ export function sumMeterPeriods(
     ];
     left -= readings.length;
     if (left < 0) return undefined;
-    const [period] = toPeriod(readings);
-    const starts = period?.clicks?.breaks.flatMap(({ cause, after }) =>
-      cause === "replaced" ? readings.indexOf(after) : [],
+    const steps = listMeterSteps(readings);
+    const toPeriod = (start: number, end = readings.length): MeterPeriod[] => {
+      const part = readings.slice(start, end);
+      const [first, last] = [part[0], part.at(-1)];
+      const clicks = countClicks(part, steps.slice(start, end - 1));
+      return first && last ? [{ last, since: first.day, ...defined({ clicks }) }] : [];
+    };
+    const starts = steps.flatMap((step, place) =>
+      "cause" in step && step.cause === "replaced" ? place + 1 : [],
     );
-    const machines = starts?.length
-      ? [0, ...starts].flatMap((start, place) => toPeriod(readings.slice(start, starts[place]))).reverse()
-      : undefined;
-    if (period) periods.push({ ...period, ...defined({ machines }) });
+    const machines = [0, ...starts].flatMap((start, place) => toPeriod(start, starts[place])).reverse();
+    periods.push(...toPeriod(0).map((whole) => (starts.length > 0 ? { ...whole, machines } : whole)));
   }
   return periods;
-}
-
-function toPeriod(readings: readonly ChainedReading[]): MeterPeriod[] {
-  const [first] = readings;
-  const last = readings.at(-1);
-  return first && last ? [{ last, since: first.day, ...defined({ clicks: countClicks(readings) }) }] : [];
 }

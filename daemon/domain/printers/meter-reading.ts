@@ -160,12 +160,13 @@ export function listMeterSteps<Reading extends DatedCounters>(
 /**
  * Sums the clicks from the first to the last reading of one device, sorted oldest first. A break takes
  * nothing from the clicks before or after it. Returns undefined for fewer than two readings.
+ * For a part of a longer series, pass that part of its `steps`, since a jump is told by earlier readings.
  */
 export function countClicks<Reading extends MeterReading>(
   readings: readonly Reading[],
+  steps: readonly MeterStep<Reading>[] = listMeterSteps(readings),
 ): CountedClicks<Reading> | undefined {
   if (readings.length < 2) return undefined;
-  const steps = listMeterSteps(readings);
   const sum = (name: keyof MeterCounters): number =>
     sumBy(steps, (step) => ("clicks" in step ? (step.clicks[name] ?? 0) : 0));
   const missingCounters = detailCounters.filter((name) =>

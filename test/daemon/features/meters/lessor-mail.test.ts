@@ -89,3 +89,18 @@ test("after a copier is swapped, the mail to its lessor also gives the old machi
   assert.match(text, /Black: 1,800\s+Colour: 235\s+Pages: 1,900.*Serial number: NEW2/s);
   assert.match(text, /hall \(replaced\).*Black: 42,000\s+Colour: 9,300\s+Pages: 2,300.*Serial number: OLD1/s);
 });
+
+test("the former total that a technician types into a new board is not among that board's pages", async () => {
+  await using server = await startSmtpServer();
+  const { deps, world } = furnishSite(server.port, { hall: "a.example" });
+  for (const [day, serial, total] of [
+    [-28, "OLD1", 49_000],
+    [-14, "OLD1", 50_000],
+    [-13, "NEW2", 100],
+    [-12, "NEW2", 50_200],
+    [0, "NEW2", 50_900],
+  ] as const)
+    world.must({ name: "record-meter", by: byBox, box, reading: readingOf(day, { serial, total }) });
+  await sendReportNow(deps, world.must({ name: "set-report-mail", by, mail: monthly }));
+  assert.match((await server.mail(() => true)).text, /Pages: 700\s.*NEW2.*Pages: 1,000\s.*OLD1/s);
+});
