@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { callApi } from "#shared/api.ts";
+import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { useApi } from "#shared/queries.ts";
 import { useCardReader } from "../people/card-input.tsx";
@@ -22,7 +23,10 @@ export function useTerminalWay(
   const { data: me } = useApi("GET /api/v1/me");
   const queue = useQuery(queuesQuery).data?.find((each) => each.default);
   const [code, setCode] = useState<string>();
-  const hasReader = findReader(terminal)?.state === "ready";
+  // A library's cards are its patrons'. One that became the administrator's would sign in without its PIN.
+  const isLibrary = useQuery(establishmentQuery).data?.kind === "library";
+  const prefersCode = isLibrary && (terminal?.screens ?? 0) > 0;
+  const hasReader = !prefersCode && findReader(terminal)?.state === "ready";
   // The card that was shown may have got an owner since, from a list of people.
   const check = useApi("GET /api/v1/first-run/school", {
     query: { card: card ?? "" },
