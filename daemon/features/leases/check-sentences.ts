@@ -3,6 +3,7 @@ import { zero } from "#domain/money/money.ts";
 import { formatIsoDay, formatWhen } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { formatCents } from "#words/money/costs.ts";
+import type { MachineOfLease } from "./queries/leases.ts";
 import type { InvoiceCheckView } from "./routes.ts";
 import type { CheckedCounter } from "./rules/click-verdicts.ts";
 import type { CheckedPrice } from "./rules/invoice-prices.ts";
@@ -12,6 +13,7 @@ import {
   countDays,
   countSharedDays,
   type Invoice,
+  type InvoiceDoubt,
   invoiceIdOf,
   type LeaseTerms,
 } from "./rules/lease.ts";
@@ -27,7 +29,11 @@ interface Wording {
   readonly zone: string;
   readonly account: LeaseAccount;
   readonly meters: readonly LeaseMeter[];
+  /** In the order of `meters`. */
+  readonly machines: readonly MachineOfLease[];
 }
+
+type UnreadSentence = `lease.unread.${"start" | "end" | "removed" | "enter-day" | "ask-first" | "ask-last"}`;
 
 /** The PDF lists every reading, so the sentences need not name every break. */
 const maxNamedBreaks = 5;
@@ -50,6 +56,7 @@ export function describeCheck(check: InvoiceCheck, wording: Wording): InvoiceChe
         (verdict === "over" && price.verdict === "over" && !price.twice ? ("revision" as const) : []),
     ),
   ]);
+  const explained = doubts.map((doubt) => explainDoubt(doubt, check.invoice, wording));
   return {
     id: invoiceIdOf(check.invoice),
     invoice,
@@ -80,9 +87,54 @@ export function describeCheck(check: InvoiceCheck, wording: Wording): InvoiceChe
         say(language, "lease.unchecked", { kind: say(language, `lease.kind.${kind}`) }),
       ),
       ...describeReadings(check, wording),
-      ...doubts.map((doubt) => say(language, `lease.doubt.${doubt}`)),
+      ...explained.flatMap(({ notes }) => notes),
     ],
-    advice: [...advice].map((name) => say(language, `lease.advice.${name}`)),
+    advice: [
+      ...explained.flatMap((each) => each.advice),
+      ...[...advice].map((name) => say(language, `lease.advice.${name}`)),
+    ],
+  };
+}
+
+/** Where a reading lacks, names the machine and the way forward, unless it is the lease's only one and still there. */
+function explainDoubt(
+  doubt: InvoiceDoubt,
+  invoice: Invoice,
+  { language, terms, meters, machines }: Wording,
+): { notes: string[]; advice: string[] } {
+  const plain = { notes: [say(language, `lease.doubt.${doubt}`)], advice: [] };
+  if (doubt !== "no-start" && doubt !== "no-end") return plain;
+  if (machines.length === 1 && machines[0]?.device) return plain;
+  const rule = {
+    kind: "total",
+    a3: terms.a3,
+    isLiteral: false,
+    readingDays: terms.readingDays ?? 0,
+  } as const;
+  const unread = machines.filter((_, place) => {
+    const meter = meters[place];
+    return meter?.serves(invoice) && meter.count(invoice, rule).doubts.includes(doubt);
+  });
+  if (unread.length === 0) return plain;
+  const sayOf = (key: UnreadSentence, some: readonly MachineOfLease[]): string[] =>
+    some.length > 0
+      ? [say(language, key, { names: some.map(({ name, device }) => device?.title ?? name).join(", ") })]
+      : [];
+  if (doubt === "no-start")
+    return { notes: sayOf("lease.unread.start", unread), advice: sayOf("lease.unread.ask-first", unread) };
+  const removed = unread.filter(({ device }) => !device);
+  const present = unread.filter(({ device }) => device);
+  // The day of a removal from Quoin need not be the last that the lessor may bill, so only a stated day counts.
+  const withLastDay = unread.filter(({ name }) =>
+    terms.pool?.some(({ device, to }) => device === name && to),
+  );
+  const withoutLastDay = unread.filter((machine) => !withLastDay.includes(machine));
+  return {
+    notes: [...sayOf("lease.unread.end", present), ...sayOf("lease.unread.removed", removed)],
+    advice: [
+      ...sayOf("lease.unread.enter-day", withoutLastDay),
+      ...sayOf("lease.unread.ask-last", withLastDay),
+    ],
   };
 }
 

@@ -63,8 +63,9 @@ export async function computeFigures(core: Core, found: LeaseOfDevice): Promise<
     );
   const sheetsPerClick = sum(({ sheets }) => sheets) / sum(pagesOf) || 1;
   const unread = machines.filter((machine) => {
-    const own = counted.find((pages) => pages.machine === machine)?.known;
-    return countSharedDays(machine.days, known) - (own ? countDays(own) : 0) > maxUnreadDays;
+    const own = counted.find((pages) => pages.machine === machine);
+    if (own?.basis === "jobs" && machines.length > 1) return true;
+    return countSharedDays(machine.days, known) - (own ? countDays(own.known) : 0) > maxUnreadDays;
   });
   return {
     cost: {

@@ -105,7 +105,8 @@ export async function listCheckViews(
 ): Promise<InvoiceCheckView[]> {
   const meters = await readMeters(core, found);
   const account = await keepAccount(found, meters);
-  const wording = { terms: found.lease, language, currency: core.currency, zone: core.zone, account, meters };
+  const { lease: terms, machines } = found;
+  const wording = { terms, language, currency: core.currency, zone: core.zone, account, meters, machines };
   return mapInTurns(account.checks.toReversed(), (check) => describeCheck(check, wording));
 }
 
@@ -173,7 +174,15 @@ export async function renderReply(
     letterhead: core.accounting.query({ name: "letterhead" }) ?? { name: core.config.box.name },
     machines,
     terms: lease,
-    check: describeCheck(check, { terms: lease, language, currency, zone, account, meters }),
+    check: describeCheck(check, {
+      terms: lease,
+      language,
+      currency,
+      zone,
+      account,
+      meters,
+      machines: found.machines,
+    }),
     account: account.checks.length > 1 ? tabulateAccount(language, currency, account) : [],
     today: dateAt(core.clock.now(), zone),
     language,

@@ -64,7 +64,10 @@ export async function buildLeaseView(
   });
 }
 
-function findPagePrices({ accounting, clock }: Core, { device }: LeaseOfDevice): LeaseView["prices"] {
+/** The prices at the lease's own device or, once that was removed, at one that is still in the lease. */
+function findPagePrices({ accounting, clock, zone }: Core, found: LeaseOfDevice): LeaseView["prices"] {
+  const today = dateAt(clock.now(), zone);
+  const device = found.device ?? found.machines.find((each) => each.device && each.days.to >= today)?.device;
   const profile = device && accounting.query({ name: "price", price: device.price });
   if (!profile) return undefined;
   const prices = pricesFor(profile, clock.now());

@@ -142,7 +142,7 @@ export const leases: Translation<typeof english> = {
     "Les prévisions supposent juillet et août sans impression. Sinon, comptez {cost}.",
   "lease.cost.unknown": "Le coût d'une page apparaît après deux relevés quotidiens.",
   "lease.basis.total": "Pas de compteur couleur : sa part est estimée d'après les impressions.",
-  "lease.basis.jobs": "Pas encore de relevés : seules les pages enregistrées par Quoin sont comptées.",
+  "lease.basis.jobs": "Pour un appareil trop peu relevé, seules les pages enregistrées par Quoin comptent.",
   "lease.basis.break": "Un compteur a été remis à zéro ou remplacé : il manque des pages.",
   "lease.basis.unread": "Il manque des pages, faute de relevés : {names}.",
   "lease.account": "Cumul du contrat",
@@ -267,6 +267,14 @@ export const leases: Translation<typeof english> = {
   "lease.break.reset": "{day} : un compteur a reculé.",
   "lease.break.jump": "{day} : un compteur a fait un bond.",
   "lease.break.other-counters": "{day} : d'autres compteurs ont été relevés.",
+  "lease.unread.start": "Il manque le relevé de début de période pour {names}.",
+  "lease.unread.end": "Il n'y a pas encore de relevé après la période pour {names}.",
+  "lease.unread.removed":
+    "{names} : après le retrait, les pages qui suivent le dernier relevé restent inconnues.",
+  "lease.unread.enter-day":
+    "En cas de départ de {names}, indiquez la date dans le contrat. Ajoutez tout remplaçant aux « Appareils facturés ensemble ».",
+  "lease.unread.ask-first": "Demandez au loueur le relevé initial de {names}.",
+  "lease.unread.ask-last": "Demandez au loueur le relevé final de {names}.",
   "lease.doubt.no-start": "Il n'y a pas de relevé avant la période.",
   "lease.doubt.no-end": "Il n'y a pas encore de relevé après la période.",
   "lease.doubt.gap": "Un relevé de début ou de fin est absent ou tardif. Les plus proches sont utilisés.",

@@ -47,13 +47,20 @@ const blankTerms: Terms = {
   a3: "unstated",
 };
 
-function toDraft(language: Language, terms: Terms = blankTerms): Draft {
+/** A saved lease's own device always has a row in the draft, because it can leave like any other. */
+function toDraft(language: Language, lease: LeaseView | undefined): Draft {
+  const terms = lease?.terms ?? blankTerms;
+  const listed = terms.pool ?? [];
+  const pool: NonNullable<Terms["pool"]> =
+    !lease || listed.some(({ device }) => device === lease.printer)
+      ? listed
+      : [{ device: lease.printer }, ...listed];
   const format = (name: Figure, value = 0) => (value === 0 ? "" : figures[name].format(language, value));
   return {
     ...terms,
     ...mapFigures((name) => format(name, terms[name])),
     pricesFrom: "",
-    pool: (terms.pool ?? []).map((member) => ({
+    pool: pool.map((member) => ({
       from: "",
       to: "",
       ...member,
@@ -67,17 +74,19 @@ function toDraft(language: Language, terms: Terms = blankTerms): Draft {
   };
 }
 
-const toTerms = ({ pricesFrom: _, ...draft }: Draft): Terms => ({
+const toTerms = ({ pricesFrom: _, ...draft }: Draft, own: string): Terms => ({
   ...draft,
-  pool: draft.pool.map(({ device, from, to, black, color }) => ({
-    device,
-    ...defined({
-      from: from || undefined,
-      to: to || undefined,
-      black: readClicks(black),
-      color: readClicks(color),
-    }),
-  })),
+  pool: draft.pool
+    .filter(({ device, from, to }) => device !== own || from || to)
+    .map(({ device, from, to, black, color }) => ({
+      device,
+      ...defined({
+        from: from || undefined,
+        to: to || undefined,
+        black: readClicks(black),
+        color: readClicks(color),
+      }),
+    })),
   ...mapFigures((name) => figures[name].read(draft[name]) ?? 0),
   earlierPrices: draft.earlierPrices.map((prices) => ({
     ...prices,
@@ -131,7 +140,7 @@ interface Props {
 export function LeaseForm({ printer, lease, done, children }: Props) {
   const words = useWords();
   const { say, language } = words;
-  const stored = toDraft(language, lease?.terms);
+  const stored = toDraft(language, lease);
   const rules = mapFigures((name) => ruleOf(words, figures[name]));
   const form = useFields<Draft>(stored, {
     validate: {
@@ -153,7 +162,7 @@ export function LeaseForm({ printer, lease, done, children }: Props) {
     (version: number) => ({
       params: { printer },
       body: {
-        ...toTerms(values),
+        ...toTerms(values, printer),
         ...(changesPrices && values.pricesFrom !== "" && { pricesFrom: values.pricesFrom }),
         endSettled: values.endSettled && values.ends === lease?.ends,
         version,
@@ -178,7 +187,7 @@ export function LeaseForm({ printer, lease, done, children }: Props) {
     >
       {maySettle && <CheckboxField label={say("lease.settled")} {...form.bind("endSettled")} />}
       <TermFields form={form} changesPrices={changesPrices} />
-      <PoolFields form={form} />
+      <PoolFields form={form} own={lease?.printer} />
       <EarlierPrices form={form} />
       <FormFoot label={say("page.save")}>{children}</FormFoot>
     </VersionedForm>
@@ -225,7 +234,7 @@ function PriceFields({ form, prefix = "" }: FieldsProps) {
   );
 }
 
-function PoolFields({ form }: FieldsProps) {
+function PoolFields({ form, own }: FieldsProps & { readonly own: string | undefined }) {
   const { say, labelled } = useWords();
   const devices = useDevices();
   const { pool } = form.values;
@@ -235,9 +244,9 @@ function PoolFields({ form }: FieldsProps) {
     <>
       <MultiSelect
         {...labelled("lease.pool")}
-        data={devices}
-        value={pool.map(({ device }) => device)}
-        onChange={(chosen) => form.setFieldValue("pool", chosen.map(toMember))}
+        data={devices.filter(({ value }) => value !== own)}
+        value={pool.map(({ device }) => device).filter((device) => device !== own)}
+        onChange={(chosen) => form.setFieldValue("pool", (own ? [own, ...chosen] : chosen).map(toMember))}
         searchable
         limit={50}
       />

@@ -374,6 +374,39 @@ test("a pool adds up its machines, and a second invoice for the same days is cla
     assert.match((await quoin(it, `lease ${words}`)).stderr, reason);
 });
 
+test("after a lease's own machine is exchanged, a check names it until its last day is entered", async () => {
+  await using it = await startLeasedHall([]);
+  const { box } = it.box.deps;
+  for (const [name, daysRead] of [
+    ["old", [0, 10]],
+    ["new", [11, 31, 59]],
+  ] as const) {
+    await must(it.socket, `PUT /copiers/${name}`, { address: `simulated:${name}`, interface: "none" });
+    for (const n of daysRead) {
+      const reading = { ...readingOn(n), printer: `copier:${name}` };
+      it.box.world.must({ name: "record-meter", by: { kind: "box", name: box }, box, reading });
+    }
+  }
+  const lease = async (words: string): Promise<string> => {
+    const { code, stdout, stderr } = await quoin(it, `lease ${words}`);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  await lease("set copier:old --starts 2025-01-01 --ends 2028-12-31 --black 0,01 --a3 1");
+  await must(it.socket, "DELETE /copiers/old");
+  await lease("set copier:old --pool copier:new@2025-01-11..");
+  const check = async (options: string) => (await quoin(it, `lease check copier:old ${options}`)).stdout;
+  const january = "--from 2025-01-01 --to 2025-01-31 --black 9300";
+  const february = "--from 2025-02-01 --to 2025-02-28 --black 13400";
+  assert.match(await check(february), /Not conclusive.*copier:old: removed.*Has copier:old left\?/s);
+
+  await lease("set copier:old --pool copier:old@..2025-01-11,copier:new@2025-01-11..");
+  assert.match(await check(february), /Billed too much.*counted 8,400.*€50.00/s);
+  assert.match(await check(january), /opening reading of new.*closing reading of copier:old/s);
+  assert.match(await check(february), /Billed too much.*counted 8,400.*€50.00/s);
+  assert.ok((await must(it.socket, "GET /leases/copier:old")).prices);
+});
+
 test("`meter list` shows only the latest readings unless a printer or dates are given", async () => {
   await using it = await startLeasedHall();
   const listDays = async (options: string) =>
