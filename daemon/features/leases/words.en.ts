@@ -51,6 +51,11 @@ export const leases = {
   "lease.add": "Add a lease",
   "lease.edit": "Edit the lease",
   "lease.open": "Lease and invoices",
+  "lease.keep": "Keep the lease",
+  "change-line.lease.removed": {
+    one: "{n} lease is removed, with all its invoices",
+    other: "{n} leases are removed, with all their invoices",
+  },
   "lease.removed": "Lease of {name} removed, with its invoices.",
   "lease.until": "Leased until {day}",
   "lease.device": "Device",

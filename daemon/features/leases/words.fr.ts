@@ -54,6 +54,11 @@ export const leases: Translation<typeof english> = {
   "lease.add": "Ajouter un contrat",
   "lease.edit": "Modifier le contrat",
   "lease.open": "Contrat et factures",
+  "lease.keep": "Garder le contrat",
+  "change-line.lease.removed": {
+    one: "{n} contrat est retiré, avec toutes ses factures",
+    other: "{n} contrats sont retirés, avec toutes leurs factures",
+  },
   "lease.removed": "{name} : contrat retiré, avec ses factures.",
   "lease.until": "Location jusqu'au {day}",
   "lease.device": "Appareil",

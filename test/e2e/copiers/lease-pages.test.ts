@@ -81,4 +81,13 @@ test("the console records a printer lease, checks an uploaded invoice against it
   await field("lease.invoice.refund").fill("5,40");
   await press("lease.invoice.check");
   await page.getByText(words("lease.account.no-claim")).waitFor();
+
+  await page.getByRole("dialog").waitFor({ state: "hidden" });
+  await press("lease.edit");
+  const remove = page.getByRole("dialog").getByRole("button", { name: words("admin.remove"), exact: true });
+  await remove.click();
+  await page.getByText(/avec toutes ses factures/).waitFor();
+  await press("lease.keep");
+  await page.reload();
+  await page.getByText(words("lease.account.no-claim")).waitFor();
 });

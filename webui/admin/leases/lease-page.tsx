@@ -122,6 +122,7 @@ function RemoveLease({ lease: { printer, title } }: Pick<Props, "lease">) {
       input={{ params }}
       subject={title}
       sentence={say("lease.removed", { name: title })}
+      keep={say("lease.keep")}
       done={() => navigate("/admin/leases")}
     />
   );

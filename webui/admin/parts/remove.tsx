@@ -14,6 +14,8 @@ interface Props<N extends RehearsableRoute> {
   /** The name of what is removed. */
   readonly subject: string;
   readonly sentence: string;
+  /** For a removal that is always asked about: the button that gives it up. */
+  readonly keep?: string;
   readonly done: () => void;
 }
 
@@ -22,6 +24,7 @@ export function RemoveButton<N extends RehearsableRoute>({
   input,
   subject,
   sentence,
+  keep,
   done,
 }: Props<N>) {
   const { say } = useWords();
@@ -29,7 +32,11 @@ export function RemoveButton<N extends RehearsableRoute>({
     onSuccess: () => done(),
     toast: (answer) => ({ sentence, undo: undoOf(answer) }),
   });
-  const remove = useReviewed(removal, route, input, { act: say("admin.remove"), subject });
+  const remove = useReviewed(removal, route, input, {
+    act: say("admin.remove"),
+    subject,
+    ...(keep && { keep }),
+  });
   return (
     <>
       <ActionButton action={remove} c="var(--quoin-danger)">

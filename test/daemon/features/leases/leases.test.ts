@@ -407,6 +407,12 @@ test("after a lease's own machine is exchanged, a check names it until its last 
   assert.ok((await must(it.socket, "GET /leases/copier:old")).prices);
 });
 
+test("the preview of a lease's removal says that its invoices go with it", async () => {
+  await using it = await startLeasedHall([]);
+  const { lines } = await must(it.socket, "DELETE /previews/leases/hall");
+  assert.equal(lines[0].sentence, "1 lease is removed, with all its invoices");
+});
+
 test("`meter list` shows only the latest readings unless a printer or dates are given", async () => {
   await using it = await startLeasedHall();
   const listDays = async (options: string) =>
