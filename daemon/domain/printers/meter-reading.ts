@@ -26,7 +26,7 @@ export interface MeterValues extends MeterCounters {
   /** Set if the device says that `total` counts sheets. Some say so and count sides. */
   readonly unit?: "sheets";
   readonly serial?: string;
-  /** The serial number or UUID that the printer had on record then. The model, if the device tells neither. */
+  /** Identifies the machine that was read: its serial number or UUID in the printer's record, or else its model. */
   readonly device?: string;
   readonly model?: string;
   readonly supplies: readonly Supply[];

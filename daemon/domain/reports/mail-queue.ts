@@ -89,10 +89,10 @@ export const maxIncidents = 20_000;
 /** A flapping incident is mailed at most once in this interval. */
 export const mailPauseMs = 60 * 60_000;
 
-/** An occurrence that lasts this long is no flapping. Unless it is mailed, the last word would stay "solved". */
+/** A problem that returns and lasts this long is mailed, or the last mail about it would still say "Solved". */
 const lastingIncidentMs = 5 * 60_000;
 
-/** Whether to mail an incident now: this occurrence has not been mailed, and it lasts or the pause is over. */
+/** Whether to mail an incident now. One that returns during the pause is mailed once it has lasted five minutes. */
 export const isIncidentMailDue = (
   { isMailed, mailedAt, since }: Pick<Incident, "isMailed" | "mailedAt" | "since">,
   now: number,

@@ -59,7 +59,7 @@ export interface PageCountsDeps {
    * covers the pages of the whole outage.
    */
   readonly isCutOff?: () => boolean;
-  /** Tells every box of paper that this one used without a job. Resolves to false if they cannot be told. */
+  /** Records a test print in the shared state, for the other boxes. Resolves to false if that fails. */
   readonly share?: (device: string, paper: JobPaper) => Promise<boolean>;
   readonly clock: Clock;
   readonly log: Log;

@@ -126,7 +126,7 @@ export class CoinHopper implements Hopper {
 
   async #updateTrouble(): Promise<void> {
     const code = await this.#diagnose();
-    // Whoever refills a hopper knows it by its coin.
+    // Add the coin's value, because staff do not know a hopper's bus address.
     const coin = this.cents > 0 ? ` (${(this.cents / 100).toFixed(2)})` : "";
     this.trouble = code && new DeviceFault(code, `${this.#at.address}${coin}`);
   }
