@@ -2,8 +2,8 @@
 import { readdirSync } from "node:fs";
 import { scratchFolder } from "#runtime/sandbox.ts";
 
-/** Matches other tests' files: libfaketime's, and the one that the sandbox limits test writes briefly. */
-const otherTestsFiles = /^(sem\.)?faketime_|^quoin-sandbox-/;
+/** Matches other tests' files: libfaketime's, and all that begin with `quoin-` but the product's own pipes. */
+const otherTestsFiles = /^(sem\.)?faketime_|^quoin-(?!pipe-)/;
 
 export const scratchFiles = (): string[] =>
   readdirSync(scratchFolder).filter((name) => !otherTestsFiles.test(name));
