@@ -55,15 +55,15 @@ for (const [whose, name, other] of [
     }
   });
 
-test("in an outage a new card opens nothing without its PIN, and a badge still works", async (t) => {
+test("in an outage every badge works, and a new card that was used once still needs its PIN", async (t) => {
   const { addCard, scan, typePin, server } = await setUp(t, "valid");
+  const badges = ["C0FFEE", "04".repeat(barcode.length / 2)];
   addCard();
-  addCard("C0FFEE");
+  await typePin();
+  for (const badge of badges) addCard(badge);
   await server.close();
-  assert.deepEqual(
-    [await scan(), await typePin(), await scan("C0FFEE")],
-    ["patron-needs-pin", "library-away", "Zoé Lang"],
-  );
+  assert.deepEqual([await scan(), await typePin()], ["patron-needs-pin", "Zoé Lang"]);
+  for (const badge of badges) assert.equal(await scan(badge), "Zoé Lang");
 });
 
 test("a barcode that was entered after its first use is no badge once it is replaced", async (t) => {
