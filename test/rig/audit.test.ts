@@ -153,7 +153,7 @@ test("a person's credit may leave out what is reserved for a print under way, an
   assert.equal(sample.audit().length, 1);
 });
 
-test("a refused release explains a lower credit only if the box that refused it was cut off", () => {
+test("a refused release explains a lower credit only if its first request may have got no answer", () => {
   const audit = (mayStayReserved: boolean): string[] => {
     const sample = new SampleRun();
     sample.history.releases.push({

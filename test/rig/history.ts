@@ -45,8 +45,8 @@ export interface Release extends HistoryAct {
   /** Id of the submission that was released. */
   readonly id: string;
   /**
-   * The box refused it and was then cut off. Its request may have reached the cluster without an answer. The
-   * other boxes then keep the price reserved until they read in its journal that nothing was printed.
+   * The box refused it after a request that got no answer, and that may yet reach the cluster. The price is then
+   * reserved until the box frees it, by its journal or by its recovery.
    */
   readonly mayStayReserved?: boolean;
 }

@@ -30,6 +30,8 @@ const overtakeAfterMs = 2_000;
  * limit, a backlog would build up on a busy machine.
  */
 const maxWaitingUsers = 2;
+/** Time after which a box sends an unanswered command to another voter (`cluster/peers/forward.ts`). */
+const askedAgainMs = 800;
 /** Pause before users try again when all boxes are down. */
 const allDownPauseMs = 200;
 
@@ -285,7 +287,8 @@ export class Workload {
       body: { printer: printerName },
     });
     const endedAt = systemClock.monotonic();
-    const mayStayReserved = answer.outcome === "refused" && (await this.#site.isAlone(at));
+    const mayStayReserved =
+      answer.outcome === "refused" && (endedAt - beganAt >= askedAgainMs || (await this.#site.isAlone(at)));
     this.#history.releases.push({
       kind: "release",
       id: title,

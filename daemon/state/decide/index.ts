@@ -116,8 +116,8 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   const isRetry =
     view.stamp.again === true || (command.name === "pay-out-cash" && command.attempt === "repeat");
   // If a retried command is refused, store the refusal too. The first attempt might still be pending at
-  // another voter, and must get the same outcome. There are two exceptions. `reserve` is already guarded by
-  // its attempt number. `refund` and `move-charge` share a fixed command id, which must stay usable for
+  // another voter, and must get the same outcome. There are two exceptions. A late `reserve` prints nothing,
+  // and recovery voids it. `refund` and `move-charge` share a fixed command id, which must stay usable for
   // another amount or payer. A refusal that only asks for offered pages to be recalled is no answer yet.
   const isFinal =
     !isRefusal(outcome) ||
