@@ -94,7 +94,7 @@ if (isSweep)
     await picture("admin-phone-about", true);
     await accessible();
     await moveTo(page, "/admin/backup");
-    await page.getByLabel("Command", { exact: true }).waitFor();
+    await page.getByRole("button", { name: "Download a backup" }).waitFor();
     await picture("admin-phone-backup", true);
     await accessible();
   });

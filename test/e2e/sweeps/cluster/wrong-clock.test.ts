@@ -37,7 +37,12 @@ test("a main box that starts a year ahead closes no month and no account until t
   const closeMonth = () => boxes.at(0).quoin("month", "close", month);
 
   await startAhead(0);
-  await assert.rejects(closeMonth(), /time-untrusted/);
+  // The box answers before its etcd has elected itself.
+  const firstAnswer = await until(async () => {
+    const answer = await closeMonth().then(() => "closed", String);
+    return !answer.includes("box-cut-off") && answer;
+  }, "the box decides commands");
+  assert.match(firstAnswer, /time-untrusted/);
   await passMinute();
   assert.match(
     (await until(findDispute, "the clocks differ")).sentence,
