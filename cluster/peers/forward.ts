@@ -39,7 +39,7 @@ export interface ForwardOptions<Command, Outcome> {
 }
 
 /** If no voter answers for this long, this box counts as cut off from the cluster. */
-const cutOffMs = 800;
+export const cutOffMs = 800;
 /**
  * How long to wait while voters are reachable but none can execute commands. A leader election takes one to
  * two seconds, and more on a slow link.

@@ -1,5 +1,6 @@
 // Simulates users at several boxes at once: they top up, spend the same credit at different boxes, print,
 // release, and retry unanswered requests.
+import { cutOffMs } from "#cluster/peers/forward.ts";
 import { defined } from "#domain/defined.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { PrintRefused, printJob } from "#test/e2e/support/box-process.ts";
@@ -30,8 +31,6 @@ const overtakeAfterMs = 2_000;
  * limit, a backlog would build up on a busy machine.
  */
 const maxWaitingUsers = 2;
-/** Time after which a box sends an unanswered command to another voter (`cluster/peers/forward.ts`). */
-const askedAgainMs = 800;
 /** Pause before users try again when all boxes are down. */
 const allDownPauseMs = 200;
 
@@ -287,8 +286,9 @@ export class Workload {
       body: { printer: printerName },
     });
     const endedAt = systemClock.monotonic();
+    // After that time, the box has sent the request to a second voter.
     const mayStayReserved =
-      answer.outcome === "refused" && (endedAt - beganAt >= askedAgainMs || (await this.#site.isAlone(at)));
+      answer.outcome === "refused" && (endedAt - beganAt >= cutOffMs || (await this.#site.isAlone(at)));
     this.#history.releases.push({
       kind: "release",
       id: title,
