@@ -90,11 +90,10 @@ export function cannotListen(
     code === "EADDRINUSE"
       ? "another program listens there"
       : code === "EACCES"
-        ? "ports below 1024 need a right this user does not have"
+        ? "this user may use only the ports from net.ipv4.ip_unprivileged_port_start up, usually 1024"
         : `this machine answers ${code}`;
   const sentence = `The box cannot listen on ${address}:${port}: ${reason}.`;
-  const remedy =
-    "Name another place with --http, --https, --ipp or --ipps, or under listen: in the settings.";
+  const remedy = "Name another place in the setting or the option that gave this one.";
   return new Fault("config-invalid", `${sentence} ${remedy}`, { retry: "later", cause });
 }
 
