@@ -127,6 +127,7 @@ function describeReading(
     toCheck,
     keptEnds = [],
     renamed = [],
+    formerlyClosed = [],
     credentials = [],
     recalled,
     keptGroups,
@@ -150,6 +151,8 @@ function describeReading(
   const made = newcomers
     .slice(0, maxShownRows)
     .map(({ row, login, name = login, department }) => ({ row, login, name, ...defined({ department }) }));
+  const addedRows = new Set(newcomers.map(({ row }) => row));
+  const back = formerlyClosed.filter(({ row }) => addedRows.has(row));
   return {
     headerRow,
     ...defined({ layout }),
@@ -157,6 +160,7 @@ function describeReading(
     ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
     ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
     ...(renamed.length > 0 ? { renamed: renamed.slice(0, maxShownRows) } : {}),
+    ...(back.length > 0 ? { formerlyClosed: back.slice(0, maxShownRows) } : {}),
     ...describeCredentials(credentials),
     ...(recalled && { recalled: { at: recalled.at, unknown: [...recalled.unknown] } }),
     ...(keptGroups.length > 0 ? { keptGroups: [...keptGroups] } : {}),

@@ -16,6 +16,7 @@ import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
 import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
+import { type FormerAccount, listFormerAccounts } from "./former-accounts.ts";
 import { addGroupToPlan } from "./join-group.ts";
 import { type GroupChoices, type KeptGroup, KeptGroups } from "./kept-groups.ts";
 import { type CardChoices, settleCredentials } from "./listed-credentials.ts";
@@ -60,6 +61,7 @@ export interface ListReading
   readonly keptEnds?: readonly string[];
   /** The accounts that get another name. A newcomer who was given a leaver's login shows here. */
   readonly renamed?: readonly { readonly login: string; readonly before: string; readonly after: string }[];
+  readonly formerlyClosed?: readonly FormerAccount[];
   readonly credentials?: readonly (CredentialNote & { readonly login: string; readonly name: string })[];
   /** Set if the choices for an earlier list were applied: when they were made, and the headings that are new. */
   readonly recalled?: { readonly at: number; readonly unknown: readonly string[] };
@@ -170,6 +172,8 @@ export async function planList(
       needsColumns,
       keptEnds,
       renamed: await listRenamed(plan),
+      // A source reopens the accounts that it has closed.
+      formerlyClosed: isSource ? [] : await listFormerAccounts(accounting, plan.added),
       credentials: await listNotes(knownRows, people),
       ...(earlier && asked.recall ? { recalled: { at: earlier.at, unknown } } : {}),
       keptGroups: kept.list(),

@@ -83,7 +83,7 @@ const keyOf = ({ listKeys = [] }: User, kind: KeyKind): string | undefined =>
 const differsIn = (kind: KeyKind, { keys }: ListedPerson, user: User): boolean =>
   keys[kind] !== undefined && (keyOf(user, kind) ?? keys[kind]) !== keys[kind];
 
-const sharesWord = (a: string, b: string): boolean =>
+export const sharesWord = (a: string, b: string): boolean =>
   listNameWords(a).some((word) => listNameWords(b).includes(word));
 
 /** Says whether the account has the person's name with their birth date, or their national number. */

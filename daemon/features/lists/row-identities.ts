@@ -250,15 +250,20 @@ function chooseOrigin(list: ImportedList, people: readonly ListedPerson[]): Logi
   return isOfSite && 2 * addresses.size > people.length ? "email" : "name";
 }
 
-async function indexAccounts({ accounting, now }: IdentityDeps): Promise<AccountIndex> {
-  const accounts = new AccountIndex(now);
+export async function* listUsersInScope(accounting: IdentityDeps["accounting"]): AsyncGenerator<User> {
   for (let after: UserId | undefined; ; ) {
     const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
     for await (const user of inTurns(page))
-      if (accounting.query({ name: "is-in-scope", user: user.id })) accounts.add(user);
+      if (accounting.query({ name: "is-in-scope", user: user.id })) yield user;
     after = page.at(-1)?.id;
-    if (page.length < usersPerPage) return accounts;
+    if (page.length < usersPerPage) return;
   }
+}
+
+async function indexAccounts({ accounting, now }: IdentityDeps): Promise<AccountIndex> {
+  const accounts = new AccountIndex(now);
+  for await (const user of listUsersInScope(accounting)) accounts.add(user);
+  return accounts;
 }
 
 /** Lists the accounts that have the person's name or national number, after the one that was found for them. */

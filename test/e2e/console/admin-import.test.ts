@@ -55,20 +55,25 @@ test("a pasted or dropped user list is previewed before import, and one click un
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
-test("the preview shows whose name a list changes, and the import applies it", {
+test("the preview shows whose name a list changes and whose account was closed, and the import applies it", {
   skip,
   timeout,
 }, async () => {
   const { box } = await shared();
   await box.quoin("user", "add", "mdupont", "--name", "Marie Dupont");
+  await box.quoin("user", "add", "pleroy", "--name", "Paul Leroy");
+  await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "pleroy" } });
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Importer une liste" }).click();
-  await page.getByLabel("Ou collez une liste").fill("Identifiant;Nom\nmdupont;Marie Martin\n");
+  await page
+    .getByLabel("Ou collez une liste")
+    .fill("Identifiant;Nom\nmdupont;Marie Martin\npleroy;Paul Leroy\n");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("Marie Dupont → Marie Martin (mdupont)").waitFor();
+  await page.getByText("Ligne 3 · Paul Leroy. Une carte de la liste ouvre").waitFor();
   await picture("admin-import-renamed");
   await accessible();
-  await page.getByRole("button", { name: "Importer 1 personne" }).click();
+  await page.getByRole("button", { name: "Importer 2 personnes" }).click();
   await page.getByRole("link", { name: "Marie Martin" }).waitFor();
 });
 

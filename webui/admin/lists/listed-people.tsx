@@ -1,6 +1,7 @@
 // Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, the
 // cards that are left out or replaced, and the accounts that end.
 import { Alert, Stack, Table, Text } from "@mantine/core";
+import type { ReactNode } from "react";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -19,7 +20,7 @@ const describePerson = ({ name, department }: Pick<RowToCheck, "name" | "departm
 
 export function ListedPeople(props: ReadingProps) {
   const { say, count } = useWords();
-  const { toCheck = [], made = [], added, ending, endingInAll = 0, keptEnds, renamed } = props.preview;
+  const { toCheck = [], made = [], added } = props.preview;
   const ofKind = (...kinds: readonly RowToCheck["kind"][]): readonly RowToCheck[] =>
     toCheck.filter(({ kind }) => kinds.includes(kind)).toSorted((a, b) => a.row - b.row);
   const byName = ofKind("by-name");
@@ -58,28 +59,44 @@ export function ListedPeople(props: ReadingProps) {
           </Stack>
         </details>
       )}
+      <AccountWarnings {...props} />
+    </>
+  );
+}
+
+function Warning({ title, children }: { readonly title?: string; readonly children: ReactNode }) {
+  return (
+    <Alert color="yellow" title={title}>
+      <Text size="sm" {...scrolling} tabIndex={0}>
+        {children}
+      </Text>
+    </Alert>
+  );
+}
+
+function AccountWarnings(props: ReadingProps) {
+  const { say } = useWords();
+  const { renamed, formerlyClosed, keptEnds, ending, endingInAll = 0 } = props.preview;
+  return (
+    <>
       {renamed && (
-        <Alert color="yellow" title={say("import.renamed", { n: renamed.length })}>
-          <Text size="sm" {...scrolling} tabIndex={0}>
-            {renamed.map(({ login, before, after }) => `${before} → ${after} (${login})`).join(", ")}.{" "}
-            {say("import.renamed.hint")}
-          </Text>
-        </Alert>
+        <Warning title={say("import.renamed", { n: renamed.length })}>
+          {renamed.map(({ login, before, after }) => `${before} → ${after} (${login})`).join(", ")}.{" "}
+          {say("import.renamed.hint")}
+        </Warning>
+      )}
+      {formerlyClosed && (
+        <Warning title={say("import.formerly-closed", { n: formerlyClosed.length })}>
+          {formerlyClosed.map(({ row, name }) => `${say("import.row", { row })} · ${name}`).join(", ")}.{" "}
+          {say("import.formerly-closed.hint")}
+        </Warning>
       )}
       <ListedCredentials {...props} />
-      {keptEnds && (
-        <Alert color="yellow">
-          <Text size="sm" {...scrolling} tabIndex={0}>
-            {say("import.kept-ends", { logins: keptEnds.join(", ") })}
-          </Text>
-        </Alert>
-      )}
+      {keptEnds && <Warning>{say("import.kept-ends", { logins: keptEnds.join(", ") })}</Warning>}
       {ending && (
-        <Alert color="yellow" title={say("import.ending", { n: endingInAll })}>
-          <Text size="sm" {...scrolling} tabIndex={0}>
-            {ending.map(({ name }) => name).join(", ")}. {say("import.ending.hint")}
-          </Text>
-        </Alert>
+        <Warning title={say("import.ending", { n: endingInAll })}>
+          {ending.map(({ name }) => name).join(", ")}. {say("import.ending.hint")}
+        </Warning>
       )}
     </>
   );
@@ -92,12 +109,10 @@ function ListedCredentials({ preview: { credentials = [] }, query, change }: Rea
   return (
     <>
       {credentials.map(({ kind, count, people }) => (
-        <Alert key={kind} color="yellow" title={say(`import.${kind}`, { n: count })}>
-          <Text size="sm" {...scrolling} tabIndex={0}>
-            {people.map(({ name, ends }) => (ends ? `${name} (…${ends})` : name)).join(", ")}.{" "}
-            {say(`import.${kind}.hint`)}
-          </Text>
-        </Alert>
+        <Warning key={kind} title={say(`import.${kind}`, { n: count })}>
+          {people.map(({ name, ends }) => (ends ? `${name} (…${ends})` : name)).join(", ")}.{" "}
+          {say(`import.${kind}.hint`)}
+        </Warning>
       ))}
       {(replaced || query.replaceCards) && (
         <CheckboxField

@@ -64,6 +64,10 @@ export const readingAnswer = {
     .array(z.object({ login: z.string(), before: z.string(), after: z.string() }))
     .exactOptional()
     .describe("The first thousand accounts to which the list gives another name."),
+  formerlyClosed: z
+    .array(z.object({ row: z.int(), name: z.string() }))
+    .exactOptional()
+    .describe("The first thousand new people who resemble a closed account, with that account's name."),
   credentials: z
     .array(
       z.object({

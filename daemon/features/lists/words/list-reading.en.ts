@@ -61,6 +61,12 @@ export const listReading = {
   "import.renamed": { one: "{n} account gets another name", other: "{n} accounts get another name" },
   "import.renamed.hint":
     "An account keeps its credit and cards. If its login has passed to a newcomer, close it first.",
+  "import.formerly-closed": {
+    one: "{n} new person seems to have had an account that is closed",
+    other: "{n} new people seem to have had accounts that are closed",
+  },
+  "import.formerly-closed.hint":
+    "A card in the list opens the new account. If they have left, import the list without them, or close that account too.",
   "import.card-revoked": { one: "{n} removed card is left out", other: "{n} removed cards are left out" },
   "import.card-revoked.hint": "If a card was found, add it on the person's page.",
   "import.code-revoked": { one: "{n} replaced code is left out", other: "{n} replaced codes are left out" },

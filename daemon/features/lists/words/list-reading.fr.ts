@@ -65,6 +65,12 @@ export const listReading: Translation<typeof english> = {
   "import.renamed": { one: "{n} compte change de nom", other: "{n} comptes changent de nom" },
   "import.renamed.hint":
     "Un compte garde son crédit et ses cartes. Si son identifiant est passé à quelqu'un d'autre, fermez-le d'abord.",
+  "import.formerly-closed": {
+    one: "{n} nouvelle personne semble avoir eu un compte qui est fermé",
+    other: "{n} nouvelles personnes semblent avoir eu un compte qui est fermé",
+  },
+  "import.formerly-closed.hint":
+    "Une carte de la liste ouvre le nouveau compte. En cas de départ, importez la liste sans cette ligne, ou fermez aussi ce compte.",
   "import.card-revoked": { one: "{n} carte retirée est écartée", other: "{n} cartes retirées sont écartées" },
   "import.card-revoked.hint": "Si une carte est retrouvée, ajoutez-la sur la fiche de la personne.",
   "import.code-revoked": { one: "{n} code remplacé est écarté", other: "{n} codes remplacés sont écartés" },

@@ -150,3 +150,24 @@ test("a group that is removed is no longer remembered", async () => {
   });
   assert.deepEqual(listGiven(), []);
 });
+
+for (const [kind, heads, leaver, newcomer] of [
+  ["logins", "Login;Card", "lgarcia;04A1B2C3", "tom;04A1B2C4"],
+  ["addresses", "Email;Card", "linda@office.example;04A1B2C3", "rbrown@office.example;04A1B2C4"],
+  ["names", "Name;Card", "Linda Garcia;04A1B2C3", "Tom Garcia;04A1B2C4"],
+  ["names and logins", "Login;Name", "lgarcia;Linda Garcia", "rbrown;Rita Bell"],
+  ["names and addresses", "Name;Email", "Lin Garcia;linda@office.example", "Rita Bell;rb@office.example"],
+] as const)
+  test(`a list of ${kind} that still has a leaver names them, and no newcomer`, async () => {
+    await using school = await openSchool();
+    const staff = ["lgarcia;Linda Garcia;linda@office.example", "rbrown;Robert Brown;rb@office.example"];
+    await school.send("imports", "Login;Name;Email", ...staff);
+    assert.equal((await school.send("imports/preview", heads, leaver)).formerlyClosed, undefined);
+    for (const login of ["lgarcia", "rbrown"])
+      assert.equal((await requestApi(school.it.web, "DELETE", `/api/v1/users/${login}`)).status, 200);
+    const { added, formerlyClosed } = await school.send("imports/preview", heads, leaver, newcomer);
+    assert.deepEqual(
+      { added, formerlyClosed },
+      { added: 2, formerlyClosed: [{ row: 2, name: "Linda Garcia" }] },
+    );
+  });
