@@ -70,8 +70,7 @@ export const waitsForTrouble = ({ state, reasons = [] }: PrintDelay): boolean =>
   state === "waiting" && reasons.length > 0 && !isPrinterWorking(reasons);
 
 /**
- * Whether it is a print's turn, and its printer has stopped or is in too much trouble to take it. Leaving such a
- * print stops it, since its pages would come out with nobody there.
+ * Whether a print's printer has stopped or is in too much trouble to take it, also during somebody else's print.
+ * Leaving such a print stops it, since its pages would come out with nobody there.
  */
-export const isStuck = (delay: PrintDelay): boolean =>
-  delay.state === "stopped" || (delay.ahead === undefined && waitsForTrouble(delay));
+export const isStuck = (delay: PrintDelay): boolean => delay.state === "stopped" || waitsForTrouble(delay);

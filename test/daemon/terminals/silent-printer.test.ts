@@ -68,9 +68,16 @@ test("somebody who waits for a sleeping printer without touching anything gets t
   );
 });
 
-test("leaving does not stop a print that waits behind another, or for a busy printer", () => {
+test("behind somebody else's jam, the screen shows neither name nor title, and leaving stops the print", () => {
+  const { life, text, isStoppedBy } = startPrint({ state: "waiting", reasons: ["media-jam"], ahead: 1 });
+  assert.partialDeepStrictEqual(buildScreen(life.session, life.now), { title: "•••", person: "" });
+  assert.match(text(), /It will finish the previous document first\..*\* leave and stop/);
+  assert.ok(isStoppedBy(back));
+});
+
+test("leaving does not stop a print that waits behind one that is printing, or for a busy printer", () => {
   const waits: Progress[] = [
-    { ...silence, ahead: 1 },
+    { state: "waiting", ahead: 1 },
     { state: "waiting", reasons: ["printer-busy"] },
     { state: "waiting" },
   ];

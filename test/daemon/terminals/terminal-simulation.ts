@@ -96,11 +96,11 @@ export class TerminalSimulation {
     return effects;
   }
 
-  /** Nothing may come out later for somebody who left a printer that was in trouble with their own job. */
+  /** Nothing may come out later for somebody who left a printer that was in trouble. */
   #checkLeaving({ state }: TerminalSession, effects: readonly Effect[]): void {
     const shown = state.name === "countdown" ? state.under : state;
     const current = "run" in shown ? shown.run.current : undefined;
-    if (!current?.progress?.reasons || current.progress.ahead !== undefined) return;
+    if (!current?.progress?.reasons) return;
     if (current.progress.reasons.includes("printer-busy")) return;
     // The printer may have resumed in this very step.
     const left = this.session.background.find((run) => run.current?.id === current.id)?.current;
@@ -305,8 +305,9 @@ export class TerminalSimulation {
       return void this.receive({ name: "progress", id, progress: { state: "printing", impressions: how } });
     const jam = { state: "stopped", reasons: ["media-jam"], mayStop: how % 3 === 0 } as const;
     const silence = { state: "waiting", reasons: ["printer-unreachable"] } as const;
+    const behindJam = { state: "waiting", reasons: ["media-jam"], ahead: 1 } as const;
     if (how % 8 === 1)
-      return void this.receive({ name: "progress", id, progress: how % 5 < 2 ? silence : jam });
+      return void this.receive({ name: "progress", id, progress: [silence, behindJam][how % 5] ?? jam });
     if (!again) this.live.delete(order.job);
     if (how % 8 === 2)
       return void this.receive({
