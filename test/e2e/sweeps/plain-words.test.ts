@@ -97,11 +97,13 @@ for (const kind of ["school", "library"] as const)
       let count = 0;
       for await (const address of openPages(page, output, language)) {
         count += 1;
+        // A terminal speaks the language of whoever has signed in.
+        const spoken = address.startsWith("/kiosk") ? await page.getAttribute("html", "lang") : undefined;
         for (const line of await page.evaluate(shownLines)) {
           // The first run offers all kinds of place by name.
           const found = [
             ...(address.endsWith("/first-run/place") ? [] : findSchoolWords(line, kind)),
-            ...(advanced.test(address) ? [] : findInternals(line, language)),
+            ...(advanced.test(address) ? [] : findInternals(line, spoken ?? language)),
           ];
           if (found.length > 0) faults.set(line, `${address} shows ${found.join(", ")}: ${line}`);
         }

@@ -109,8 +109,11 @@ function judgeMoney({ before, after, changes, ids, has, isPersonal }: Case): str
     );
   const refunded =
     has("refunds") && sumCharges(after) >= 0 ? Math.max(0, sumCharges(before) - sumCharges(after)) : 0;
-  const made = sumBalances(after) - sumBalances(before) - refunded;
   const accounts = under(changes, /^\/q\/account\//);
+  // Whatever touches an account books the regular grant that is due. Who may plan one is judged elsewhere.
+  const regularOf = (account?: RawRecord): number => account?.regular?.current?.amount ?? 0;
+  const due = accounts.reduce((sum, { was, is }) => sum + Math.max(0, regularOf(is) - regularOf(was)), 0);
+  const made = sumBalances(after) - sumBalances(before) - refunded - due;
   const isOthers = ({ key }: Change): boolean => !key.endsWith(ids.actor) && !key.endsWith(ids.ally);
   return [
     ...(made > 0 ? [`${made} came from nowhere`] : []),
