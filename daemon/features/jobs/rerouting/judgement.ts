@@ -112,12 +112,15 @@ export function* judgeTogether(
   );
   const explained = yield* accounting.query({ name: "explain-many-releases", jobs: held, depth: "verdict" });
   const byJob = new Map(held.map(({ job }, n) => [job, explained[n]?.[0]]));
-  return judged.map(({ job, judgement }): JudgedJob => {
+  const isDearer = ({ job, judgement }: JudgedJob): boolean => {
     const found = byJob.get(job.id);
-    if (!found || !isAllowed(judgement)) return { job, judgement };
-    const isDearer = (found.quote?.total ?? 0) > judgement.consent.maxPrice;
-    return { job, judgement: found.refusal ?? (isDearer ? "dearer" : judgement) };
-  });
+    return isAllowed(judgement) && !found?.refusal && (found?.quote?.total ?? 0) > judgement.consent.maxPrice;
+  };
+  if (!judged.some(isDearer))
+    return judged.map(({ job, judgement }) => ({ job, judgement: byJob.get(job.id)?.refusal ?? judgement }));
+  // A job that stays back leaves its money and pages to the following ones.
+  const rest = judged.map((each): JudgedJob => (isDearer(each) ? { ...each, judgement: "dearer" } : each));
+  return yield* judgeTogether({ accounting }, rest, to);
 }
 
 /** Refuses a job whose release would fail for lack of another box, so that it is not canceled in vain. */
