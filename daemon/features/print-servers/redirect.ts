@@ -118,6 +118,9 @@ interface RedirectPlan extends RedirectedQueue {
   readonly passing: QueuePassing;
 }
 
+/** Each printer's formats, once the box has it. A device's further queues wait for the one that adds it. */
+type KnownPrinters = Map<string, Promise<readonly string[] | undefined>>;
+
 /** How many queues are changed concurrently. Each waits for its printer's first response. */
 const concurrency = 16;
 /** How long to wait for a job that is printing to finish. */
@@ -137,8 +140,11 @@ export async function redirectQueues(
   const plans = await planRedirects(context, box, queues, options);
   const ready = plans.filter((plan) => "uri" in plan);
   await context.record.add(new Map(ready.map((plan) => [plan.from.name, recordOf(plan)])));
+  const known: KnownPrinters = new Map(
+    box.printers.map(({ name, formats }) => [name, Promise.resolve(formats)]),
+  );
   return inParallel(plans, (plan) =>
-    "uri" in plan ? redirectQueue(context, box, plan, options) : Promise.resolve(plan),
+    "uri" in plan ? redirectQueue(context, box, plan, { ...options, known }) : Promise.resolve(plan),
   );
 }
 
@@ -223,16 +229,16 @@ async function redirectQueue(
   context: RedirectDeps,
   box: BoxQueues,
   plan: RedirectPlan,
-  options: RedirectOptions,
+  options: RedirectOptions & { readonly known: KnownPrinters },
 ): Promise<RedirectOutcome> {
   const { from, printer, queue, writes } = plan;
   const about = { name: from.name, shown: from.shown };
   const title = from.title === "" ? from.name : from.title;
   let isSent = false;
   try {
-    const formats = plan.ownPrinter
-      ? await box.addPrinter(printer, { uri: plan.uri, title, comment: from.location })
-      : box.printers.find(({ name }) => name === printer)?.formats;
+    if (plan.ownPrinter)
+      options.known.set(printer, box.addPrinter(printer, { uri: plan.uri, title, comment: from.location }));
+    const formats = await options.known.get(printer);
     const to = await box.addQueue(queue, { printer, title, ...plan.passing });
     const acceptedFormats = await box.formatsAt(to);
     const keepReason = findKeepReason({ ...plan, formats, taken: acceptedFormats });

@@ -18,6 +18,7 @@ import { group, nameValue, textOf, uri } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { tags } from "#ipp-protocol/message.ts";
 import { systemClock } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { Fault } from "#runtime/faults.ts";
 
 /** A minimal fake CUPS server with three queues. */
@@ -136,4 +137,35 @@ test("a CUPS queue interrupted during a driver change holds its jobs until it is
   assert.deepEqual(await redirected(), { name: "a", shown: devices.get("a"), why: "half-way" });
   await restoreQueues(await deps(), boxFor(100), ["a"], { now: true });
   assert.deepEqual(steps, ["pause", "restore", `resume at ${before}`]);
+});
+
+test("two queues of one device both wait until the box has its printer", async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-redirect-"));
+  t.after(() => rm(directory, { recursive: true }));
+  const { call, devices } = printServer();
+  devices.set("b", "ipp://printer.example/a");
+  await writeFile(
+    join(directory, "printers.conf"),
+    [...devices].map(([name, device]) => `<Printer ${name}>\nDeviceURI ${device}\n</Printer>\n`).join(""),
+  );
+  const printers = new Set<string>();
+  const box: BoxQueues = {
+    ...boxFor(100),
+    addPrinter: (name) => yieldToEventLoop().then(() => void printers.add(name)),
+    async addQueue(name, { printer }) {
+      assert.ok(printers.has(printer), `There is no printer ${printer}`);
+      return `ipp://box.example/ipp/print/${name}`;
+    },
+  };
+  const deps: RedirectDeps = {
+    cups: call,
+    directory,
+    clock: systemClock,
+    record: await RedirectRecord.open(directory),
+    driverChanges: { replace: async () => false, restore: async () => undefined },
+    drivers: { tryOut: async () => ({ writes: "none" }), close: async () => undefined },
+  };
+  const queues = await listCupsQueues(call, directory);
+  const outcomes = await redirectQueues(deps, box, queues, { prefix: "", now: true });
+  assert.deepEqual([outcomes.filter((each) => !("to" in each)), [...printers]], [[], ["a", "c"]]);
 });
