@@ -1,9 +1,11 @@
 // Unpacks the code of an earlier release from this repository's history, so that a test can run it.
+
 import { execFile, spawnSync } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Checkout, type Replacement, replaceTexts } from "#test/rig/checkout.ts";
+import { linkPackages } from "#test/setup/link-packages.ts";
 
 /** The commit of each release, whose number is also its feature level. `npm run release` adds to the list. */
 const releases: readonly string[] = [
@@ -46,6 +48,6 @@ export async function unpackCommit(commit: string, more: readonly string[] = [])
   const parts = ["daemon", "cluster", "devices", "config", "package.json", ...more];
   await run("git", ["-C", root, "archive", "--output", archive, commit, ...parts]);
   await run("tar", ["-C", into, "-xf", archive]);
-  await run("cp", ["-al", join(root, "node_modules"), into]);
+  await linkPackages(root, into);
   return into;
 }

@@ -1,8 +1,8 @@
 // Creates a copy of this checkout with some lines replaced.
-import { execFile } from "node:child_process";
+
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { linkPackages } from "#test/setup/link-packages.ts";
 
 export interface Checkout extends AsyncDisposable {
   /** Path of the copy's `daemon/main.ts`. */
@@ -12,7 +12,6 @@ export interface Checkout extends AsyncDisposable {
 /** A file, a text that occurs in it exactly once, and its replacement. */
 export type Replacement = readonly [file: string, from: string, to: string];
 
-const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
 
 /** Creates the copy. Throws if a text to replace does not occur exactly once. */
@@ -25,7 +24,7 @@ export async function createPatchedCheckout(replaced: readonly Replacement[]): P
   await symlink(join(root, "webui"), join(into, "webui"));
   // Hard-link node_modules instead of symlinking it, because the sandboxed inspectors can read only their own
   // checkout.
-  await run("cp", ["-al", join(root, "node_modules"), into]);
+  await linkPackages(root, into);
   await replaceTexts(into, replaced);
   return {
     program: join(into, "daemon/main.ts"),
