@@ -28,6 +28,7 @@ import {
   pressPrintAll,
   startSignedInBox,
 } from "../support/crash-points.ts";
+import { pressKeys, waitForScreen } from "../support/hall.ts";
 import { type PrinterProcess, type PrinterReport, startPrinterProcess } from "../support/printer-process.ts";
 import { findContradictions } from "../support/stopped-box.ts";
 
@@ -131,7 +132,8 @@ function assertFairCharge(
   assert.equal(50_000 - balance, priceOf[sides], `${sides} sides lie in the tray`);
   assert.equal(charges.length, sides === 0 ? 0 : 1);
   const [end, ...more] = rows.filter((row) => row.kind === "job");
-  assert.deepEqual([more.length, end !== undefined], [0, !held], "a job waits or has ended, once");
+  const isOver = end !== undefined && end.restJob === undefined;
+  assert.deepEqual([more.length, isOver], [0, !held], "a job or its rest waits, or it has ended, once");
   if (end) assert.deepEqual([end.impressions, end.charged], [sides, priceOf[sides]]);
   const sends = now.asked
     .slice(before.asked.length)
@@ -202,6 +204,11 @@ async function printAfterAll(
     body: { number: "C0FFEE" },
   });
   await pressPrintAll(box);
+  // If the printer lost the job, the terminal asks at which page to go on.
+  if (held.rows.some(({ kind }) => kind === "job")) {
+    await waitForScreen(box, /First missing page \[1\]/);
+    await pressKeys(box, "#");
+  }
   const ended = await until("the second release", async () => {
     const ended = await waitForFinalState(box);
     return ended.held ? undefined : ended;

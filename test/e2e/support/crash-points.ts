@@ -131,6 +131,10 @@ interface TracedPoint {
   readonly frame: boolean;
 }
 
+/** The pool's writes to a file lie among a varying number of wake-ups, so strace counts only that file's. */
+const isCountedByFile = ({ thread, call }: Pick<CrashPoint, "thread" | "call">): boolean =>
+  thread === "pool" && call === "write";
+
 function parseCrashPoints(trace: string, box: BoxProcess, prepared: PreparedData): CrashPoint[] {
   const counts = new Map<string, number>();
   const traced: TracedPoint[] = [];
@@ -141,10 +145,12 @@ function parseCrashPoints(trace: string, box: BoxProcess, prepared: PreparedData
     // Skip the eventfd write with which a worker wakes the main thread: it is neither durable nor visible
     // outside the process.
     if (call === "write" && thread === "pool" && /^\d+<anon_inode:\[eventfd/.test(rest)) continue;
-    const n = (counts.get(`${thread} ${call}`) ?? 0) + 1;
-    counts.set(`${thread} ${call}`, n);
+    const place = placeOf(rest, box, prepared);
+    const kind = isCountedByFile({ thread, call }) ? `${thread} ${call} ${place}` : `${thread} ${call}`;
+    const n = (counts.get(kind) ?? 0) + 1;
+    counts.set(kind, n);
     traced.push({
-      point: { thread, call, n, place: placeOf(rest, box, prepared) },
+      point: { thread, call, n, place },
       frame: /^\d+<[^>]*-wal>/.test(rest) && call === "pwrite64",
     });
   }
@@ -172,7 +178,7 @@ function placeOf(rest: string, { data }: BoxProcess, { job, printerPort }: Prepa
 export async function killAt(
   box: BoxProcess,
   prepared: PreparedData,
-  { thread, call, n }: CrashPoint,
+  { thread, call, n, place }: CrashPoint,
 ): Promise<string | undefined> {
   const tid = thread === "main" ? box.pid : await findPoolThread(box.pid);
   const trace = join(box.data, "trace");
@@ -180,6 +186,7 @@ export async function killAt(
     "-yy",
     "-o",
     trace,
+    ...(isCountedByFile({ thread, call }) && place ? ["-P", join(box.data, place)] : []),
     "-e",
     `trace=${call}`,
     "-e",

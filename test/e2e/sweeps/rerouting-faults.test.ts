@@ -162,7 +162,7 @@ test("an offline box moves a jammed job to another printer of its queue, but ref
   await jam(box, hall, jobs);
   assert.deepEqual(outcomesOf(await reroute(box, jobs.slice(1))), ["browser-needed"]);
   await boxes.cutPower(0);
-  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
+  await until(async () => (await call(box, "GET outage")).since, "it knows that it is cut off");
   assert.deepEqual(outcomesOf(await reroute(box, jobs)), [400, "box-cut-off"]);
   hall.resume();
   await untilEqualInCluster("the prints during the cut", () => hall.paper.length + library.paper.length, 5);

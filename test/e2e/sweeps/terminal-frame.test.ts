@@ -50,9 +50,12 @@ async function openScreens(t: TestContext, box: TestBox) {
         ];
         problems.push(...found.map((problem) => `${look}: ${problem}`));
         const keys = await page.evaluate<string[]>(keyBoxes);
-        assert.equal(keys.length, 3, look);
-        assert.deepEqual(keys, boxes.get(size.width) ?? keys, look);
-        boxes.set(size.width, keys);
+        // Nothing prints at the open copier, which has no key for the printer.
+        const isCopier = name === "copier";
+        assert.equal(keys.length, isCopier ? 2 : 3, look);
+        const [leave, printer, print] = boxes.get(size.width) ?? keys;
+        assert.deepEqual(keys, isCopier ? [leave, print] : [leave, printer, print], look);
+        if (!isCopier) boxes.set(size.width, keys);
       }
   };
   /** Touches, in each language, a key that acts on its own page alone. */

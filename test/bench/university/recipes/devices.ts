@@ -5,7 +5,15 @@ import { Caller, type ShortName } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { busiest, cardOf, password, terminalOf } from "../size.ts";
-import { addCopier, equipTerminal, newCard, onceFor, restoreTerminals, signInNewPerson } from "./props.ts";
+import {
+  addCopier,
+  equipTerminal,
+  newCard,
+  onceFor,
+  restoreTerminals,
+  signInNewPerson,
+  waitForScreen,
+} from "./props.ts";
 
 /** The terminal with the coin acceptor. */
 const coinTerminal = { terminal: terminalOf(1) };
@@ -62,6 +70,9 @@ const addCopierAtTerminal = onceFor(async ({ owner }) => {
 
 const copy: Recipe = async (campus) => {
   const caller = await signInAt(campus, await addCopierAtTerminal(campus));
+  // The copier stays shut until the person asks for it.
+  await waitForScreen(campus, "list", "told");
+  await caller.call("POST /kiosk/touch", { body: { touch: { on: "photocopy" } } });
   const body = { function: "copy", pages: 1 };
   await sendUntilTaken(caller, "POST /kiosk/copies", body);
   return { caller, body };

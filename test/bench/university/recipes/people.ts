@@ -114,7 +114,11 @@ export const peopleRecipes: Recipes = {
     return { params: { login }, body: { number } };
   },
   "PUT /users/{login}/code": (campus) => ({ body: { code: newDigits(campus) } }),
-  "PUT /users/{login}/pin": (campus) => ({ body: { pin: newDigits(campus) } }),
+  // With a PIN, the busiest person's card would no longer open their list.
+  "PUT /users/{login}/pin": async (campus) => ({
+    params: await addPerson(campus),
+    body: { pin: newDigits(campus) },
+  }),
   "PUT /users/{login}/password": newPerson,
   "POST /users/{login}/queue-tokens": newPerson,
   "DELETE /queue-tokens/{token}": async (campus) => ({
