@@ -51,9 +51,13 @@ export class ReportCheck implements Check {
 
   #checkJobReport({ by, lines, total }: Reports["jobs"][number], rows: readonly MoneyRow[]): void {
     const { guests, endings } = this.#records;
-    // Reports name no guest, but only a job's row says that its owner is one.
-    const keyOf = (row: MoneyRow): string =>
-      by === "user" && guests.has(row.user) && endings.has(row.job ?? "") ? "" : (row[by] ?? "");
+    const lastMoves = new Map(rows.filter(({ movedFrom }) => movedFrom).map((row) => [row.job, row]));
+    const keyOf = (row: MoneyRow): string => {
+      // An activity is the whole job's, so its other charges follow the one that was moved.
+      if (by === "activity") return (lastMoves.get(row.job) ?? row).activity ?? "";
+      // Reports name no guest, but only a job's row says that its owner is one.
+      return by === "user" && guests.has(row.user) && endings.has(row.job ?? "") ? "" : (row[by] ?? "");
+    };
     this.#checkCosts(`the total by ${by}`, total, rows);
     for (const key of new Set([...lines.map((line) => line.key), ...rows.map(keyOf)]))
       this.#checkCosts(
