@@ -28,7 +28,7 @@ import {
   pressPrintAll,
   startSignedInBox,
 } from "../support/crash-points.ts";
-import { pressKeys, waitForScreen } from "../support/hall.ts";
+import { pressKeys, readScreenText } from "../support/hall.ts";
 import { type PrinterProcess, type PrinterReport, startPrinterProcess } from "../support/printer-process.ts";
 import { findContradictions } from "../support/stopped-box.ts";
 
@@ -204,12 +204,10 @@ async function printAfterAll(
     body: { number: "C0FFEE" },
   });
   await pressPrintAll(box);
-  // If the printer lost the job, the terminal asks at which page to go on.
-  if (held.rows.some(({ kind }) => kind === "job")) {
-    await waitForScreen(box, /First missing page \[1\]/);
-    await pressKeys(box, "#");
-  }
   const ended = await until("the second release", async () => {
+    // If the printer lost the job, the terminal asks at which page to go on, and then shows the price.
+    if (/First missing page \[1\]|from page 1\. # print/.test(await readScreenText(box)))
+      await pressKeys(box, "#");
     const ended = await waitForFinalState(box);
     return ended.held ? undefined : ended;
   });
