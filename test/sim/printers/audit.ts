@@ -11,17 +11,24 @@ function hidesMissingPages(habits: readonly HabitName[]): boolean {
   const has = (pattern: RegExp): boolean => habits.some((name) => pattern.test(name));
   return (
     (has(tellsNoEnd) && has(endsJobsEarly)) ||
-    (has(/^completes-while-printing/) && has(/^counts-(zero|nothing)/)) ||
+    (has(/^(completes-while-printing|makes-one-copy)/) && has(/^counts-(zero|nothing)/)) ||
     has(/^9100-says-nothing/)
   );
 }
+
+/** After a second crash, the box no longer knows at which count of a raw port the next job began. */
+const forgetsNextStart = ({ habits, orders }: Plan): boolean =>
+  habits.some((name) => name.startsWith("9100-")) &&
+  orders.flatMap(({ mishaps }) => mishaps).filter(({ kind }) => kind === "crash").length > 1;
 
 /** Lists the rules that an outcome breaks. */
 export function listViolations(plan: Plan, outcome: Outcome): string[] {
   const { order, paper, chargedSides, sentences, rows, mishaps } = outcome;
   const ordered = order.pages * order.copies;
   // The box may then charge the job's price and call it printed, but its books must say that it has no proof.
-  const isBelieved = hidesMissingPages(plan.habits) && rows.some(({ verified }) => verified === false);
+  const isBelieved =
+    (hidesMissingPages(plan.habits) && rows.some(({ verified }) => verified === false)) ||
+    (forgetsNextStart(plan) && rows.some(({ review }) => review === "more-than-sent"));
   const isTold = sentences.some((sentence) => !/was printed/.test(sentence));
   // A sheet that lacks its back is printed again with the rest, and is paid then.
   const unpaidSides = paper.length - chargedSides - (order.isTwoSided ? 1 : 0);
