@@ -10,12 +10,13 @@ import { needsPackages } from "#test/setup/debian.ts";
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../../..");
 
+/** Does not wait for the script's leftover processes, since systemd in the copy can miss their end. */
 const unit = `[Unit]
 After=multi-user.target
 [Service]
 Type=oneshot
-ExecStart=/bin/sh /root/asked/script
-ExecStopPost=/bin/systemctl --force --force poweroff
+ExecStart=-/bin/sh /root/asked/script
+ExecStart=/bin/systemctl --force --force poweroff
 [Install]
 WantedBy=multi-user.target
 `;
