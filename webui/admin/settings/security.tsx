@@ -48,7 +48,7 @@ function RoleHolders() {
               .filter(({ roles }) => roles.includes(role))
               .map(({ login, name, scope }) => (
                 <div key={login}>
-                  <PageLink href={accountUrl(login)} display="inline-block" py={2}>
+                  <PageLink href={accountUrl(login)} display="inline-block" my={0} py={2}>
                     {name || login}
                   </PageLink>
                   {scope && <Hint>{[scope.sites ?? [], scope.departments ?? []].flat().join(", ")}</Hint>}
