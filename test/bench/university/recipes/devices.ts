@@ -4,15 +4,15 @@ import { until } from "#test/e2e/support/box-process.ts";
 import { Caller, type ShortName } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
-import { busiest, cardOf, password, terminalOf } from "../size.ts";
+import { cardOf, password, terminalOf } from "../size.ts";
 import {
   addCopier,
   equipTerminal,
   newCard,
   onceFor,
+  openList,
   restoreTerminals,
   signInNewPerson,
-  waitForScreen,
 } from "./props.ts";
 
 /** The terminal with the coin acceptor. */
@@ -22,15 +22,15 @@ const coinTerminal = { terminal: terminalOf(1) };
 async function signInAt(
   { box, owner }: Campus,
   params: { terminal: string },
-  login = busiest,
-  whileIdle?: (kiosk: Caller) => Promise<unknown>,
+  login: string,
+  whileIdle: (kiosk: Caller) => Promise<unknown>,
 ): Promise<Caller> {
   const kiosk = new Caller(box, "browser");
   const { token } = await owner.call("POST /terminals/{terminal}/screens", { params });
   await kiosk.call("POST /kiosk", { body: { token } });
   const press = (keys: string) => owner.call("POST /terminals/{terminal}/keys", { params, body: { keys } });
   await until("the idle screen", async () => (await press("*")).state === "idle" || undefined, 8_000);
-  await whileIdle?.(kiosk);
+  await whileIdle(kiosk);
   await kiosk.call("POST /kiosk/sign-in", { body: { login, secret: password } });
   return kiosk;
 }
@@ -61,21 +61,19 @@ async function atCoinAcceptor(campus: Campus): Promise<RecipeInput> {
   return { caller, params: coinTerminal, body: coin };
 }
 
-const addCopierAtTerminal = onceFor(async ({ owner }) => {
-  const terminal = terminalOf(0);
-  const body = { address: "simulated:hall", terminal, interface: "coin-box" };
-  await owner.call("PUT /copiers/{copier}", { params: { copier: "hall" }, body });
-  return { terminal };
+const addCopierAtTerminal = onceFor(({ owner }) => {
+  const body = { address: "simulated:hall", terminal: terminalOf(0), interface: "coin-box" };
+  return owner.call("PUT /copiers/{copier}", { params: { copier: "hall" }, body });
 });
 
 const copy: Recipe = async (campus) => {
-  const caller = await signInAt(campus, await addCopierAtTerminal(campus));
+  await addCopierAtTerminal(campus);
+  await openList(campus);
   // The copier stays shut until the person asks for it.
-  await waitForScreen(campus, "list", "told");
-  await caller.call("POST /kiosk/touch", { body: { touch: { on: "photocopy" } } });
+  await campus.kiosk.call("POST /kiosk/touch", { body: { touch: { on: "photocopy" } } });
   const body = { function: "copy", pages: 1 };
-  await sendUntilTaken(caller, "POST /kiosk/copies", body);
-  return { caller, body };
+  await sendUntilTaken(campus.kiosk, "POST /kiosk/copies", body);
+  return { body };
 };
 
 /** People get their codes when the copier's list is exported. */
