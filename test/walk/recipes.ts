@@ -456,6 +456,11 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     "POST /imports, POST /imports/preview, POST /school-year, POST /school-year/preview",
     listPeople,
   ),
+  "DELETE /imports/{import}": async (walk) => {
+    const { imports = [] } = (await walk.send("GET /imports", {})).json;
+    if (imports.length === 0) await walk.request("POST /imports", {});
+    return imports[0] ? { params: { import: imports[0].id } } : {};
+  },
   ...forRoutes("POST /imports/accounts, POST /imports/accounts/preview", listAccounts),
   ...forRoutes("POST /sources/{source}/token, POST /sources/{source}/sample", pushedSource),
   "DELETE /sources/{source}/token": after("POST /sources/{source}/token"),
@@ -475,6 +480,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   "PUT /sign-in-services/{service}": () => ({
     body: { kind: "cas", address: "https://nowhere.invalid/cas", secret: undefined },
   }),
+  "DELETE /sign-in-services/{service}": after("PUT /sign-in-services/{service}"),
   ...forRoutes("GET /me/visit, PATCH /me/visit, GET /me/visit/receipt", visitor),
   "POST /me/visit/voucher": async (walk) => {
     const { login = "none" } = (await walk.send("GET /me", { as: "visitor" })).json;

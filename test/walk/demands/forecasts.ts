@@ -35,10 +35,17 @@ async function watchTime(site: Site, complain: Complain): Promise<Judge> {
     if (nextGrant) await site.read("GET /ledger/statements/{login}", { params: { login } });
   const rowsBefore = (await readLedger(site)).length;
   // A print that is under way may end meanwhile, and cost money.
-  const isPrinting = site.box.scan("/q/reservation/").length > 0;
+  const hasReservations = (): boolean => site.box.scan("/q/reservation/").length > 0;
+  const wasPrinting = hasReservations();
   return async () => {
     const after = await readForecasts(site);
+    const isStillPrinting = hasReservations();
     const rows = (await readLedger(site)).slice(rowsBefore);
+    // So may a document that was just sent to a queue which prints by itself.
+    const isPrinting =
+      wasPrinting ||
+      isStillPrinting ||
+      rows.some(({ kind, impressions }) => kind === "job" && impressions > 0);
     const today = site.dayOf();
     const expect = (isTrue: boolean, what: string, ...evidence: unknown[]): void => {
       if (!isTrue) complain(what, { today, evidence });
