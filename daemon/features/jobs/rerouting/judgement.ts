@@ -116,10 +116,12 @@ export function* judgeTogether(
     const found = byJob.get(job.id);
     return isAllowed(judgement) && !found?.refusal && (found?.quote?.total ?? 0) > judgement.consent.maxPrice;
   };
-  if (!judged.some(isDearer))
+  const byOwner = Map.groupBy(judged.filter(isDearer), ({ job }) => job.sender.user);
+  if (byOwner.size === 0)
     return judged.map(({ job, judgement }) => ({ job, judgement: byJob.get(job.id)?.refusal ?? judgement }));
-  // A job that stays back leaves its money and pages to the following ones.
-  const rest = judged.map((each): JudgedJob => (isDearer(each) ? { ...each, judgement: "dearer" } : each));
+  // A job that stays back leaves its money and free pages to its owner's next ones, which are judged again.
+  const staying = new Set([...byOwner.values()].map(([first]) => first));
+  const rest = judged.map((each): JudgedJob => (staying.has(each) ? { ...each, judgement: "dearer" } : each));
   return yield* judgeTogether({ accounting }, rest, to);
 }
 

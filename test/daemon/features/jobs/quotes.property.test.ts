@@ -178,10 +178,14 @@ test("a plan to reroute keeps back the jobs that their release would refuse, one
       return { job, judgement: { consent: { quote, maxPrice: quote.total }, queue: job.queue, quote } };
     });
     const planned = finishAtOnce(judgeTogether(core, judged, hall));
-    for (const { job, judgement } of planned) {
+    for (const [n, { job, judgement }] of planned.entries()) {
       const code = isRefusal(judgement) ? judgement.refused : judgement === "dearer" ? judgement : "sent";
       seen.add(code);
-      if (code === "dearer") continue;
+      if (code === "dearer") {
+        const tried = tryRelease(copyOf(world), job.id, { printer: hall });
+        assert.ok(isRefusal(tried) || tried.quote.total > (judged[n]?.judgement.quote.total ?? 0), seed);
+        continue;
+      }
       const outcome = tryRelease(world, job.id, { printer: hall });
       assert.equal(isRefusal(outcome) ? outcome.refused : "sent", code, seed);
     }
