@@ -160,8 +160,7 @@ export class ClusterSimulation {
     await this.#time.pass(2_000);
     // A real box serves nobody before it has its first copy of the state.
     const lacksState = ({ offline, box }: SimClusterBox): boolean => !offline?.replica.get(`/q/epoch/${box}`);
-    for (let i = 0; i < 60 && this.#plan.cutPlan && this.#branches.some(lacksState); i++)
-      await this.#time.pass(1_000);
+    for (let i = 0; i < 60 && this.#branches.some(lacksState); i++) await this.#time.pass(1_000);
     cluster.calm = false;
   }
 
