@@ -153,7 +153,8 @@ export class Page {
         });
       }
     }
-    return withheld;
+    // Only the address's latest job is explained, and not if it is offered.
+    return withheld ?? (jobs.length > 0 ? "a later one is offered" : undefined);
   }
 
   /** Most people add the printer to their own device when it is proposed, and some never do. */
