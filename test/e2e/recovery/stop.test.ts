@@ -174,6 +174,7 @@ test("at the console a printing job has its own button to stop it", { skip, time
     body: { printer: "hall" },
     once: "release-essay",
   });
+  await untilEqual("the first page", async () => printer.paper.length, 1);
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await openConsolePage(page, "Impressions");
   await page.getByRole("link", { name: "Essay" }).click();
