@@ -1,6 +1,7 @@
 // Checks for each job that paper = charged + offered + owed + listed. The paper is what the auditor saw come out, at
 // the prices of that moment. An order is worth its share of the quote, whatever happened to it afterwards.
 import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { dayMs } from "./calendar.ts";
 import {
   type Check,
   changeOfPurse,
@@ -13,6 +14,9 @@ import {
 import { priceOf, type Records } from "./records.ts";
 
 type PaperRow = JobRow | MoneyRow;
+
+/** How long the record of a visit is kept. */
+const visitKeptMs = 60 * dayMs;
 
 const shareNames = ["charged", "offered", "owed", "listed"] as const;
 type Shares = Partial<Record<(typeof shareNames)[number], number>>;
@@ -45,6 +49,8 @@ export class PaperCheck implements Check {
   /** The rows that first booked the pages, by the id of their output. */
   readonly #rows = new Map<string, PaperRow[]>();
   readonly #checked = new Set<string>();
+  /** Ids of the rows that a cut-off box reported only after a visit of their day would have been deleted. */
+  readonly #lateRows = new Set<string>();
   readonly #records: Records;
   readonly #report: Report;
 
@@ -60,6 +66,7 @@ export class PaperCheck implements Check {
       const job = this.#records.outputIdOf(row.job ?? "");
       this.#rows.set(job, [...(this.#rows.get(job) ?? []), row]);
       this.#checked.delete(job);
+      if (this.#records.now() - row.at > visitKeptMs) this.#lateRows.add(row.id);
     }
   }
 
@@ -110,9 +117,11 @@ export class PaperCheck implements Check {
   }
 
   #checkPerson(job: string, { id, user }: PaperRow): void {
-    const { output, erased } = this.#records;
+    const { output, erased, guests } = this.#records;
     const maker = output.get(job)?.user;
-    if (maker !== undefined && maker !== (user ?? "") && !erased.has(maker))
+    if (maker === undefined || maker === (user ?? "") || erased.has(maker)) return;
+    const isForgotten = user === undefined && guests.has(maker) && this.#lateRows.has(id);
+    if (!isForgotten)
       this.#report("paper", `row ${id} books the pages of ${maker || "nobody"} to ${user || "nobody"}`);
   }
 }
