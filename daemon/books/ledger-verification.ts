@@ -38,6 +38,8 @@ export interface AccountPosition {
 
 /** Rows checked before yielding to other work: about 5 ms. */
 const rowsPerSlice = 50;
+/** A row longer than this ends its slice: an audit row of 35 KB takes about 5 ms by itself. */
+const longRowCharacters = 4_000;
 /**
  * Number of legs (a ledger row's amounts, one per account) summed in SQL before yielding to other work: about
  * 5 ms.
@@ -133,7 +135,7 @@ function* runVerification(books: BooksFile, check: BalanceCheck): Generator<numb
     const problem = indexes.row(stored, row) ?? check.row(row);
     if (problem !== undefined) return reportProblem(problem);
     seq = stored.seq;
-    if (seq % rowsPerSlice === 0) yield seq;
+    if (seq % rowsPerSlice === 0 || stored.json.length > longRowCharacters) yield seq;
   }
   return yield* verifyLegSums(books, check, seq);
 }

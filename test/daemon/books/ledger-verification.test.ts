@@ -149,6 +149,17 @@ describe("ledger verification reports the first inconsistency", () => {
     books.close();
   });
 
+  test("ledger verification yields after each long row", async () => {
+    const rows = new Ledger().fill(40).rows;
+    const books = booksOf(
+      rows.map((row, at) => (at % 10 === 2 ? { ...row, reason: "x".repeat(5_000) } : row)),
+    );
+    const pauses: number[] = [];
+    const { verdict } = await books.verifyGently(async (read) => void pauses.push(read));
+    books.close();
+    assert.deepEqual([verdict.ok, pauses], [true, [3, 13, 23, 33]]);
+  });
+
   test("verifying an account with many postings does not block longer than other chunks", async () => {
     const ledger = new Ledger();
     while (ledger.rows.length < 45_000) ledger.topUp("ann", 1);
