@@ -5,6 +5,7 @@ import { mebibyte } from "#runtime/free-memory.ts";
 import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { freePort } from "#test/fakes/free-port.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { RemoteBox } from "#test/vm/box.ts";
 import { password } from "#test/vm/site.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
@@ -21,6 +22,10 @@ async function readTreeMemory(root: number): Promise<number> {
 }
 
 export async function runBenchmarks(): Promise<Figure[]> {
+  if (toolPath("gm") === undefined) {
+    console.error("morning is not measured: apt-get install graphicsmagick");
+    return [];
+  }
   const host = "127.0.0.1";
   const cluster = {
     listen: `${host}:${await freePort()}`,
