@@ -385,6 +385,9 @@ export class BooksFile {
   }
 
   #toFault(error: unknown): unknown {
+    // A request whose client has gone may still be at work when the box stops.
+    if ((error as NodeJS.ErrnoException).code === "ERR_INVALID_STATE" && !this.database.isOpen)
+      return new Fault("not-running", "the ledger is closed", { retry: "never", cause: error });
     const code = (error as { errcode?: number }).errcode;
     if (code === undefined) return error;
     const { message } = error as Error;

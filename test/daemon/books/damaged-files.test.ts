@@ -73,6 +73,13 @@ test("one failed read does not make a ledger count as damaged", async () => {
   assert.equal((await new Verifier({ ...books, verifyGently }, accounting, clock).run()).ok, true);
 });
 
+test("reading a closed ledger says that the box has stopped, and is neither damage nor a bug", () => {
+  const books = createLedger(rows);
+  books.close();
+  for (const read of [() => books.entry("c-1"), () => books.verify(), () => [...books.rowsAfter(0)]])
+    assert.throws(read, { name: "Fault", code: "not-running" });
+});
+
 test("a start takes a verified copy, counts the repairs, and deletes a copy that a crash left", async () => {
   const data = mkdtempSync(join(root, "box-"));
   for (const n of [1, 2]) {
