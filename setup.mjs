@@ -213,10 +213,13 @@ function cleanEnvironment() {
 
 function scriptEnvironment() {
   const bin = join(root, "node_modules", ".bin");
-  // Use one malloc arena: per-thread arenas keep their peak size, which costs an idle box 20 MB.
+  // The Debian package's service and the container set the same three variables.
   return {
     NODE_COMPILE_CACHE: compileCache,
+    // Per-thread arenas keep their peak size, which costs an idle box 20 MB.
     MALLOC_ARENA_MAX: "1",
+    // Left to itself, malloc moves large buffers into its heap, where 40 MB stay after a busy morning.
+    MALLOC_MMAP_THRESHOLD_: "1048576",
     ...process.env,
     PATH: `${bin}${delimiter}${process.env.PATH ?? ""}`,
   };

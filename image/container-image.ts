@@ -22,7 +22,12 @@ const config = {
   // tini passes signals on, and reaps the children of converters that were killed.
   Entrypoint: ["/usr/bin/tini", "--", "/usr/bin/quoin"],
   Cmd: ["run", "--config", "/etc/quoin/quoin.yaml"],
-  Env: ["PATH=/usr/sbin:/usr/bin", "NODE_COMPILE_CACHE=/var/cache/quoin", "MALLOC_ARENA_MAX=1"],
+  Env: [
+    "PATH=/usr/sbin:/usr/bin",
+    "NODE_COMPILE_CACHE=/var/cache/quoin",
+    "MALLOC_ARENA_MAX=1",
+    "MALLOC_MMAP_THRESHOLD_=1048576",
+  ],
   WorkingDir: "/",
   Volumes: { "/var/lib/quoin": {} },
   ExposedPorts: { "8443/tcp": {}, "8631/tcp": {}, "7443/tcp": {}, "2380/tcp": {} },

@@ -23,7 +23,7 @@ const scratch = mkdtempSync(join(tmpdir(), "quoin-clones-"));
 /** A newcomer's shell has none of what npm and setup.mjs add. */
 const env = {
   ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_COMPILE_CACHE|MALLOC_ARENA_MAX)/.test(name)),
+    Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_COMPILE_CACHE|MALLOC_)/.test(name)),
   ),
   PATH: process.env["PATH"]
     ?.split(delimiter)

@@ -32,10 +32,8 @@ export async function runBenchmarks(): Promise<Figure[]> {
     etcdPeers: `${host}:${await freePort()}`,
     etcdClient: await freePort(),
   };
-  // The environment is that of the Debian package's service.
   const daemon = await startBoxProcess({
     config: JSON.stringify({ version: 1, cluster, log: { level: "warn" } }),
-    env: { MALLOC_ARENA_MAX: "1" },
   });
   try {
     const ports = {
