@@ -13,6 +13,7 @@ import { openConsole } from "../support/browser/console.ts";
 import {
   fetchUser,
   releaseWithCard,
+  returnToIdleScreen,
   startHall,
   waitForEndedJobs,
   waitForPricedJobs,
@@ -29,6 +30,8 @@ async function startWithTwoAccounts(t: TestContext) {
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box, card);
   await waitForEndedJobs(box);
+  // Otherwise his next tap may come so soon that it counts as the same one.
+  await returnToIdleScreen(box);
   await printJob(box.ready.ipp, buildCalibrationPdf("Second"), "hugo", "Second");
   await waitForPricedJobs(box, 1);
   return { box, old: await fetchUser(box, "hugo") };
