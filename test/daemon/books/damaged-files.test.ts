@@ -7,6 +7,7 @@ import { after, test } from "node:test";
 import { type Books, Keeper, openBooks, Verifier } from "#books/index.ts";
 import { ledgerCopyFiles, openLedgerFile } from "#books/ledger-files.ts";
 import { keepsSoundRows } from "#boxes/ledger/ledger-repair.ts";
+import { rowId } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { Fault } from "#runtime/faults.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -76,8 +77,8 @@ test("one failed read does not make a ledger count as damaged", async () => {
 test("reading a closed ledger says that the box has stopped, and is neither damage nor a bug", () => {
   const books = createLedger(rows);
   books.close();
-  for (const read of [() => books.entry("c-1"), () => books.verify(), () => [...books.rowsAfter(0)]])
-    assert.throws(read, { name: "Fault", code: "not-running" });
+  const reads = [() => books.entry(rowId("c-1", 0)), () => books.verify(), () => [...books.rowsAfter(0)]];
+  for (const read of reads) assert.throws(read, { name: "Fault", code: "not-running" });
 });
 
 test("a start takes a verified copy, counts the repairs, and deletes a copy that a crash left", async () => {
