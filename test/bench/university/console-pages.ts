@@ -8,6 +8,7 @@ import { countElements, isSettled, linkedPages } from "#test/e2e/support/browser
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 import type { Campus } from "./campus.ts";
+import { placeOrder } from "./recipes/jobs.ts";
 import { addLease } from "./recipes/leases.ts";
 import {
   activityOf,
@@ -59,16 +60,18 @@ const forms = [
 ];
 
 /** Lists the console's pages, the largest record of each kind, and the forms. */
-async function listConsoleAddresses({ owner }: Campus): Promise<string[]> {
+export async function listConsoleAddresses(campus: Campus): Promise<string[]> {
+  await addLease(campus);
   const { pages, records } = await loadConsolePages();
   const largest: Readonly<Record<string, string>> = {
     accounts: busiest,
     activities: activityOf(0),
-    boxes: (await owner.call("GET /status")).name,
+    boxes: (await campus.owner.call("GET /status")).name,
     budgets: departmentOf(0),
     departments: departmentOf(0),
     groups: groupOf(0),
     leases: printerOf(0),
+    orders: (await placeOrder(campus)).params.order,
     printers: printerOf(0),
     show: "users",
     sites: sites[0],
@@ -206,7 +209,6 @@ function summarizeCosts(costs: readonly PageCost[]): Figure[] {
 }
 
 export async function measureConsolePages(campus: Campus): Promise<Figure[]> {
-  await addLease(campus);
   const tours: Tour[] = [
     { login: administrator, addresses: await listConsoleAddresses(campus) },
     { login: busiest, addresses: ["/", "/my/approvals"] },

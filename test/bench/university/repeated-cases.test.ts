@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { errorMessage } from "#domain/error-message.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import type { Case } from "./case.ts";
+import { listConsoleAddresses } from "./console-pages.ts";
 import { listIppCases } from "./ipp-cases.ts";
 import { listRouteCases } from "./route-cases.ts";
 import { listScreenCases } from "./screen-cases.ts";
@@ -29,4 +30,13 @@ test("every benchmark case succeeds, and those that write succeed five times in 
     }
   }
   assert.deepEqual(problems, []);
+});
+
+test("the benchmark has a record to open for every kind of record page", async (t) => {
+  const addresses = await listConsoleAddresses(await openTinyCampus(t, 1));
+  assert.ok(addresses.some((address) => address.startsWith("/admin/orders/")));
+  assert.deepEqual(
+    addresses.filter((address) => address.includes("/:")),
+    [],
+  );
 });

@@ -116,7 +116,7 @@ const decideApproval: Recipe = async (campus) => {
   return { caller: campus.administrator, params: input.params, body: { number } };
 };
 
-async function placeOrder(campus: Campus): Promise<{ params: { order: string } }> {
+export async function placeOrder(campus: Campus): Promise<{ params: { order: string } }> {
   await openPrintRoom(campus);
   const { id } = await campus.person.call("POST /me/orders", {
     body: { job: await sendJob(campus), copies: 1 },
