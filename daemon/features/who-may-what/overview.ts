@@ -49,6 +49,7 @@ function foldPlainCards(all: readonly GroupCard[], included: string): GroupCard[
 
 /** Keeps the cards that the request asks for, and the last one, which is everybody's. */
 function selectCards(
+  core: Core,
   all: readonly GroupCard[],
   query: OverviewQuery,
 ): { selected: readonly GroupCard[]; outline?: Outline } {
@@ -66,11 +67,13 @@ function selectCards(
   return {
     selected,
     outline: {
-      groups: all.map(({ name, title, openPrinters, rules }) => ({
+      groups: all.map(({ name, title, openPrinters, rules, payer, prepays }) => ({
         name,
         title,
         openPrinters,
         rules: [...rules],
+        ...defined({ payer: payer && toPayerView(core, payer) }),
+        prepays,
       })),
       found: found.length,
       folded: matching.length - found.length,
@@ -87,7 +90,7 @@ export async function showOverview(
 ): Promise<OverviewView> {
   const { accounting, clock } = core;
   const overview = await finishInTurns(accounting.query({ name: "group-overview" }), signal);
-  const { selected, outline } = selectCards(overview.cards, query);
+  const { selected, outline } = selectCards(core, overview.cards, query);
   const isToldBelow = createToldBelowTest(overview.cards);
   const cards = await mapInTurns(selected, (card) =>
     toCardView(core, card, isToldBelow, foldForSearch(card.name) === foldForSearch(query.include ?? "")),

@@ -26,10 +26,13 @@ type Owner = Pick<BudgetView, "kind" | "name">;
 /** Lists the groups that a budget may be opened for, which are not those that pay from their credit. */
 function useBudgetGroups(only: string | undefined) {
   const { say } = useWords();
-  const { data } = useApi("GET /api/v1/limits/overview", { meta: { isCostly: () => true } });
+  const { data } = useApi("GET /api/v1/limits/overview", {
+    query: { limit: 0 },
+    meta: { isCostly: () => true },
+  });
   const school = useSchoolGroups();
-  if (!data || !school) return undefined;
-  const groups = data.cards.filter(({ name }) => name !== everybody);
+  if (!data?.outline || !school) return undefined;
+  const groups = data.outline.groups.filter(({ name }) => name !== everybody);
   const options = [
     ...(groups.some(({ prepays }) => prepays)
       ? []

@@ -68,6 +68,7 @@ export function RulesPage() {
         {found.map((rule, index) => (
           <li key={rule.id}>
             <RuleCard
+              words={words}
               rule={rule}
               warning={data?.now.ineffective?.find((each) => each.rule === rule.id)?.sentence}
               href={aside.addressOf(rule.id)}
@@ -105,6 +106,8 @@ const swapWithNext = (rules: readonly Rule[], index: number): readonly Rule[] =>
 ];
 
 interface CardProps {
+  /** The page's own, so that the names in all rules are fetched together. */
+  readonly words: ReturnType<typeof useRuleWords>;
   readonly rule: Rule;
   /** Why the rule cannot have its effect. */
   readonly warning: string | undefined;
@@ -115,8 +118,7 @@ interface CardProps {
   readonly down?: () => void;
 }
 
-function RuleCard({ rule, warning, href, change, up, down }: CardProps) {
-  const words = useRuleWords();
+function RuleCard({ words, rule, warning, href, change, up, down }: CardProps) {
   const { say } = words;
   const { off, ...enabledRule } = rule;
   const name = rule.title ?? describeRuleAction(words, rule);

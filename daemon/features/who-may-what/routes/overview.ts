@@ -196,7 +196,9 @@ export type OverviewQuery = z.output<typeof overviewQuery>;
 
 const outline = z.object({
   groups: z
-    .array(card.pick({ name: true, title: true, openPrinters: true, rules: true }))
+    .array(
+      card.pick({ name: true, title: true, openPrinters: true, rules: true, payer: true, prepays: true }),
+    )
     .describe("Every group, then everybody."),
   found: z.int().describe("The number of groups that match `search` and `warned`."),
   folded: z.int().describe("The number of groups that `plain` left out."),

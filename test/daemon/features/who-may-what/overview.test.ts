@@ -94,6 +94,7 @@ test("the overview of groups' printing limits details only the groups searched f
   await must(it.socket, "PATCH /users/ann", { groups: ["band", "choir"] });
   await must(it.socket, "PUT /rights/band", { ticks: { print: true } });
   await must(it.socket, "PUT /rights/choir", { ticks: { print: "never" } });
+  await must(it.socket, "PUT /payers/group/art", { pays: "credit" });
   const read = async (query: string) =>
     (await must(it.socket, `GET /limits/overview?${query}`)) as unknown as OverviewView;
   const listNames = async (query: string) => (await read(query)).cards.map(({ name }) => name);
@@ -105,5 +106,10 @@ test("the overview of groups' printing limits details only the groups searched f
   const { cards, outline } = await read("limit=0&include=choir");
   assert.deepEqual(cards, whole.cards.slice(2));
   assert.deepEqual([outline?.groups.length, outline?.found, outline?.warned], [4, 3, 2]);
+  assert.deepEqual(
+    outline?.groups.map(({ payer, prepays }) => [payer, prepays]),
+    whole.cards.map(({ payer, prepays }) => [payer, prepays]),
+  );
+  assert.deepEqual([outline?.groups[0]?.payer?.pays, outline?.groups[0]?.prepays], ["credit", true]);
   assert.deepEqual(outline?.disputes, [{ group: "choir", function: "print" }]);
 });
