@@ -78,7 +78,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   "large-files": { minutes: 2, measure: largeFiles },
   "school-year": { minutes: 1, measure: schoolYear },
   "print-server": { minutes: 1, measure: printServer },
-  printers: { minutes: 15, measure: () => printers(values.json ? console.error : console.log) },
+  printers: { minutes: 4, measure: () => printers(values.json ? console.error : console.log) },
   reports: { minutes: 20, measure: async () => [...(await reports()), ...(await mail())] },
   scans: { minutes: 1, measure: scans },
   ocr: { minutes: 1, measure: ocr },
@@ -86,7 +86,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   spool: { minutes: 1, measure: spool },
   store: { minutes: 1, measure: store },
   written: { minutes: 3, measure: diskWrites },
-  university: { minutes: 60, measure: () => university(values) },
+  university: { minutes: 35, measure: () => university(values) },
   cluster: { minutes: 30, measure: runBenchmarks },
 };
 
