@@ -19,6 +19,7 @@ import {
   filterCopyingSessions,
   filterUnsettledSessions,
   findSessionForPages,
+  noteLateRun,
   type Stall,
 } from "./sessions.ts";
 import { followRun, isOthersRun } from "./stalls.ts";
@@ -84,11 +85,13 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
     return owner.user !== undefined && mayBeOthers(service, owner.user) ? { review: reviews.two } : owner;
   };
   const { owner: ofCopies, run } = nameSession(ownerOfPages("copy"), record, before, look);
-  const visits = hasCopies
-    ? extendRunningSessions(record.visits, { since: before.at, until: at, lateMs })
-    : record.visits;
   // The box opens a lock only once the previous run has ended. Without one, a run outlasts any session.
-  const mayGoOn = hasCopies && !(look.hasLock && control === "locked");
+  const isLockedByBox = look.hasLock && control === "locked";
+  const mayGoOn = hasCopies && !isLockedByBox;
+  const sessions = isLockedByBox ? noteLateRun(record.visits, ofCopies.user, look) : record.visits;
+  const visits = hasCopies
+    ? extendRunningSessions(sessions, { since: before.at, until: at, lateMs })
+    : record.visits;
   const hasOwnerlessScans = made.some(({ service }) => service === "scan" && !ownerOfPages(service).user);
   return {
     ...next,

@@ -84,6 +84,20 @@ export const filterUnsettledSessions = (
 ): readonly CopierSession[] => sessions.filter((session) => lastCountOf(session, lateMs) > since);
 
 /**
+ * A session can end before the first side of its run is counted. That side then shows that it was running. After
+ * the counters' lag it is too late to say so, because the copier may be opening for the next person.
+ */
+export function noteLateRun(
+  sessions: readonly CopierSession[],
+  maker: UserId | undefined,
+  { at, lateMs }: { readonly at: number; readonly lateMs: number },
+): readonly CopierSession[] {
+  const last = filterCopyingSessions(sessions).at(-1);
+  if (last?.to === undefined || last.user !== maker || at >= last.to + lateMs) return sessions;
+  return sessions.map((session) => (session === last ? { ...last, isRunning: true } : session));
+}
+
+/**
  * Moves the end of a session that ended during a run to the run's latest pages, counted between `since` and
  * `until`. The rest of the run is then not taken for the next person's.
  */

@@ -126,6 +126,32 @@ test("scans that are counted after a sign-out are that person's only at a locked
   assert.deepEqual(payerOf("locked", 13_000, { to: 10_000 }), [user]);
 });
 
+test("a run stays its maker's if the session ends before its first side is counted", () => {
+  const visits = [{ user: "ann" as UserId, from: 0, to: 10_000 }];
+  const locked = { lateMs: 1_000, control: "locked", hasLock: true, hasPrinted: false } as const;
+  const first = applyCounterReading(
+    { visits, unbooked: [], look: { at: 9_900, counts: { copy: 0 } } },
+    { ...locked, at: 10_400, counts: { copy: 1 } },
+  );
+  const { unbooked } = applyCounterReading(
+    { ...first, look: { at: 12_400, counts: { copy: 1 } } },
+    { ...locked, at: 12_900, counts: { copy: 2 } },
+  );
+  assert.deepEqual(
+    unbooked.map(({ user, mono }) => [user, mono]),
+    [["ann", 2]],
+  );
+});
+
+test("a side that is counted after a long silence does not prolong its session", () => {
+  const visits = [{ user: "ann" as UserId, from: 0, to: 10_000 }];
+  const read = applyCounterReading(
+    { visits, unbooked: [], look: { at: 9_900, counts: { copy: 0 } } },
+    { at: 60_000, counts: { copy: 1 }, lateMs: 1_000, control: "locked", hasLock: true, hasPrinted: false },
+  );
+  assert.deepEqual([read.unbooked[0]?.user, read.visits], ["ann", []]);
+});
+
 test("copies beside somebody who signed in to print are not charged to the person before", () => {
   const visits = [
     { user: "ann" as UserId, from: 0, to: 10_000, isRunning: true },
