@@ -74,8 +74,12 @@ export class ShownCreditCheck implements Check {
   readonly #closedAt = new Map<string, number>();
   readonly #grants: GrantChange[] = [];
   readonly #holds = new Map<string, ReservationAnswer["holds"]>();
-  /** What a cut-off box has charged for each reservation. The cluster may book less, as for a finished order. */
+  /**
+   * What a cut-off box has charged for each reservation or run of copies. The cluster may book another amount, as
+   * for a finished order or at a changed price.
+   */
   readonly #chargedAlone = new Map<string, { box: string; from: number; charged: number }>();
+  #charges: { name: string; user: UserId; charged: number; until: number }[] = [];
   #readings: Reading[] = [];
   #early: EarlyChange[] = [];
   readonly #records: Records;
@@ -106,6 +110,12 @@ export class ShownCreditCheck implements Check {
   }
 
   atRest(): void {
+    for (const { name, user, charged, until } of this.#charges) {
+      const alone = this.#chargedAlone.get(name);
+      if (alone && alone.charged !== charged)
+        this.#early.push({ box: alone.box, user, amount: -alone.charged, from: alone.from, until });
+    }
+    this.#charges = [];
     for (const reading of this.#readings) this.#check(reading);
     this.#readings = [];
     this.#early = [];
@@ -132,8 +142,8 @@ export class ShownCreditCheck implements Check {
     if (refusalOf(outcome)) return;
     if (command.name === "reserve")
       this.#holds.set((outcome as ReservationAnswer).id, (outcome as ReservationAnswer).holds);
-    if (isCutOff && command.name === "settle")
-      this.#chargedAlone.set(command.reservation, {
+    if (isCutOff && (command.name === "settle" || command.name === "book-copies"))
+      this.#chargedAlone.set(nameOf(command), {
         box,
         from,
         charged: (outcome as SettlementAnswer).charged,
@@ -159,9 +169,8 @@ export class ShownCreditCheck implements Check {
     if (command.name === "close-user") this.#closedAt.set(command.user, until);
     for (const row of rows) {
       if (row.kind !== "job" || !row.user) continue;
-      const alone = this.#chargedAlone.get(row.reservation?.replace(/^also-\w+-/, "") ?? "");
-      if (alone && alone.charged !== row.charged)
-        this.#early.push({ box: alone.box, user: row.user, amount: -alone.charged, from: alone.from, until });
+      const name = row.service === "copy" ? row.job : (row.reservation?.replace(/^also-\w+-/, "") ?? "");
+      this.#charges.push({ name, user: row.user, charged: row.charged, until });
     }
     for (const row of moneyRows(rows)) {
       const isRegular = row.by.kind === "box" && legOn(row, "grants") !== 0;
