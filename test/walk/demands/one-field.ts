@@ -13,8 +13,9 @@ const replacing = /^PUT \/(quotas|payers|grants|job-fields|print-room|approvals|
 
 /** For a route: the field that is sent, and the others that follow from it. */
 const following: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
-  // Joining a group brings its free credit at once. After a rename, the old login is kept in `logins`.
-  "PATCH /users/{login}": { groups: /balance/, login: /logins/ },
+  // Joining a group, or being limited to one's credit, brings the free credit at once. After a rename, the old
+  // login is kept in `logins`.
+  "PATCH /users/{login}": { groups: /balance/, limited: /balance/, login: /logins/ },
   // Terms are listed in their order within the year.
   "PUT /establishment": { kind: /tabs|vocabulary/, region: /paper/, yearStarts: /terms/ },
   // A new domain turns the fence on.

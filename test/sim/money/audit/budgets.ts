@@ -13,6 +13,7 @@ import {
   type Observation,
   type Report,
   type RunQuery,
+  sum,
 } from "./observations.ts";
 import type { Records } from "./records.ts";
 
@@ -33,6 +34,8 @@ export class BudgetCheck implements Check {
   readonly #balances = new Map<string, number>();
   /** For each budget, the start of the first period that has had no refill. */
   readonly #refillFrom = new Map<string, number>();
+  /** What administrators have charged from suspense. A budget owes that even if its money is reserved. */
+  readonly #cleared: { readonly budget: string; readonly amount: number; readonly at: number }[] = [];
   readonly #records: Records;
   readonly #report: Report;
 
@@ -73,8 +76,9 @@ export class BudgetCheck implements Check {
     const mayOverspend =
       row.kind === "charge" &&
       (terms.versions.some(({ value }) => value?.unlimited) || this.#isLate(budget, row, command));
-    if (amount < 0 && before + amount < 0 && !mayOverspend)
+    if (amount < 0 && before + this.#sumClearedMeanwhile(budget, row) + amount < 0 && !mayOverspend)
       this.#report("budgets", `row ${row.id} takes ${-amount} from ${budget}, which has ${before}`);
+    if (contra === "suspense") this.#cleared.push({ budget, amount: -amount, at: this.#records.now() });
     if (row.kind !== "adjustment") return;
     if (command.name !== "allocate-budget" || commandIdOf(row) !== command.id)
       this.#checkRefill(budget, row, before);
@@ -94,6 +98,12 @@ export class BudgetCheck implements Check {
     const { amount = 0, ceiling = amount } = budgets.of(budget).current?.refill ?? {};
     const known = Math.max(ceiling, ...balances.of(account).during(start, end));
     return (isCutOff || name === "drain" || name === "clear-suspense") && -legOn(row, account) <= known;
+  }
+
+  /** Sums what was charged from suspense after the price of a row's job was reserved. */
+  #sumClearedMeanwhile(budget: string, { job = "" }: MoneyRow): number {
+    const { start = Number.POSITIVE_INFINITY } = this.#records.windows.get(job) ?? {};
+    return sum(this.#cleared.map((each) => (each.budget === budget && each.at >= start ? each.amount : 0)));
   }
 
   /** Checks a refill. Periods in which the budget was full leave no row, so their number is an upper bound. */

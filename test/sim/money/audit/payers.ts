@@ -149,7 +149,7 @@ export class PayerCheck implements Check {
   #checkPurse(row: JobRow | MoneyRow): void {
     const { windows, changeTimes, now } = this.#records;
     const { job = "", purse = "credit" } = row;
-    const { start = 0, end = now() } = windows.get(job) ?? {};
+    const { start = 0, end = now() } = windows.get(job) ?? windows.get(firstPartOf(job)) ?? {};
     const moments = [start - 1, ...changeTimes.filter((at) => at >= start && at <= end)];
     const isRunOn = row.kind === "job" && row.impressions === this.#records.runOns.get(firstPartOf(job));
     if (isRunOn && purse === "establishment") return;
