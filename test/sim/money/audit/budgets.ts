@@ -101,8 +101,8 @@ export class BudgetCheck implements Check {
   }
 
   /** Sums what was charged from suspense after the price of a row's job was reserved. */
-  #sumClearedMeanwhile(budget: string, { job = "" }: MoneyRow): number {
-    const { start = Number.POSITIVE_INFINITY } = this.#records.windows.get(job) ?? {};
+  #sumClearedMeanwhile(budget: string, { job }: MoneyRow): number {
+    const { start = Number.POSITIVE_INFINITY } = this.#records.windows.get(job ?? "") ?? {};
     return sum(this.#cleared.map((each) => (each.budget === budget && each.at >= start ? each.amount : 0)));
   }
 
