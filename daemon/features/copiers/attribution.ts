@@ -85,7 +85,7 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
     return owner.user !== undefined && mayBeOthers(service, owner.user) ? { review: reviews.two } : owner;
   };
   const { owner: ofCopies, run } = nameSession(ownerOfPages("copy"), record, before, look);
-  // The box opens a lock only once the previous run has ended. Without one, a run outlasts any session.
+  // The box unlocks a copier only after the previous run has ended. At any other, a run can outlast its session.
   const isLockedByBox = look.hasLock && control === "locked";
   const mayGoOn = hasCopies && !isLockedByBox;
   const sessions = isLockedByBox ? noteLateRun(record.visits, ofCopies.user, look) : record.visits;

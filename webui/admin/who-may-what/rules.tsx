@@ -106,7 +106,7 @@ const swapWithNext = (rules: readonly Rule[], index: number): readonly Rule[] =>
 ];
 
 interface CardProps {
-  /** The page's own, so that the names in all rules are fetched together. */
+  /** Passed down from the page. A card that called `useRuleWords` itself would send a request of its own. */
   readonly words: ReturnType<typeof useRuleWords>;
   readonly rule: Rule;
   /** Why the rule cannot have its effect. */

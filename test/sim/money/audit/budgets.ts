@@ -34,7 +34,7 @@ export class BudgetCheck implements Check {
   readonly #balances = new Map<string, number>();
   /** For each budget, the start of the first period that has had no refill. */
   readonly #refillFrom = new Map<string, number>();
-  /** What administrators have charged from suspense. A budget owes that even if its money is reserved. */
+  /** Prints in suspense that an administrator charged to a budget. They may take money that a job has reserved. */
   readonly #cleared: { readonly budget: string; readonly amount: number; readonly at: number }[] = [];
   readonly #records: Records;
   readonly #report: Report;
@@ -100,7 +100,7 @@ export class BudgetCheck implements Check {
     return (isCutOff || name === "drain" || name === "clear-suspense") && -legOn(row, account) <= known;
   }
 
-  /** Sums what was charged from suspense after the price of a row's job was reserved. */
+  /** Returns how much of a budget went to prints in suspense since this row's job reserved its price. */
   #sumClearedMeanwhile(budget: string, { job }: MoneyRow): number {
     const { start = Number.POSITIVE_INFINITY } = this.#records.windows.get(job ?? "") ?? {};
     return sum(this.#cleared.map((each) => (each.budget === budget && each.at >= start ? each.amount : 0)));
