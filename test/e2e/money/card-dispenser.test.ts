@@ -1,6 +1,8 @@
 // Tests a terminal that sells cards: coins, a dispenser behind an I/O module, a reader at its slot, and
 // killing the box while a card is dispensed.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { type Money, money } from "#domain/money/money.ts";
 import { startDispenser } from "#test/fakes/devices/card-dispenser.ts";
@@ -54,7 +56,13 @@ test("a card bought with coins gets one account with the change as credit, even 
     [money(5_000)],
   );
 
-  await pressKeys(box, "*#");
+  await pressKeys(box, "*");
+  // A coin that falls while the slot is closing belongs to the last buyer.
+  await until("the slot to close", async () => {
+    const file = await readFile(join(box.data, "cash", "hall%2Fsimulated-coins.json"), "utf8");
+    return "owner" in JSON.parse(file) ? undefined : true;
+  });
+  await pressKeys(box, "#");
   await insert(money(20_000));
   await waitForScreen(box, /# buy the card/);
   const killed = Promise.withResolvers<void>();
