@@ -72,6 +72,8 @@ export class RawPrinterPort {
    * counted beyond this value cannot belong to a job from before the restart.
    */
   firstCount: number | undefined;
+  /** Until when (monotonic ms) a job from before the restart is taken to be printing still. */
+  earlierJobUntil = Number.NEGATIVE_INFINITY;
 
   constructor(connect: Connect, clock: Clock, { isSole = false, format }: PortOptions = {}) {
     this.#format = format;
@@ -135,6 +137,11 @@ export class RawPrinterPort {
   /** Lists what an order needs and a printer with these capabilities lacks. The operator's format is taken. */
   listLacks(order: PrintOrder, capabilities: Capabilities): readonly Feature[] {
     return missingFeatures(order, applyHabits(capabilities, { format: this.#format }));
+  }
+
+  /** True while the first job after a restart has to wait, because an earlier job's pages would count as its own. */
+  get isFinishingEarlierJob(): boolean {
+    return this.firstCount === undefined && this.clock.monotonic() < this.earlierJobUntil;
   }
 
   /** False if a routine query could only waste paper. */
@@ -216,9 +223,13 @@ export class RawPrinterPort {
         pjlResponseTimeoutMs,
         signal,
       );
-      return (
-        findLastStatus(messages) ?? { state: messages || !this.talks ? "idle" : "processing", reasons: [] }
-      );
+      const status = findLastStatus(messages) ?? {
+        state: messages || !this.talks ? "idle" : "processing",
+        reasons: [],
+      };
+      return status.state === "idle" && this.isFinishingEarlierJob
+        ? { ...status, state: "processing" }
+        : status;
     } finally {
       connection.finish();
     }

@@ -19,6 +19,8 @@ export const buildCounterHandle = (before: number | undefined): string =>
  * restart. After that, only the pages proven to have printed count.
  */
 const lostAfterMs = 15 * 60_000;
+/** A new job waits for such a job, but no longer than this after its last page or the end of a jam. */
+const stillPrintingMs = 30_000;
 
 /**
  * Counts the pages printed since the job began. The counter alone cannot show whether the job is complete.
@@ -32,7 +34,13 @@ export async function recallRawJob(
   if (handle === undefined) return { source: "pjl", final: "canceled", sent: false };
   const before = Number(/^counter:(\d{1,9})$/.exec(handle)?.[1]);
   if (Number.isNaN(before)) return { source: "quote", final: "unknown", sent: true };
-  const job = new RawJob(port, jobTokenOf(reference), watcher.progress);
+  let counted: number | undefined;
+  const job = new RawJob(port, jobTokenOf(reference), (progress) => {
+    if (progress.impressions !== counted || progress.state === "stopped")
+      port.earlierJobUntil = port.clock.monotonic() + stillPrintingMs;
+    counted = progress.impressions;
+    watcher.progress(progress);
+  });
   const unwatched = { ...job.report, before };
   job.report = unwatched;
   // The pages after the start of a newer job are not this one's. That job may also begin while this one is watched.
@@ -49,6 +57,7 @@ export async function recallRawJob(
     if (job.report.end) return buildPjlEvidence(job.report, final, true);
     return countUpToNewerJob() ?? buildPjlEvidence(job.report, final === "aborted" ? final : "unknown", true);
   } finally {
+    port.earlierJobUntil = Number.NEGATIVE_INFINITY;
     job.close();
   }
 }

@@ -118,6 +118,8 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     job.begin(response ?? []);
     const { before } = job.report;
+    if (port.isFinishingEarlierJob)
+      throw printerFault("a job from before the restart is still printing", "later", "printer-busy");
     port.firstCount ??= before;
     await watcher.started(buildCounterHandle(before));
     if (watcher.signal.aborted)
