@@ -69,6 +69,23 @@ test("after a crash, a job that a raw printer has lost is not charged with the n
   ]);
 });
 
+test("after a crash, the next job waits for the pages that a raw printer still has, and each pays for its own", async () => {
+  const long = { copies: 3, mishaps: [at(1_500, "crash", 11_500)] };
+  const lost = {
+    releasedAtMs: 16_000,
+    mishaps: [{ kind: "dropped-lines", after: "document", lastsMs: 0 }],
+  } as const;
+  assert.deepEqual(await play(calibrated("9100-talks-back"), long, lost), [
+    [15, 15],
+    [5, 5],
+  ]);
+});
+
+test("the owner of a print that still lacks pages after its late ones reads so", async () => {
+  const jammed = { mishaps: [{ kind: "jam", after: "document", lastsMs: 400_000 }] } as const;
+  assert.deepEqual(await play(calibrated("cancels-midway", "completes-while-printing"), jammed), [[2, 2]]);
+});
+
 for (const [name, order, sides] of [
   ["its owner stops it at once", { mishaps: [at(1_000, "owner-stops")] }, 5],
   ["the box crashes before the first page", { mishaps: [at(1_500, "crash", 2_000)] }, 5],

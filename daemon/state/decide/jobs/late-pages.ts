@@ -20,7 +20,7 @@ import { type Refusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
-import { confirmMessage, stopMessageId } from "../reports/notifications.ts";
+import { correctStopMessage } from "../reports/notifications.ts";
 import { endJob, findJobEndRow, hasJobEnded, toJobOfRow } from "./job-ending.ts";
 import { bookSettlement } from "./settle.ts";
 
@@ -100,9 +100,7 @@ function bookLatePages(command: Command, view: View, row: JobRow, settlement: Se
   };
   const { ticket, attempt } = settled;
   view.put(keys.job(id), { ...toJobOfRow(id, row), ticket, attempt, reservation: reservation.id });
-  // The message about these pages replaces the one that said that they were missing.
-  if (row.user)
-    confirmMessage({ name: "confirm-message", by, user: row.user, message: stopMessageId(row.job) }, view);
+  if (row.user) correctStopMessage(view, row.user, row, row.impressions + settlement.impressions);
   bookSettlement(view, { reservation, settlement });
 }
 

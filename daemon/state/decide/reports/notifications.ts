@@ -3,8 +3,9 @@
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { hasStrength, type IdentityStrength, isHeld } from "#domain/jobs/job.ts";
-import { previousPartOf } from "#domain/jobs/job-parts.ts";
+import { isLatePages, previousPartOf } from "#domain/jobs/job-parts.ts";
 import { asksForAnswer, causesOfQuestion } from "#domain/jobs/job-question.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import {
@@ -123,7 +124,16 @@ export const removeJobMessages = (view: View, user: UserId, job: JobId): void =>
   updateMessages(view, user, (message) => {
     if (message.job === job) return [];
     const { rest, ...facts } = message.facts ?? {};
-    return [rest && message.id === stopMessageId(previousPartOf(job)) ? { ...message, facts } : message];
+    const isOfRest = !isLatePages(job) && message.id === stopMessageId(previousPartOf(job));
+    return [rest && isOfRest ? { ...message, facts } : message];
+  });
+
+/** After late pages, an unread message about the stop gives the new count, or goes if no page is missing. */
+export const correctStopMessage = (view: View, user: UserId, row: JobRow, impressions: number): void =>
+  updateMessages(view, user, (message) => {
+    if (message.id !== stopMessageId(row.job)) return [message];
+    const { amount: _amount, refunded: _refunded, ...withoutMoney } = message;
+    return impressions < (row.expected ?? 0) ? [{ ...withoutMoney, impressions }] : [];
   });
 
 export const stopMessageId = (job: JobId): string => `${job} refunded`;

@@ -255,6 +255,17 @@ test("a page that a jammed printer still prints after a cancel is charged once, 
   ]);
 });
 
+test("after late pages, the message about the stop gives the new count and no longer names a refund", () => {
+  const world = createHall();
+  world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "refunded", notice: "info" });
+  world.must(lateReport(settleUnconfirmed(world, j1), jamAfter(2)));
+  const [stop] = world.get(keys.messages(amelie)) as [Message];
+  assert.match(
+    messageSentence("en", stop, "EUR", "Essay"),
+    /^“Essay” stopped after 2 pages\. The rest isn't counted\..*kept/,
+  );
+});
+
 test("if a jammed printer later reports that it printed every page, the job is no longer offered for resuming", () => {
   const world = createHall();
   const reservation = settleUnconfirmed(world, j1);
