@@ -322,9 +322,9 @@ export const releasingMoves: TransitionTable<
     key: (turn, state, { key }) => {
       const { visit, run, order, since } = state;
       const skipped = withOutcome(run, order, { kept: true });
-      // Let a digit key select a job as on the job list, but only if no further jobs are waiting to be
-      // printed in this print run.
-      const again = run.left.length === 0 ? restartSelection(withoutPrinted(visit, run), key) : undefined;
+      // Let a digit key select a job as on the job list, unless the run has more to print or a refusal to show.
+      const isOver = run.left.length === 0 && !run.ended.some(isLeftUnasked);
+      const again = isOver ? restartSelection(withoutPrinted(visit, run), key) : undefined;
       if (again) return turn.fetch(again);
       if (key === "back") return advanceRun(turn, visit, skipped);
       if (key !== "enter" || turn.now < since + readingMs) return state;

@@ -183,6 +183,19 @@ test("a document that cannot be reserved is named while the others print, and it
   assert.deepEqual(look(), { printing: ["c"], reserved: 500, told: late("b") });
 });
 
+test("a digit at the question about the last price does not skip the refusals of the other documents", async () => {
+  const findRefusal = (title: string | undefined): Refusal =>
+    title === "c" ? refuse("price-changed", { total: money(400) }) : refuse("job-not-possible");
+  const { terminal, keys } = await confirmThree({ findRefusal });
+  await keys("1");
+  assert.equal(terminal.screen().state, "price-changed");
+  await keys("*");
+  assert.partialDeepStrictEqual(terminal.screen(), {
+    state: "result",
+    ended: [{ title: "a" }, { title: "b" }],
+  });
+});
+
 const questions: readonly [string, string, (request: Request) => Refusal | undefined][] = [
   ["activity-needed", "1", needsActivity],
   [
