@@ -155,6 +155,9 @@ export function termsOf(
   if (quota.now || account?.next !== next || (account.source && account.source.quota !== source.quota))
     return terms(limit, quota);
   if (account.source?.change === source.change) return terms(account.limit, account);
+  // A year's account that was not used since the quota became monthly ends on the same day as its last month.
+  const isUntouched = immediate && !account.source?.change.startsWith(`${immediate.at}/`);
+  if (isUntouched && spanAt(quota, immediate.at).next < next) return terms(limit, quota);
   if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);
   // Older versions did not record which quota the account's limit came from. A user may have changed groups
   // since, so use the current limit. A department or activity still has the same quota, so keep the account's

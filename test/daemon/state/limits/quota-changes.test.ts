@@ -76,6 +76,18 @@ test("changing a monthly quota to weekly or yearly recomputes its usage from the
   assert.equal(formatQuotaUsage(world, physics), "11/12 pages a year", "also those of months that are over");
 });
 
+test("a yearly quota that became monthly and was raised later has the raised limit in the year's last month too", () => {
+  const world = createQuotaSchool();
+  setQuota(world, physics, { pages: 10 }, { span: "year" });
+  print(world, 6);
+  world.now = january(13);
+  setQuota(world, physics, { pages: 10 });
+  world.now = Date.UTC(2026, 2, 2);
+  setQuota(world, physics, { pages: 20 });
+  world.now = Date.UTC(2026, 7, 24);
+  assert.equal(formatQuotaUsage(world, physics), "0/20 pages a month");
+});
+
 test("a print that is running while its quota changes from monthly to yearly is deducted from the new quota exactly once", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
