@@ -480,6 +480,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   "PUT /sign-in-services/{service}": () => ({
     body: { kind: "cas", address: "https://nowhere.invalid/cas", secret: undefined },
   }),
+  "DELETE /scanning/scanners/{scanner}": after("PUT /scanning/scanners/{scanner}"),
   "DELETE /sign-in-services/{service}": after("PUT /sign-in-services/{service}"),
   ...forRoutes("GET /me/visit, PATCH /me/visit, GET /me/visit/receipt", visitor),
   "POST /me/visit/voucher": async (walk) => {

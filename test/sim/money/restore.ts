@@ -46,7 +46,10 @@ export async function restore(site: Site, backup: Backup): Promise<void> {
     if (!findLivePart(office, job)) for (const { printers } of boxes) printers.destroyDocument(job);
   const writes = await listChanges(site, backup);
   const lost = ledger.rewind(backup.rows);
-  auditor.observe({ kind: "restore", lost });
+  const lostJobs = writes.flatMap(({ key, value }) =>
+    value ? [] : (/^\/q\/job\/(.+)/.exec(key)?.[1] ?? []),
+  );
+  auditor.observe({ kind: "restore", lost, lostJobs });
   await cluster.store.commit({ compares: [], writes });
   const restored = { made: "", rowsLost: lost.length };
   await site.execute({ name: "record-restore", by: admin, id: site.nextId("restore"), ...restored });

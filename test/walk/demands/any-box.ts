@@ -24,40 +24,45 @@ async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {
 }
 
 export const anyBox: Demand = {
-  watch: (site, action, complain) => async (answer) => {
-    if (site.place === "alone" || !isRequest(action) || isDone(answer)) return;
-    const { as, route, params } = action;
-    const { code, detail } = answer.json;
-    if (site.isCut) {
-      if (!detail || code === "store-ambiguous")
-        complain(`${route} is refused without its reason while cut off`, answer.json);
-      return;
-    }
-    const isListed = code === "box-observes" && route.replace(" ", " /api/v1") in mainBoxRoutes;
-    // The main boxes limit the money that a box which may be stolen takes in a day.
-    if (isListed || code === "box-takes-no-more") return;
-    if (code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
-    // A job whose deletion can still be undone is refused everywhere, but not for the same reason first.
-    if (
-      code === "job-not-found" &&
-      site.box.scan("/q/job/").some(({ id, leaving }) => leaving && id === params?.job)
-    )
-      return;
-    const atMain = await site.insist(action, site.mainCallers);
-    const isAlike = (here: Json): boolean => here.code === atMain.json.code;
-    // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.
-    if (
-      isDone(atMain) ||
-      !(
-        isAlike(answer.json) ||
-        /^approval-/.test(atMain.json.code) ||
-        isAlike((await site.insist(action)).json)
+  watch(site, action, complain) {
+    const hasOwnChanges = site.watchOwnChanges();
+    return async (answer) => {
+      if (site.place === "alone" || !isRequest(action) || isDone(answer)) return;
+      const { as, route, params } = action;
+      const { code, detail } = answer.json;
+      if (site.isCut) {
+        if (!detail || code === "store-ambiguous")
+          complain(`${route} is refused without its reason while cut off`, answer.json);
+        return;
+      }
+      const isListed = code === "box-observes" && route.replace(" ", " /api/v1") in mainBoxRoutes;
+      // The main boxes limit the money that a box which may be stolen takes in a day.
+      if (isListed || code === "box-takes-no-more") return;
+      if (code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
+      // The box has just begun to print a job by itself.
+      if (code === "job-not-possible" && hasOwnChanges()) return;
+      // A job whose deletion can still be undone is refused everywhere, but not for the same reason first.
+      if (
+        code === "job-not-found" &&
+        site.box.scan("/q/job/").some(({ id, leaving }) => leaving && id === params?.job)
       )
-    )
-      complain(`${route} is refused as ${code} only at an ordinary box`, {
-        detail,
-        atMain: atMain.json.code ?? atMain.status,
-      });
+        return;
+      const atMain = await site.insist(action, site.mainCallers);
+      const isAlike = (here: Json): boolean => here.code === atMain.json.code;
+      // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.
+      if (
+        isDone(atMain) ||
+        !(
+          isAlike(answer.json) ||
+          /^approval-/.test(atMain.json.code) ||
+          isAlike((await site.insist(action)).json)
+        )
+      )
+        complain(`${route} is refused as ${code} only at an ordinary box`, {
+          detail,
+          atMain: atMain.json.code ?? atMain.status,
+        });
+    };
   },
   async audit(site, complain) {
     if (site.place === "alone" || site.isCut) return;

@@ -136,7 +136,7 @@ export type Observation =
   /** All boxes were linked through the night, and so have given back what they were lent. */
   | { readonly kind: "linked-night" }
   /** A backup was restored, which lacks these rows. */
-  | { readonly kind: "restore"; readonly lost: readonly Row[] }
+  | { readonly kind: "restore"; readonly lost: readonly Row[]; readonly lostJobs: readonly string[] }
   | { readonly kind: "crash"; readonly box: BoxId }
   /** What the product reads from the ledger for a month that it lists as closed. */
   | { readonly kind: "statements"; readonly month: string; readonly read: ClosedMonth | undefined };

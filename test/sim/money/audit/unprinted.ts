@@ -33,6 +33,8 @@ export class UnprintedCheck implements Check {
   readonly #inputs = new Map<string, Input>();
   readonly #users = new Map<string, UserId | undefined>();
   readonly #inboxes = new Map<UserId, readonly Message[]>();
+  /** A box that has not heard of a restore still lists these. */
+  readonly #lostJobs = new Set<string>();
   readonly #records: Records;
   readonly #report: Report;
 
@@ -45,7 +47,10 @@ export class UnprintedCheck implements Check {
     const awaited = this.#awaited;
     if (observation.kind === "input") this.#noteInput(observation);
     // A job that the backup lacks comes back from the spool, whose recovery is not simulated.
-    if (observation.kind === "restore") awaited.clear();
+    if (observation.kind === "restore") {
+      awaited.clear();
+      for (const job of observation.lostJobs) this.#lostJobs.add(job);
+    }
     if (observation.kind === "screen") this.#read(observation);
     if (observation.kind === "paper")
       this.#forget(({ job, sides }) => job === observation.job && observation.sides >= sides);
@@ -132,6 +137,7 @@ export class UnprintedCheck implements Check {
     const { output, now } = this.#records;
     for (const { job, title, price, impressions = 0, refusal } of order?.rows ?? []) {
       if (price === undefined || refusal || (order?.missing && title !== first)) continue;
+      if (this.#lostJobs.has(job)) continue;
       this.#awaited.set(title, {
         box,
         job,
