@@ -25,7 +25,8 @@ const maxSidesAwaited = 12;
 /** Within this time a box carries out an act that a second administrator has approved. */
 const approvalDelayMs = 2_000;
 const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
-const ownChanges = /^(reserve|begin-print|settle|void|decide-refund|book-|refill|(close|remove|erase)-user)/;
+const ownChanges =
+  /^(reserve|begin-print|settle|void|refund|decide-refund|book-|refill|(close|remove|erase)-user)/;
 const passed: Answer = { status: 200, json: {} };
 
 /**

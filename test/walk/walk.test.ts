@@ -30,7 +30,9 @@ async function walk(share: number, ...options: string[]): Promise<string[]> {
     join(import.meta.dirname, "walk-main.ts"),
   ];
   const args = [...roomyHeap, ...program, "--seed", `${testSeed}`, ...options, ...length];
-  const { code, output, late } = await runProgram(process.execPath, args, { cwd: root, timeoutMs: timeout });
+  // The program ends before the test does, so that the faults which it has found are reported.
+  const timeoutMs = timeout - 5_000;
+  const { code, output, late } = await runProgram(process.execPath, args, { cwd: root, timeoutMs });
   const report = output.split("\n").filter((line) => !line.startsWith('{"level"'));
   if (late || output.includes("the walk was kept waiting")) throw new DeadlineError(report.join("\n"));
   assert.equal(code, 0, report.join("\n"));
@@ -56,7 +58,8 @@ test("each demand finds the fault that is planted for it", { timeout, skip: leav
 if (isSweep)
   for (const place of ["ordinary", "cut-off"])
     test(`a box of a cluster meets every demand: ${place}`, { timeout, skip: needs("etcd") }, async () => {
-      assert.deepEqual(listFound(await walk(1 / 6, "--at", place, "--plants")), listPlants(place));
+      const report = await walk(1 / 6, "--at", place, "--plants", "--replays", "20");
+      assert.deepEqual(listFound(report), listPlants(place));
     });
 
 test("the routes that the walk excuses exist", () => {
