@@ -15,6 +15,8 @@ import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 
 const checkIntervalMs = 30_000;
+/** The longest pause between two checks of a box that runs. */
+const maxPauseMs = checkIntervalMs + 2_000;
 /** How long a change must last before it is reported. */
 const settleMs = 4_000;
 /** The same for the links between boxes, which a restart or an election breaks for a moment. */
@@ -59,6 +61,7 @@ export class IncidentReporter {
   readonly #startedAt: number;
   /** When each change was first noticed, by the monotonic clock. */
   readonly #pendingSince = new Map<string, number>();
+  #reportedAt = Number.NEGATIVE_INFINITY;
   /** The open incidents whose finding this box has had since it started. */
   readonly #seen = new Set<string>();
   /** By the monotonic clock: when each finding began, when it last had another cause, and the last cut. */
@@ -76,6 +79,13 @@ export class IncidentReporter {
     const { accounting, clock, mailer } = this.#context;
     // Without a mail server or another box, nobody would receive the reports.
     if (!mailer.isSetUp && accounting.query({ name: "boxes" }).length < 2) return false;
+    // A box that was suspended has not seen whether a change lasted.
+    if (clock.monotonic() - this.#reportedAt > maxPauseMs) this.#pendingSince.clear();
+    return this.#reportLasting().finally(() => (this.#reportedAt = clock.monotonic()));
+  }
+
+  async #reportLasting(): Promise<boolean> {
+    const { clock } = this.#context;
     const changes = await this.#listChanges();
     for (const key of this.#pendingSince.keys()) if (!changes.has(key)) this.#pendingSince.delete(key);
     let isPending = false;

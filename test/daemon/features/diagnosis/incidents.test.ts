@@ -176,6 +176,16 @@ test("broken links, differing clocks and a full disk are solved even if a restar
   assert.equal(await nextMails(), first.map((subject) => `Solved: ${subject}`).join("\n"));
 });
 
+test("links that are broken for a moment before and after a box was suspended are not mailed", async (t) => {
+  const { clock, setContact, reportOnce, nextMails } = await setUp(t);
+  setContact({ unlinked: ["attic", "library"] });
+  await reportOnce();
+  clock.advance(34_000);
+  await reportOnce();
+  setContact({});
+  assert.equal(await nextMails(), "");
+});
+
 test("a silent box is solved by its answer, and not by its removal", async (t) => {
   const { clock, loseAttic, setContact, setBox, nextMails } = await setUp(t);
   loseAttic();
