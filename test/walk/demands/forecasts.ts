@@ -4,9 +4,11 @@ import type { Site } from "../site.ts";
 import { isDone, isRequest, type Json, type Request } from "../steps.ts";
 import { readLedger } from "./totals.ts";
 
-function watchRelease(site: Site, { params, body }: Request, complain: Complain): Judge {
+async function watchRelease(site: Site, { params, body }: Request, complain: Complain): Promise<Judge> {
+  // The price of a print room's order was set aside when its owner accepted it.
+  const isOrdered = (await site.read("GET /jobs/{job}", { params }))?.order !== undefined;
   return async (answer) => {
-    if (!isDone(answer)) return;
+    if (!isDone(answer) || isOrdered) return;
     const { reserved, impressions } = answer.json;
     if (body.shown !== undefined && reserved > body.shown)
       complain("more is reserved than was shown", { reserved, shown: body.shown });
