@@ -10,8 +10,11 @@ import { readLedger } from "./totals.ts";
 
 /** At the main box these would be another screen, visitor or machine, and so another request. */
 const localCallers = ["kiosk", "visitor", "owner"];
-/** What these name stands at one box. So does a simulated printer, which may have stopped at one box only. */
-const localThings = /\/(terminals|tills|report-files)\/|\/rerouting$|\/copiers\/.*\/codes$/;
+/**
+ * What these name stands at one box. So does a simulated printer, which may have stopped at one box only. And each box
+ * knows only its own open pages, which decide who may claim a job.
+ */
+const localThings = /\/(terminals|tills|report-files|unclaimed)\/|\/rerouting$|\/copiers\/.*\/codes$/;
 const maxLooks = 50;
 
 async function readBooks(site: Site, callers: Site["callers"]): Promise<Json> {

@@ -68,7 +68,8 @@ export const successors: Demand = {
       params: { [parameter]: each },
     });
     const before = await readView(site, about(name));
-    if (before && !before.closed) return undefined;
+    // A list of people has brought the name back.
+    if (before && !before.closed) return void removed.delete(`${path} ${name}`);
     return async (answer) => {
       if (!isDone(answer)) return;
       removed.delete(`${path} ${name}`);
