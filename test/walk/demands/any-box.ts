@@ -45,11 +45,10 @@ export const anyBox: Demand = {
       // The box has just begun to print a job by itself.
       if (code === "job-not-possible" && hasOwnChanges()) return;
       // A job whose deletion can still be undone is refused everywhere, but not for the same reason first.
-      if (
-        code === "job-not-found" &&
-        site.box.scan("/q/job/").some(({ id, leaving }) => leaving && id === params?.job)
-      )
-        return;
+      // Only its own box knows of a deletion that began during a cut.
+      const isLeaving = async (): Promise<boolean> =>
+        (await site.read("GET /jobs/{job}", { params }))?.deleting;
+      if (code === "job-not-found" && params?.job && (await isLeaving())) return;
       const atMain = await site.insist(action, site.mainCallers);
       const isAlike = (here: Json): boolean => here.code === atMain.json.code;
       // A refusal may leave a trace, as the wrong password does that locks an account. So this box is asked again.
