@@ -155,7 +155,8 @@ export function termsOf(
   if (quota.now || account?.next !== next || (account.source && account.source.quota !== source.quota))
     return terms(limit, quota);
   if (account.source?.change === source.change) return terms(account.limit, account);
-  // A year's account that was not used since the quota became monthly ends on the same day as its last month.
+  // If a yearly quota became monthly, its unused old account ends on the same day as the year's last month.
+  // It must not be taken for that month's account, or an outdated limit would apply.
   const isUntouched = immediate && !account.source?.change.startsWith(`${immediate.at}/`);
   if (isUntouched && spanAt(quota, immediate.at).next < next) return terms(limit, quota);
   if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);

@@ -15,7 +15,7 @@ import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 
 const checkIntervalMs = 30_000;
-/** The longest pause between two checks of a box that runs. */
+/** A longer pause between two checks means that the box was suspended. */
 const maxPauseMs = checkIntervalMs + 2_000;
 /** How long a change must last before it is reported. */
 const settleMs = 4_000;
@@ -79,7 +79,8 @@ export class IncidentReporter {
     const { accounting, clock, mailer } = this.#context;
     // Without a mail server or another box, nobody would receive the reports.
     if (!mailer.isSetUp && accounting.query({ name: "boxes" }).length < 2) return false;
-    // A box that was suspended has not seen whether a change lasted.
+    // After a suspension, such as a paused virtual machine, a problem may have gone and come back unseen.
+    // So the wait before it is mailed starts again.
     if (clock.monotonic() - this.#reportedAt > maxPauseMs) this.#pendingSince.clear();
     return this.#reportLasting().finally(() => (this.#reportedAt = clock.monotonic()));
   }

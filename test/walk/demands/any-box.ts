@@ -42,10 +42,10 @@ export const anyBox: Demand = {
       // The main boxes limit the money that a box which may be stolen takes in a day.
       if (isListed || code === "box-takes-no-more") return;
       if (code === "bad-input" || localCallers.includes(as) || localThings.test(route)) return;
-      // The box has just begun to print a job by itself.
+      // The request raced with an automatic print, which may have ended before the main box is asked.
       if (code === "job-not-possible" && hasOwnChanges()) return;
       // A job whose deletion can still be undone is refused everywhere, but not for the same reason first.
-      // Only its own box knows of a deletion that began during a cut.
+      // If it was deleted while this box was cut off, the main box does not know yet.
       const isLeaving = async (): Promise<boolean> =>
         (await site.read("GET /jobs/{job}", { params }))?.deleting;
       if (code === "job-not-found" && params?.job && (await isLeaving())) return;

@@ -128,7 +128,10 @@ export const removeJobMessages = (view: View, user: UserId, job: JobId): void =>
     return [rest && isOfRest ? { ...message, facts } : message];
   });
 
-/** After late pages, an unread message about the stop gives the new count, or goes if no page is missing. */
+/**
+ * Corrects the unread message about a stopped print after more of its pages have come out. The message gets the new
+ * count and loses its outdated amounts. It is deleted if no page is missing any more.
+ */
 export const correctStopMessage = (view: View, user: UserId, row: JobRow, impressions: number): void =>
   updateMessages(view, user, (message) => {
     if (message.id !== stopMessageId(row.job)) return [message];

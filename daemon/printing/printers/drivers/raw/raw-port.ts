@@ -72,7 +72,7 @@ export class RawPrinterPort {
    * counted beyond this value cannot belong to a job from before the restart.
    */
   firstCount: number | undefined;
-  /** Until when (monotonic ms) a job from before the restart is taken to be printing still. */
+  /** A job that the box sent before its restart counts as still printing until this time (monotonic ms). */
   earlierJobUntil = Number.NEGATIVE_INFINITY;
 
   constructor(connect: Connect, clock: Clock, { isSole = false, format }: PortOptions = {}) {
