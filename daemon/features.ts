@@ -121,14 +121,17 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   if (core.role !== "observer")
     core.shutdown.add("large acts", scheduleApprovedActs(core, app.handlers).stop);
   const { tls } = services.network.certificates;
+  const addressesKnown = Promise.withResolvers<void>();
   const api = await startApi(core, app, {
     data: core.data,
+    heldUntil: addressesKnown.promise,
     http: listen.http,
     ...(listen.https && tls ? { https: { ...listen.https, tls } } : {}),
   });
   core.shutdown.add("api", () => api.stop());
   Object.assign(listening, api.addresses);
   core.guard.addOwnPorts(Object.values(portsOf(listening)));
+  addressesKnown.resolve();
   await services.printers.announce();
   // Before the first run, French is only the default, so English follows it.
   const notices = [...new Set([core.config.language, "en" as const])].flatMap(

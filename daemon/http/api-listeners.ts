@@ -45,6 +45,8 @@ export interface ApiOptions {
   readonly https?: WebAddress & { readonly tls: Tls };
   /** Whether to serve the web pages from webui/, if they are built. Defaults to true. */
   readonly pages?: boolean;
+  /** Requests wait for this. The ports open one by one, and an answer may need the addresses of all. */
+  readonly heldUntil?: Promise<void>;
 }
 
 export interface Api {
@@ -82,7 +84,9 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
     return accessProblem(languageFor(request), "too-many-requests");
   };
   const isOwnName = (name: string): boolean => name === hostname().toLowerCase() || webApp.isOwnName(name);
-  const web = buildServer(core, webApp, bearer, languageFor);
+  const buildHeldServer = (authorize: Authorize): FastifyInstance =>
+    buildServer(core, webApp, authorize, languageFor).addHook("onRequest", async () => options.heldUntil);
+  const web = buildHeldServer(bearer);
   admitByNetwork(web, core, webApp, languageFor);
   web.addHook("onRequest", async (request, reply) => {
     const refused = detectForeignRequest(core, request, isOwnName);
@@ -102,7 +106,7 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
   else addHome(web, webApp, languageFor);
 
   const local = createLazyServer(() => {
-    const app = buildServer(core, webApp, owner, languageFor);
+    const app = buildHeldServer(owner);
     addProbes(app, core, webApp, owner, languageFor);
     addHome(app, webApp, languageFor);
     return app;
@@ -113,17 +117,21 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
     server.maxConnections = maxConnections;
     server.headersTimeout = headersTimeoutMs;
   }
-  const http = await listen(web, options.http);
-  const https = options.https && tlsApp && (await listen(tlsApp, options.https));
-  await listenLocally(local, socketPath(options.data));
-  return {
-    addresses: { http, ...defined({ https }) },
-    stop: async () => {
-      local.close();
-      local.closeAllConnections();
-      await Promise.all([web.close(), tlsApp?.close()]);
-    },
+  const stop = async (): Promise<void> => {
+    local.close();
+    local.closeAllConnections();
+    await Promise.all([web.close(), tlsApp?.close()]);
   };
+  try {
+    const http = await listen(web, options.http);
+    const https = options.https && tlsApp && (await listen(tlsApp, options.https));
+    await listenLocally(local, socketPath(options.data));
+    return { addresses: { http, ...defined({ https }) }, stop };
+  } catch (error) {
+    // The box may start again in this process, with its former settings, and then needs the same ports.
+    await stop();
+    throw error;
+  }
 }
 
 /**

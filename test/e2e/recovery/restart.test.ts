@@ -62,17 +62,20 @@ test("a setting that does not let the box start is undone, and the box says so",
   const taken = `127.0.0.1:${(other.address() as AddressInfo).port}`;
   await set(box, { "box.name": "library" });
   await restart(box);
-  await set(box, { "listen.ipps": taken });
-  await restart(box);
-  const { findings } = await box.client.call("GET /api/v1/findings", {});
-  const undone = findings.find(({ code }) => code === "settings-undone");
-  assert.match(
-    undone?.sentence ?? "",
-    new RegExp(`cannot listen on ${taken}: another program listens there`),
-  );
-  assert.equal(
-    (await box.client.call("GET /api/v1/status", {})).name,
-    "library",
-    "what it ran with before stays",
-  );
+  // Each of these opens after another port, which the failed start must give back.
+  for (const setting of ["listen.ipps", "listen.https"]) {
+    await set(box, { [setting]: taken });
+    await restart(box);
+    const { findings } = await box.client.call("GET /api/v1/findings", {});
+    const undone = findings.find(({ code }) => code === "settings-undone");
+    assert.match(
+      undone?.sentence ?? "",
+      new RegExp(`cannot listen on ${taken}: another program listens there`),
+    );
+    assert.equal(
+      (await box.client.call("GET /api/v1/status", {})).name,
+      "library",
+      "what it ran with before stays",
+    );
+  }
 });
