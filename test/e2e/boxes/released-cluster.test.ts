@@ -203,6 +203,8 @@ async function assertSecretsWithdrawn(site: Site, held: ReleasedCluster): Promis
   assert.equal(await atObserver.signIn("ada", { password }), "done");
   assert.equal(outcomeOf(await atObserver.send("POST", `webhooks/${hook.id}/send`, {})), "box-observes");
 
+  // At a box that is cut off, a new password would apply at that box only.
+  await site.reconnect();
   await voter.quoin("settings", "set", `library.password=${held.secrets.library}`);
   assert.deepEqual(await listTasks(voter), kinds, "typing the same password again changes nothing");
   await voter.quoin("settings", "set", "library.password=another");
@@ -211,7 +213,7 @@ async function assertSecretsWithdrawn(site: Site, held: ReleasedCluster): Promis
   await site.sendWithRetries(0, "PUT", "sign-in-services/school", changed);
   await site.sendWithRetries(0, "PUT", "sources/entra", { password: "another" });
   await site.sendWithRetries(0, "DELETE", `webhooks/${hook.id}`);
-  await untilEqualInCluster("the tasks end", async () => (await listTasks(voter)).length, 0);
+  await untilEqualInCluster("the tasks that remain", () => listTasks(voter), []);
 }
 
 /** Lists the kinds of secret that the box asks to change. */
@@ -226,7 +228,7 @@ async function listHeldSecrets(data: string, { secrets }: ReleasedCluster): Prom
     await openSecrets({ directory: join(data, "secrets"), random: systemRandom, clock: systemClock }),
     await loadFileKey(data),
   ];
-  const texts = listTextsInFiles(data, /[\w-]{40,200}/g).flatMap((sealed) =>
+  const texts = (await listTextsInFiles(data, /[\w-]{40,200}/g)).flatMap((sealed) =>
     keys.flatMap((key) => key?.decrypt(sealed) ?? []),
   );
   return Object.entries(secrets).flatMap(([kind, secret]) =>
