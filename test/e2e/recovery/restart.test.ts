@@ -62,7 +62,7 @@ test("a setting that does not let the box start is undone, and the box says so",
   const taken = `127.0.0.1:${(other.address() as AddressInfo).port}`;
   await set(box, { "box.name": "library" });
   await restart(box);
-  // Each of these opens after another port, which the failed start must give back.
+  // The plain port is open before its TLS port fails. The box must close it, or the next start finds it taken.
   for (const setting of ["listen.ipps", "listen.https"]) {
     await set(box, { [setting]: taken });
     await restart(box);
