@@ -14,6 +14,7 @@ const releases: readonly string[] = [
   "fcd1102adf1858c4d6b565945f58bf92460e5799",
   "c13794d3260006e0395576c4f315838ac2013936",
   "8c27da1451f05d5d2f18c407656c63565140db91",
+  "44ce71345f968b2279fa11ad7f00284e746daf52",
 ];
 
 const run = promisify(execFile);
