@@ -3,10 +3,10 @@
 import { keys, type Meta } from "./storage/keys.ts";
 
 /** Each release raises this by one, and deletes every use of {@link isEveryBoxUpdated} and of `isNew`. */
-export const ownFeatureLevel = 6;
+export const ownFeatureLevel = 7;
 
 /** The only release beside which this one works. */
-export const previousRelease = { version: "0.5.0", level: 5 } as const;
+export const previousRelease = { version: "0.6.0", level: 6 } as const;
 
 /** Returns the level of the data. An empty store begins at this release's, and the first release wrote none. */
 export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number =>
