@@ -20,8 +20,16 @@ export interface Migration {
 /** Only append to this list, so that files of any age stay readable. The first version is 1. */
 export const migrations: readonly Migration[] = [];
 
+/**
+ * Settings that no longer exist, each with its step in CHANGELOG.md. A file that names one still loads, and the
+ * line has no effect. The file's version stays, because the previous release must read it after a failed update.
+ */
+export const retiredSettings: readonly string[] = [];
+
 /** Migrates a parsed settings file from version `from` to the newest, in place. */
 export function migrate(document: Document, from: number, list: readonly Migration[] = migrations): void {
+  for (const path of retiredSettings.map((name) => name.split(".")))
+    if (document.hasIn(path)) document.deleteIn(path);
   for (const migration of [...list].sort((a, b) => a.from - b.from)) {
     if (migration.from < from) continue;
     for (const step of migration.steps) applyStep(document, step);

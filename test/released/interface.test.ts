@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import type { Operation, Schema } from "#http/openapi-document.ts";
 import { findBreakingChanges } from "./breaking-changes.ts";
+import { intendedBreaks } from "./intended-breaks.ts";
 import { currentInterface, type Interface } from "./interface.ts";
 
 /** Reading the help of every command takes seconds. */
@@ -18,7 +19,11 @@ for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname })
       gunzipSync(readFileSync(join(import.meta.dirname, file))).toString(),
     ) as Interface;
     assert.ok(Object.keys(released.api.paths).length > 100 && Object.keys(released.commands).length > 50);
-    assert.deepEqual(findBreakingChanges(released, await (current ??= currentInterface())), []);
+    const breaks = findBreakingChanges(released, await (current ??= currentInterface()));
+    assert.deepEqual(
+      breaks.filter((found) => !intendedBreaks.includes(found)),
+      [],
+    );
   });
 
 const user: Schema = {

@@ -1,0 +1,7 @@
+// What today's interface lacks on purpose, in the words of `findBreakingChanges`. Each has its upgrade step in
+// CHANGELOG.md.
+import { retiredSettings } from "#config/migrations.ts";
+
+export const intendedBreaks: readonly string[] = [
+  ...retiredSettings.map((name) => `settings.${name} is gone`),
+];
