@@ -189,6 +189,7 @@ await installFile(join(sources, "quoin.yaml"), "etc/quoin/quoin.yaml");
 await installFile(join(root, "image/udev/70-quoin-devices.rules"), "lib/udev/rules.d/70-quoin-devices.rules");
 for (const [file, name] of [
   ["README.md", "README.md"],
+  ["CHANGELOG.md", "CHANGELOG.md"],
   ["config/SETTINGS.md", "SETTINGS.md"],
   ["SECURITY.md", "SECURITY.md"],
   ["LICENSE", "copyright"],

@@ -20,9 +20,10 @@ const sources = [
   "daemon/features/*/{codes,routes}.ts",
   "daemon/features/*/{routes,rules,words}/**/*.ts",
   "daemon/http/schemas/*.ts",
-  // The manual lists the commands and the settings.
+  // The manual lists the commands and the settings, and holds the changelog.
   "daemon/**/{cli.ts,cli/**/*.ts}",
   "config/**/*.ts",
+  "CHANGELOG.md",
 ];
 
 const sourceHash = await hashSources();

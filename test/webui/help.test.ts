@@ -5,6 +5,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { settings } from "#config/index.ts";
+import manifest from "#package.json" with { type: "json" };
 import { contentsFileOf, formatContents } from "#test/manual/contents.ts";
 import { findUnknownLabels } from "#test/manual/labels.ts";
 import { shots } from "#test/manual/shots.ts";
@@ -112,6 +113,13 @@ test("the built manual lists the commands with their options, and every setting"
     const { html } = book.chapters.get("settings")!;
     for (const { name } of settings) assert.ok(html.includes(`<code>${name}</code>`), name);
   }
+});
+
+test("the built manual has the changelog, which begins with this version and has as many steps in French", () => {
+  const [french, english] = [fr, en].map((book) => book.chapters.get("changelog")!);
+  assert.equal(english?.headings[1]?.text, manifest.version);
+  assert.match(english?.html ?? "", /href="directories#again">gives it back/);
+  assert.equal(french?.html.split("<tr>").length, english?.html.split("<tr>").length);
 });
 
 test("every interface label that the manual quotes exists among the product's texts", () => {

@@ -42,6 +42,7 @@ export const manualParts = [
       "boxes",
       "certificates",
       "backup",
+      "changelog",
       "integrations",
       "log",
       "what-to-do",
