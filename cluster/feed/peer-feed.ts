@@ -38,8 +38,7 @@ export function peerFeed(
       return { at: JSON.parse(value ?? "{}") as Position, items: readSnapshotPages(lines) };
     },
     changes: async function* (after, signal) {
-      // A voter of release 0.5 compresses only if `packed` asks for it.
-      const query = { incarnation: after.incarnation, after: String(after.revision), packed: "1" };
+      const query = { incarnation: after.incarnation, after: String(after.revision) };
       const reply = await callVoter(feedPaths.feed, query, signal).catch((error: unknown) => {
         throw error instanceof RequestRejected && error.code === "other-life" ? new StoreReplaced() : error;
       });

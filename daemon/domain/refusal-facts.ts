@@ -109,7 +109,6 @@ export interface RefusalFacts extends ExtraFacts {
   "code-refused": { digits: number }; // the sign-in code is too short or taken (not revealed which); use `digits` digits
   "coin-refused": None; // the coin slot is closed or does not accept this coin
   "coin-line-silent": None; // no coin acceptor or bill validator answers on the chosen port
-  "coin-trial-needs-person": None; // from an observer of the previous release, which begins no visit for it
   "coins-not-ready": None;
   "device-kind-taken": None; // a terminal has one payment device of each kind
   "port-not-found": None; // the port is not among the unused ones that the box finds

@@ -18,8 +18,7 @@ export async function handleAsAct(
   by: Actor,
   handle: () => Promise<unknown>,
 ): Promise<{ readonly answer: unknown; readonly act?: string }> {
-  if (route.who !== "operator" || !accounting.query({ name: "every-box-updated" }))
-    return { answer: await handle() };
+  if (route.who !== "operator") return { answer: await handle() };
   const id = uuidv7(clock.now(), random);
   const needsProof = provingRoutes.includes(route.reauthentication);
   const request = beginAct(by, { id, ...(needsProof && { needsProof }) });

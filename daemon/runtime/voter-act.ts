@@ -20,8 +20,6 @@ export interface VoterAct<Context, Request, Answer> {
 
 export interface VoterActs {
   readonly isObserver: boolean;
-  /** False while a box of the previous release, which knows no acts, could be asked. */
-  readonly areAvailable: boolean;
   /** Lets observers ask this box for an act. Does nothing at an observer. */
   serve<Context, Request, Answer>(act: VoterAct<Context, Request, Answer>, context: NoInfer<Context>): void;
   forward<Context, Request, Answer>(

@@ -50,14 +50,9 @@ export class ClusterVoterActs implements VoterActs {
     return this.#parts.isObserver;
   }
 
-  get areAvailable(): boolean {
-    return this.#parts.accounting.query({ name: "every-box-updated" });
-  }
-
   serve<Context, Request, Answer>(act: VoterAct<Context, Request, Answer>, context: NoInfer<Context>): void {
     const { cluster, accounting } = this.#parts;
     const answer = async (call: ActCall, from: BoxId): Promise<Answer | Refusal> => {
-      if (!this.areAvailable) return refuse("upgrade-under-way");
       const request = act.request.safeParse(call.request).data;
       if (request === undefined) return refuse("box-observes");
       await this.#waitForRevision(call.revision);
@@ -78,7 +73,6 @@ export class ClusterVoterActs implements VoterActs {
   ): Promise<Answer | Refusal> {
     const { cluster, accounting, isCutOff } = this.#parts;
     if (isCutOff()) return refuse("box-cut-off");
-    if (!this.areAvailable) return refuse("upgrade-under-way");
     const shown = callerOf && findCallerProof(callerOf(request));
     const body: ActCall = { request, shown, revision: accounting.revision };
     for await (const { answer, revision } of callVoters<ActReply<Answer>>(cluster, path, {

@@ -8,7 +8,7 @@ import type { Purse } from "./purse.ts";
 
 /** Whom a print rule asks. `name` is a login, or the name of a group of which any member may answer. */
 export type Approver =
-  /** `user` is absent while a box of version 0.5 is in the cluster, and in what was asked until then. */
+  /** `user` is absent in what was asked before version 0.6. */
   | { readonly kind: "person"; readonly name: string; readonly user?: UserId }
   | { readonly kind: "group"; readonly name: string }
   | { readonly kind: "department-head" | "class-head" };

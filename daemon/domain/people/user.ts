@@ -19,10 +19,6 @@ export const roles = [
 ] as const;
 export type Role = (typeof roles)[number];
 
-/** Whether a box of the previous release would not know one of these roles. */
-export const includesNewRole = (given: readonly Role[] = []): boolean =>
-  given.includes("print-room") || given.includes("secretary");
-
 /**
  * The sites and departments to which a user's roles are limited. The role of department head needs no such
  * scope, because each department's own record names its head.

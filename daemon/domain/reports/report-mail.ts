@@ -66,7 +66,7 @@ type ReportChoices = Pick<ReportMail, "by" | "printer" | "department" | "activit
 export const toReportChoices = ({ by, printer, department, activity, group }: ReportChoices): ReportChoices =>
   defined({ by, printer, department, activity, group });
 
-/** Whether a mail chooses rows or filters that a box of the previous release does not know. */
+/** Whether a mail chooses rows or filters, other than the printer of a report of meters. */
 export const isReportMailNarrowed = (mail: ReportChoices & Pick<ReportMail, "report">): boolean =>
   Object.keys(toReportChoices(mail)).some((name) => name !== "printer" || mail.report !== "meters");
 

@@ -246,9 +246,6 @@ export type ReportName = (typeof reportNames)[number];
 export type MailedReport = Exclude<ReportName, "statement">;
 export const mailedReports = reportNames.filter((name): name is MailedReport => name !== "statement");
 
-/** The previous release cannot build these reports, so they are mailed only once every box is updated. */
-export const isNewReport = (name: ReportName): boolean => name === "owed" || name === "sizes";
-
 /** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName =>
   jobReports.some((each) => each === name);

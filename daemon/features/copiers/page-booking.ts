@@ -97,7 +97,7 @@ export class PageBooking {
         title: titleOf(received ? "fax-in" : service),
         sides,
         ...defined({ user, activity, purse, received, runOn: runOn && tallySides(runOn) }),
-        ...this.#describeDoubt(pages),
+        ...describeDoubt(pages),
         madeAt: pages.at,
       })
       .catch((error: unknown) => {
@@ -116,20 +116,16 @@ export class PageBooking {
     }));
     return true;
   }
+}
 
-  /** A box of the previous release knows nothing of sessions, and would not let an operator charge such copies. */
-  #describeDoubt({
-    review,
-    signedIn,
-    isAfterSession,
-  }: UnbookedPages): Pick<UnbookedPages, "review" | "signedIn"> {
-    if (signedIn === undefined) return defined({ review });
-    if (!this.#parts.accounting.query({ name: "every-box-updated" }))
-      return { review: review === "copied-unchecked" ? review : "copied-by-two" };
-    return isAfterSession && review === "copied-unconfirmed"
-      ? { review: "copied-after-session", signedIn }
-      : defined({ review, signedIn });
-  }
+function describeDoubt({
+  review,
+  signedIn,
+  isAfterSession,
+}: UnbookedPages): Pick<UnbookedPages, "review" | "signedIn"> {
+  return signedIn !== undefined && isAfterSession && review === "copied-unconfirmed"
+    ? { review: "copied-after-session", signedIn }
+    : defined({ review, signedIn });
 }
 
 const replaceUnbookedPages = (

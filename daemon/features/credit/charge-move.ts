@@ -22,7 +22,6 @@ import { sumBy } from "#domain/sum.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { rehearse } from "#http/previews.ts";
-import { isActivityBudget } from "#state/money/moved-payer.ts";
 import { chargesOfJob, type JobCharge, listChargeHistory } from "./job-refund-lookup.ts";
 import type { MovedChargeView, PlannedMove } from "./routes/refunds.ts";
 
@@ -133,19 +132,11 @@ async function bookActivityMove(
       activity,
       ...defined({ order: orderOfCharge(charge) }),
     });
-  const moveWithMoney = async (found: JobCharge, purse: Purse) => {
-    if (accounting.query({ name: "every-box-updated" }))
-      return bookMove(core, found, { purse, activity, ...defined({ reason }) }, by);
-    // The previous release moves a job to an activity only by naming its budget.
-    return isActivityBudget(purse) && !found.refund
-      ? bookMove(core, found, { purse, ...defined({ reason }) }, by)
-      : refuse("upgrade-under-way");
-  };
   const charges = chargesOfJob(core, ending);
   for (const found of charges.length > 0 ? charges : [undefined]) {
     const purse = found && findNewPayer(core, found, activity);
     const outcome = await (found && purse
-      ? moveWithMoney(found, purse)
+      ? bookMove(core, found, { purse, activity, ...defined({ reason }) }, by)
       : moveAlone(found ?? { id: chargeIdOf(ending) }));
     if (isRefusal(outcome))
       return outcome.refused === "command-conflict" ? refuse("charge-not-movable", { gone: 1 }) : outcome;

@@ -205,7 +205,6 @@ export async function refundJob(
   const plan = planRefund(core, id, body);
   if (!plan) return refuse("job-not-possible", { uncharged: name });
   const { found, pages, amount, price } = plan;
-  if (price && !core.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
   const { whole, charge } = found;
   const { colorPages, reason } = body;
   const size = defined({ pages, colorPages, price, order: orderOfCharge(charge) });

@@ -10,7 +10,7 @@ import {
   type UserId,
   undoIdOf,
 } from "#domain/ids.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import type { TopUpReversal } from "./routes/top-ups.ts";
@@ -24,7 +24,6 @@ export async function takeBackTopUps(
   const { accounting } = core;
   const nameOf = (id: UserId): string => accounting.query({ name: "user", id })?.name ?? id;
   if (row !== undefined) {
-    if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
     const [user, ...others] = users as UserId[];
     if (user === undefined || others.length > 0) return notFound("receipt", row);
     const reversal = { by, id: takeBackCommandId(row as RowId), row: row as RowId, reason };

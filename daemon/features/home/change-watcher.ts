@@ -60,7 +60,7 @@ export function watchChanges(parts: WatcherParts): { stop(): Promise<void> } {
     if (!wait || clock.monotonic() < wait.ends) return;
     wait = undefined;
     const taken = unwatched.take((id) => accounting.query({ name: "user", id }));
-    if (!taken || !accounting.query({ name: "every-box-updated" })) return;
+    if (!taken) return;
     const change = await compare(taken.causes, { earlier: taken.earlier });
     await send(change && { ...header, change });
   }
@@ -72,7 +72,7 @@ export function watchChanges(parts: WatcherParts): { stop(): Promise<void> } {
     const isNewDay = dateAt(until, parts.zone) > dateAt(since, parts.zone);
     // A time that a wrong clock has stored would keep every midnight until then from being compared.
     if (!isNewDay && since - until < dayMs) return;
-    if (!parts.isClockRight() || !accounting.query({ name: "every-box-updated" })) return;
+    if (!parts.isClockRight()) return;
     const change = isNewDay ? await compare([{ kind: "day" }], { since }) : undefined;
     await send({ ...header, days: { since, until }, ...defined({ change }) });
   }

@@ -69,7 +69,7 @@ const findOtherBoxes = ({ box, documentBoxes }: JobsContext, job: Job): ClusterA
     ? undefined
     : documentBoxes;
 
-/** Returns the picture of one of a job's pages. A locked job shows none, nor does one at a box of release 0.5. */
+/** Returns the picture of one of a job's pages. A locked job shows none. */
 export async function readJobPicture(
   context: JobsContext,
   job: Job,

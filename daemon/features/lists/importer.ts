@@ -512,10 +512,9 @@ const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>
 
 /** If this is refused, the import stands, and the operator chooses again next time. */
 export async function rememberList(
-  accounting: Pick<Accounting, "query" | "execute">,
+  accounting: Pick<Accounting, "execute">,
   by: Actor,
   list: PlannedImport["toRemember"],
 ): Promise<void> {
-  if (list && accounting.query({ name: "every-box-updated" }))
-    await accounting.execute({ name: "remember-list", by, list });
+  if (list) await accounting.execute({ name: "remember-list", by, list });
 }

@@ -37,8 +37,8 @@ export interface TrialOutcome {
   readonly known: string;
   /** What the test found. */
   readonly notes: readonly TrialNote[];
-  /** The page that the test ordered. The previous release leaves it out. */
-  readonly checkout?: StartedPayment;
+  /** The page that the test ordered. */
+  readonly checkout: StartedPayment;
 }
 
 interface Trial {

@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { ContractName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { PaymentContract } from "#domain/money/payment.ts";
-import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import { isSafeAddress } from "#features/sign-in/index.ts";
 import type { HandlerInput } from "#http/route.ts";
 import type { Outcome } from "#state/commands.ts";
@@ -90,8 +90,6 @@ export async function saveContract(
   const provider = findPaymentProvider(of);
   if (!provider)
     return badInput("provider", "options", { options: Object.keys(paymentProviders).join(", ") });
-  if (provider.learnsStatuses && !core.accounting.query({ name: "every-box-updated" }))
-    return refuse("upgrade-under-way");
   const account = buildCredentials(core, name, provider, { ...before?.fields, ...typed });
   const refused = validateCredentials(provider, account, typed, before?.provider === of);
   if (refused) return refused;
@@ -125,12 +123,5 @@ export async function removeContract(
   by: Actor,
 ): Promise<Outcome<"remove-payment-contract"> | Refusal> {
   if (!accounting.query({ name: "payment-contract", contract })) return notFound("contract", contract);
-  // A voter of the previous release has no table of references, and would remove the secrets of open payments.
-  const isUsed =
-    !accounting.query({ name: "every-box-updated" }) &&
-    accounting
-      .query({ name: "payments-open" })
-      .some((each) => each.contract === contract && (each.state === "open" || each.state === "pending"));
-  if (isUsed) return refuse("still-in-use", { kind: "contract", name: contract });
   return accounting.execute({ name: "remove-payment-contract", by, contract });
 }

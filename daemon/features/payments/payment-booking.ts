@@ -127,8 +127,7 @@ export class Bookkeeper {
   /** Keeps a finding for as long as a visitor has a rest that the box has given up refunding. */
   async reportUnrefunded(payment: Payment, rest: Money): Promise<void> {
     if (rest === 0) await this.withdrawFinding(findingId(payment.id, "unrefunded"));
-    else if (this.#parts.accounting.query({ name: "every-box-updated" }))
-      await this.recordFinding(buildFinding(payment, "unrefunded", { amount: rest }));
+    else await this.recordFinding(buildFinding(payment, "unrefunded", { amount: rest }));
   }
 
   /**

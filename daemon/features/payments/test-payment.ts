@@ -97,7 +97,6 @@ async function start(test: Test): Learning {
     ...describeCheckout(context, test),
   });
   if (isRefusal(trial)) return trial;
-  if (!trial.checkout) return refuse("upgrade-under-way");
   const page = await orderPage(test, user);
   if (isRefusal(page)) return page;
   return {

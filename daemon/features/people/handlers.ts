@@ -5,7 +5,6 @@ import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
-import { includesNewRole } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
@@ -317,8 +316,6 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
       const { version, ...fields } = body;
-      if (includesNewRole(fields.roles) && !context.accounting.query({ name: "every-box-updated" }))
-        return refuse("upgrade-under-way");
       const expectedVersion = defined({ version });
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return toViewOrRefusal(

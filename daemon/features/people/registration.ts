@@ -220,10 +220,9 @@ export class Registration {
     return domains.length === 0 || domains.some((each) => each.toLowerCase() === domain);
   }
 
-  /** A box of the previous release opens only what the site's key has sealed. */
   async #openCipher(): Promise<TextCipher> {
     const { voterActs, secrets } = this.#parts;
-    return voterActs?.areAvailable ? voterActs.openCipher() : secrets;
+    return voterActs ? voterActs.openCipher() : secrets;
   }
 
   async #decryptRequest(token: string): Promise<EncryptedRequest | undefined> {

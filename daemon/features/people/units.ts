@@ -133,19 +133,6 @@ export async function removeUnit(
 ): Promise<Outcome<"remove-unit">> {
   const found = core.accounting.query({ name: "unit", kind, unit: name });
   if (!found) return notFound(kind, name);
-  // A voter of the previous release has no table of references.
-  const printer =
-    kind === "site" && !core.accounting.query({ name: "every-box-updated" })
-      ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)
-      : undefined;
-  const removal = { removedKind: kind, removed: found.unit.title ?? found.unit.name };
-  if (printer)
-    return refuse("still-in-use", {
-      ...removal,
-      kind: "printer",
-      name: printer.name,
-      titles: printer.title ?? printer.name,
-    });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
   return core.accounting.execute({ name: "remove-unit", by, kind, unit: found.unit.name });
 }

@@ -59,10 +59,8 @@ export const handlers: Handlers<typeof routes, PrintRoomContext> = {
     ),
 
   "PUT /api/v1/orders/{order}/state": (core, { params, body, by }) =>
-    withOrder(core, params.order, async ({ user }) =>
-      body.state === "ready" && !core.accounting.query({ name: "every-box-updated" })
-        ? refuse("upgrade-under-way")
-        : core.accounting.execute({ name: "finish-order", by, user, order: params.order, ...body }),
+    withOrder(core, params.order, ({ user }) =>
+      core.accounting.execute({ name: "finish-order", by, user, order: params.order, ...body }),
     ),
 
   "GET /api/v1/me/orders": (core, { me, language }) => {

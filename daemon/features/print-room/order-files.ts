@@ -57,7 +57,6 @@ export async function sendOrderFile(
   const found = findReadable(context, call);
   if (isRefusal(found)) return found;
   const { job, reader } = found;
-  if (!context.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
   const file = await openOrderedFile(context, job, reader);
   if (isRefusal(file)) return file;
   return { name: nameFile(job), type: "application/octet-stream", body: Readable.from(file) };

@@ -37,9 +37,5 @@ export function removePrice(
   price: PriceName,
   by: Actor,
 ): Promise<Outcome<"remove-price">> {
-  const usedBy = accounting
-    .query({ name: "printers" })
-    .filter((printer) => printer.price === price)
-    .map(({ name }) => name);
-  return accounting.execute({ name: "remove-price", by, price, usedBy });
+  return accounting.execute({ name: "remove-price", by, price });
 }

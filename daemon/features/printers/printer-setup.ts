@@ -106,22 +106,13 @@ export function probePrinter(
  */
 export async function removePrinter(core: Core, { params: { printer: name }, query, by }: PrinterRemoval) {
   const printer = core.accounting.query({ name: "printer", printer: name });
-  const usedBy = core.accounting
-    .query({ name: "queues" })
-    .filter((queue) => queue.printers.includes(name))
-    .map((queue) => queue.name);
   const { successor, leaveQueues } = query;
-  const isUpdated = core.accounting.query({ name: "every-box-updated" });
-  // A leader of the previous release would remove the printer, and ignore its successor.
-  if (successor !== undefined && !isUpdated) return refuse("upgrade-under-way");
   // A caller who may not take it out of its queues is told which of them have it.
-  const mayLeave = !core.scope && isUpdated;
-  const leavesQueues = successor !== undefined || (leaveQueues && mayLeave) ? true : undefined;
+  const leavesQueues = successor !== undefined || (leaveQueues && !core.scope) ? true : undefined;
   const outcome = await core.accounting.execute({
     name: "remove-printer",
     by,
     printer: name,
-    usedBy,
     ...defined({ leavesQueues, successor }),
   });
   if (isRefusal(outcome)) return outcome;

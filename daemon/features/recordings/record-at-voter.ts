@@ -61,8 +61,7 @@ export async function recordFromAnyBox(
 ): ReturnType<typeof recordMachine> {
   const { voterActs } = parts;
   const recorded = await recordMachine(parts, machine, signal);
-  const mayForward =
-    voterActs?.isObserver && voterActs.areAvailable && findCallerProof(asked.by) !== undefined;
+  const mayForward = voterActs?.isObserver && findCallerProof(asked.by) !== undefined;
   return mayForward && isRefusedAs(recorded, "box-observes")
     ? voterActs.forward(recordForObserver, asked)
     : recorded;

@@ -1,8 +1,7 @@
 // Sets up the regular mailing of a report.
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { isNewReport } from "#domain/reports/report.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import {
   isReportMailNarrowed,
   mailedRoles,
@@ -25,12 +24,9 @@ export async function addReportMail(
   request: ReportMailRequest,
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<ReportMail | Refusal> {
-  if (isNewReport(request.report) && !core.accounting.query({ name: "every-box-updated" }))
-    return refuse("upgrade-under-way");
   const unknown = await checkMeterName(core, request.printer);
   if (unknown) return unknown;
   if (isReportMailNarrowed(request)) {
-    if (!core.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
     // The report itself knows which rows and filters it has.
     const tried = await buildReportTable(
       core,

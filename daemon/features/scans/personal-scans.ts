@@ -36,9 +36,9 @@ export interface PersonalScansParts extends Pick<Core, "box" | "log"> {
 
 /** How long a web request waits for another box. */
 const timeoutMs = 2_000;
-const listRoute: PersonalRoute = { path: "scans", timeoutMs, isOld: true };
-const actRoute: PersonalRoute = { path: "scan-act", timeoutMs, isOld: true };
-const documentRoute: PersonalRoute = { path: "scan-document", timeoutMs, isOld: true };
+const listRoute: PersonalRoute = { path: "scans", timeoutMs };
+const actRoute: PersonalRoute = { path: "scan-act", timeoutMs };
+const documentRoute: PersonalRoute = { path: "scan-document", timeoutMs };
 
 export class PersonalScans {
   readonly #parts: PersonalScansParts;

@@ -40,8 +40,8 @@ export async function changeEstablishment(
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
   const described = withoutEdited(fields, calendarFields);
-  const isNew = namesNewField(establishmentFields, described) || fields.tabs?.includes("activities");
-  if (isNew && !accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
+  if (namesNewField(establishmentFields, described) && !accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });

@@ -162,7 +162,7 @@ export const signInAtVoter = (voters: Voters, request: SignInRequest): Promise<V
 export const checkAnswerAtVoter = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>
   callAnyVoter(voters, answerPath, answer);
 
-/** A voting box of the previous release rejects the call. */
+/** Returns undefined if the call fails, since the problems are only advice. */
 const listProblemsAtVoter = (voters: Voters): Promise<ServiceProblem[] | undefined> =>
   callAnyVoter<{ problems: ServiceProblem[] }>(voters, problemsPath, {}, problemsTimeoutMs).then(
     (answer) => answer?.problems,

@@ -289,10 +289,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     return buildTerminalView(context, outcome, language);
   },
 
-  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) => {
-    const screens = context.accounting.query({ name: "screens", terminal }).map(({ id }) => id);
-    return context.accounting.execute({ name: "remove-terminal", by, terminal, screens });
-  },
+  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) =>
+    context.accounting.execute({ name: "remove-terminal", by, terminal }),
 
   "GET /api/v1/terminals/{terminal}/screen": (context, { params, language }) =>
     buildScreenView(context, params.terminal, language),

@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import { takeBackCommandId } from "#domain/ids.ts";
 import { zero } from "#domain/money/money.ts";
 import { noAmounts } from "#domain/money/till.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { findVoucher } from "#features/vouchers/index.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
@@ -75,7 +75,6 @@ export const handlers: Handlers<typeof routes, TillsContext> = {
       ...defined({ reason }),
     } as const;
     if (to === undefined) return core.accounting.execute(command);
-    if (!core.accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
     return withActiveOrClosedUser(core, to, (user) => core.accounting.execute({ ...command, to: user.id }));
   },
 

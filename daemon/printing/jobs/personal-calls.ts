@@ -28,8 +28,6 @@ type PeerHandler = Parameters<DocumentPeers["serve"]>[1];
 export interface PersonalRoute {
   readonly path: string;
   readonly timeoutMs: number;
-  /** Set if the previous release serves the path. Its voters pass nothing on, so its boxes are asked directly. */
-  readonly isOld?: true;
 }
 
 interface Question<Body> {
@@ -84,7 +82,7 @@ export class PersonalCalls {
   /** Returns the answer of `box`, or throws. `token` is that of the person's browser session. */
   async call(
     box: BoxId,
-    { path, timeoutMs, isOld }: PersonalRoute,
+    { path, timeoutMs }: PersonalRoute,
     { user, query, body, signal }: Question<object>,
     token: string,
   ): Promise<AsyncIterable<Uint8Array>> {
@@ -97,9 +95,7 @@ export class PersonalCalls {
       timeoutMs,
       ...(signal && { signal }),
     };
-    const isDirect =
-      shown === "" || !this.#isObserver(box) || (isOld && !accounting.query({ name: "every-box-updated" }));
-    if (isDirect) return (await peers.call(box, path, request)).body;
+    if (shown === "" || !this.#isObserver(box)) return (await peers.call(box, path, request)).body;
     const voter = accounting
       .query({ name: "boxes" })
       .find(({ id, role, removed }) => role === "voter" && !removed && !neighbours.of(id)?.silent);

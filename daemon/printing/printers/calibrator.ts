@@ -68,7 +68,6 @@ export class Calibrator {
   /** Adds a person's answers to the last calibration, whose result they may correct. */
   async answer(name: PrinterName, given: CalibrationAnswers): Promise<Refusal | undefined> {
     const { accounting, monitor } = this.#deps;
-    if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
     const record = accounting.query({ name: "printer", printer: name })?.calibration;
     if (!record?.printed) return badInput("answers", "no-test-pages");
     const answers = { ...record.answers, ...given };

@@ -76,7 +76,7 @@ export class HabitBook {
       ? accounting.query({ name: "printer", printer: name })
       : undefined;
     const change = printer && this.#unsavedOf(printer);
-    if (!change || !accounting.query({ name: "every-box-updated" })) return;
+    if (!change) return;
     const habits = { uri: printer.uri, learnt: change.learnt, forgotten: change.forgotten };
     try {
       const by = { kind: "box", name: box } as const;

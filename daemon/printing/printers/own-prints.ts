@@ -11,14 +11,14 @@ interface OwnPrintDeps {
   readonly box: BoxId;
 }
 
-/** Resolves to false if nothing was recorded, as during an outage or an upgrade. */
+/** Resolves to false if nothing was recorded, as during an outage. */
 export async function shareOwnPrint(
   { accounting, box }: OwnPrintDeps,
   device: string,
   ownPrint: JobPaper,
 ): Promise<boolean> {
   const printer = accounting.query({ name: "printers" }).find((each) => deviceOf(each) === device);
-  if (!printer || !accounting.query({ name: "every-box-updated" })) return false;
+  if (!printer) return false;
   try {
     const by = { kind: "box", name: box } as const;
     return !isRefusal(

@@ -19,7 +19,7 @@ import { type FieldTable, title, within } from "./field-table.ts";
 export const establishmentFields = {
   name: { audit: "name", storedAs: "establishment" },
   publicAddress: { audit: "name", storedAs: "publicAddress" },
-  outsidePrintPort: { isNew: true, audit: "name", label: "public-address.port", read: String },
+  outsidePrintPort: { audit: "name", label: "public-address.port", read: String },
   streetAddress: { audit: "name", storedAs: "streetAddress" },
   networks: { audit: "name", storedAs: "networks", read: describeNetworks },
   kind: { audit: "word", words: "place.kind", storedAs: "placeKind" },
@@ -29,8 +29,8 @@ export const establishmentFields = {
   region: { audit: "name", storedAs: "region" },
   paper: { audit: "name", storedAs: "usualPaper" },
   chargesNothing: { audit: "switch", storedAs: "chargesNothing" },
-  activityGroups: { isNew: true, audit: "name", label: "activities.offer" },
-  needsActivity: { isNew: true, audit: "switch", label: "activities.needed" },
+  activityGroups: { audit: "name", label: "activities.offer" },
+  needsActivity: { audit: "switch", label: "activities.needed" },
   subtitle: { audit: "name", storedAs: "subtitle" },
   logo: {
     audit: "name",
@@ -99,8 +99,8 @@ export const printRoomFields = {
   open: { audit: "switch", label: "orders.open" },
   papers: pricedOptions("orders.papers.price"),
   bindings: pricedOptions("orders.bindings.price"),
-  place: { audit: "text", label: "orders.place", isNew: true },
-  hours: { audit: "text", label: "orders.hours", isNew: true },
+  place: { audit: "text", label: "orders.place" },
+  hours: { audit: "text", label: "orders.hours" },
   version: "internal",
 } as const satisfies FieldTable<PrintRoom>;
 

@@ -65,7 +65,6 @@ export const budgetFields = {
   },
   lastDay: {
     decidesRelease: "indirectly",
-    isNew: true,
     bound: "upper",
     audit: "day",
     label: "budget.terms.lastDay",

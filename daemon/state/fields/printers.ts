@@ -53,10 +53,9 @@ export const printerFields = {
       sealed: { audit: "hidden", label: "printer.accounting.code" },
     },
   },
-  format: { decidesRelease: "indirectly", isNew: true, audit: "name", label: "printer.format" },
+  format: { decidesRelease: "indirectly", audit: "name", label: "printer.format" },
   login: {
     decidesRelease: false,
-    isNew: true,
     label: "printer.login",
     fields: {
       user: { audit: "text", label: "printer.login.user" },

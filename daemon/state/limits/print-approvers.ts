@@ -1,7 +1,7 @@
 // Finds the people who may approve a print.
 
 import type { UserId } from "#domain/ids.ts";
-import { approverOf, type NamedPerson } from "#domain/limits/people-in-rules.ts";
+import type { NamedPerson } from "#domain/limits/people-in-rules.ts";
 import { type Approver, isSameApprover } from "#domain/limits/print-approval.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import { entryOf, includesGroup } from "#domain/people/group-nesting.ts";
@@ -34,16 +34,6 @@ const toUncheckedReader = (view: TimedReader): TimedReader => ({
 /** In rules without ids, a login means whoever had it at this time. */
 export const findNamingTime = (book: RuleBook | undefined, login: string): number =>
   entryOf(book?.namedAt ?? {}, login) ?? book?.at ?? noSpanEnd;
-
-/** Until rules hold ids, their approvers keep their times, so that saving names no newcomer in a leaver's place. */
-export const keepNamingTimes = (rules: readonly Rule[], before: RuleBook): RuleBook["namedAt"] =>
-  Object.fromEntries(
-    rules.flatMap((rule) => {
-      const name = approverOf(rule)?.login;
-      const isKept = name !== undefined && findAsked(before.rules, { kind: "person", name });
-      return isKept ? [[name, findNamingTime(before, name)]] : [];
-    }),
-  );
 
 /** Finds the person whom a rule names as its approver. */
 export function findApprover(view: TimedReader, { login, user }: NamedPerson): User | undefined {

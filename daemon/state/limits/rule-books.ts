@@ -2,14 +2,8 @@
 // counts the others. The parts are named by the book's version, so an earlier version keeps its own.
 
 import { defined } from "#domain/defined.ts";
-import {
-  listConditionPeople,
-  mapPeople,
-  withConditionPeople,
-  withoutId,
-} from "#domain/limits/people-in-rules.ts";
+import { listConditionPeople, withConditionPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
-import { isEveryBoxUpdated } from "../feature-levels.ts";
 import { keys, type StoredRuleBook } from "../storage/keys.ts";
 import type { KeyReader, View } from "../storage/transaction-view.ts";
 
@@ -80,19 +74,15 @@ export function rewriteRules(view: View, rules: readonly Rule[]): void {
 
 function putParts(view: View, book: RuleBook): void {
   const { version = 0, zone, at } = book;
-  const [first = [], ...more] = cutIntoParts(withStorableIds(view, book.rules));
+  const [first = [], ...more] = cutIntoParts(withStorableIds(book.rules));
   for (const [n, rules] of more.entries())
     view.put(keys.rulePart(version, n + 1), { rules, zone, ...defined({ at }) });
   view.put(keys.rules, { ...book, rules: first, ...(more.length > 0 ? { moreParts: more.length } : {}) });
   view.addToCount(keys.config, 1);
 }
 
-/**
- * Leaves out the ids that a box of the previous release would not maintain. A condition also goes by logins alone
- * if its ids would not fit into the store, so that they never cause a refusal.
- */
-export function withStorableIds(view: View, rules: readonly Rule[]): Rule[] {
-  if (!isEveryBoxUpdated(view)) return rules.map((rule) => mapPeople(rule, withoutId));
+/** A condition goes by logins alone if its ids would not fit into the store, so that they never cause a refusal. */
+export function withStorableIds(rules: readonly Rule[]): Rule[] {
   const hasRoom = JSON.stringify(rules).length <= maxLengthWithIds.book;
   return rules.map((rule) =>
     hasRoom && JSON.stringify(rule).length <= maxLengthWithIds.rule

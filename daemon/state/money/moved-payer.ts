@@ -5,8 +5,7 @@ import type { KeyReader } from "../storage/transaction-view.ts";
 import { budgetOf } from "./budgets.ts";
 import { chargesNothing, findPresetPurse, listOwnPurses } from "./purse-choice.ts";
 
-export const isActivityBudget = (purse: Purse | undefined): boolean =>
-  budgetOwnerOf(purse)?.kind === "activity";
+const isActivityBudget = (purse: Purse | undefined): boolean => budgetOwnerOf(purse)?.kind === "activity";
 
 /**
  * The budget of the new activity takes the job over if it pays by default, or if the budget of another activity paid.

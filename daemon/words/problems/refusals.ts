@@ -121,7 +121,6 @@ export const refusalRules = {
   "box-removed": forbidden,
   "coin-refused": conflict,
   "coin-line-silent": conflict,
-  "coin-trial-needs-person": conflict,
   "coins-not-ready": conflict,
   "device-kind-taken": conflict,
   "port-not-found": conflict,

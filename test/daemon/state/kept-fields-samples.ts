@@ -459,7 +459,7 @@ export const samples: Samples<CommandName> = {
     printer: hall,
     evidence: { perCopy: false, countsBlankBacks: false, calibratedAt: 1 },
   }),
-  "remove-printer": () => ({ by, printer: annex, usedBy: [pages, exam] }),
+  "remove-printer": () => ({ by, printer: annex }),
   "set-queue": (_, n) => ({
     by,
     makeDefault: n % 2 > 0,
@@ -471,7 +471,7 @@ export const samples: Samples<CommandName> = {
     by,
     profile: { name: n % 2 ? price : ("default" as PriceName), mono: money(n), color: money(n), sizes: {} },
   }),
-  "remove-price": () => ({ by, price, usedBy: [hall] }),
+  "remove-price": () => ({ by, price }),
   "set-terminal": (_, n) => ({ by, terminal: { name: terminal, printers: n % 2 ? [hall] : [] } }),
   "clear-overrun": () => ({ by, job: j1 }),
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
@@ -506,7 +506,7 @@ export const samples: Samples<CommandName> = {
     amount: money(n),
     made: money(0),
   }),
-  "remove-terminal": (world) => ({ by, terminal, screens: [last(world, "/q/screen/")] }),
+  "remove-terminal": () => ({ by, terminal }),
   "accept-job": (_, n) => ({
     by: byBox,
     job:

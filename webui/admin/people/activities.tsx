@@ -200,7 +200,7 @@ const ShareBar = ({ share }: { readonly share: number }) => (
 
 /**
  * Adds an activity with its code as its key. A renumbered one may have kept that key, so the next are tried, as an import
- * does. The box refuses a code that is in use. Until every box is updated, the code is only the key.
+ * does. The box refuses a code that is in use.
  */
 async function addActivity(code: string, body: { title: string; client?: string }): Promise<UnitView> {
   for (let n = 1; ; n++) {
@@ -208,9 +208,7 @@ async function addActivity(code: string, body: { title: string; client?: string 
     try {
       return await saveUnit("activity", name, { ...body, code, version: 0 });
     } catch (error) {
-      const refusal = error instanceof Problem ? error.code : undefined;
-      if (refusal === "upgrade-under-way") return saveUnit("activity", code, { ...body, version: 0 });
-      if (refusal !== "changed-meanwhile") throw error;
+      if (!(error instanceof Problem && error.code === "changed-meanwhile")) throw error;
     }
   }
 }

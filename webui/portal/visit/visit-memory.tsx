@@ -126,7 +126,7 @@ export function EndedVisit() {
   return (
     <Alert role="status" title={say("visit.ended.left")}>
       <Anchor href={receiptUrl(key)} display="block" py={10}>
-        {say(data.visit.givesVoucher ? "visit.left.keep" : "visit.receipt")}
+        {say("visit.left.keep")}
       </Anchor>
       <Anchor component="button" py={10} onClick={forget}>
         {say("visit.ended.not-mine")}

@@ -99,12 +99,11 @@ function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
   const { say, money } = useWords();
   const [code, setCode] = useState("");
   const isOwed = visit.ended && visit.left > 0;
-  const takesRest = isOwed && visit.givesVoucher;
   const reveal = useAction(
     async () => {
       const body = { key: location.hash.slice(1), code };
       const given = (await callApi("POST /api/v1/visits/receipt", { body })).visit?.vouchers ?? [];
-      return takesRest ? [...given, await callApi("POST /api/v1/visits/receipt/voucher", { body })] : given;
+      return isOwed ? [...given, await callApi("POST /api/v1/visits/receipt/voucher", { body })] : given;
     },
     { refetch: false },
   );
@@ -114,10 +113,8 @@ function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
       {(reveal.data ?? visit.vouchers).map((each, index) => (
         <Voucher key={each.code ?? index} {...each} />
       ))}
-      {isOwed && !(takesRest && reveal.data) && (
-        <Text>{say(takesRest ? "visit.left" : "visit.left.desk", { amount: money(visit.left) })}</Text>
-      )}
-      {!reveal.data && (takesRest || visit.vouchers.length > 0) && (
+      {isOwed && !reveal.data && <Text>{say("visit.left", { amount: money(visit.left) })}</Text>}
+      {!reveal.data && (isOwed || visit.vouchers.length > 0) && (
         <Form action={reveal} className={classes.unprinted}>
           <TextField
             label={say("visit.code")}
@@ -131,7 +128,7 @@ function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
             withAsterisk={false}
           />
           {!isWrong && <ProblemNotice error={reveal.error} />}
-          <SubmitButton size="lg">{say(takesRest ? "visit.left.keep" : "visit.vouchers.show")}</SubmitButton>
+          <SubmitButton size="lg">{say(isOwed ? "visit.left.keep" : "visit.vouchers.show")}</SubmitButton>
         </Form>
       )}
     </>

@@ -61,10 +61,9 @@ export async function compareSource(
     const changes = await readAndCompare(parts, source, request);
     if (isSourceProblem(changes) || changes.isWhole) return changes;
     const reading = { source: name, known: changes.known, changed: changes.comparison.changed };
-    const mayAsk = accounting.query({ name: "every-box-updated" });
     const mayHideDeletion =
       (await finishInTurns(hasCardOfAnother(parts, name, changes))) ||
-      (mayAsk && (await finishInTurns(resemblesPresentPerson(parts, reading))));
+      (await finishInTurns(resemblesPresentPerson(parts, reading)));
     if (!mayHideDeletion) return changes;
   }
   return readAndCompare(parts, source, { ...request, full: true });

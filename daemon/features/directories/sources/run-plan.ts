@@ -47,7 +47,6 @@ export async function planRun(
 ): Promise<RunPlan> {
   const { accounting } = deps;
   const { changed } = comparison;
-  const mayAsk = accounting.query({ name: "every-box-updated" });
   const isOpen = ({ kind, name }: SourceDoubt): boolean => kind !== answered?.kind || name !== answered.name;
   const open = listOpenDoubts(accounting, source.name);
   const missing = await finishInTurns(comparison.leavers(isWhole));
@@ -57,7 +56,7 @@ export async function planRun(
   const reading = { source: source.name, known, changed };
   const openEntries = open.filter((doubt) => doubt.kind === "person");
   const remade =
-    mayAsk && source.kind !== "list"
+    source.kind !== "list"
       ? await finishInTurns(findRemadeEntries(deps, reading, vanished, openEntries))
       : [];
   const wasAsked = ({ doubt }: RemadeEntry): boolean => openEntries.some(({ name }) => name === doubt.name);
@@ -86,7 +85,7 @@ export async function planRun(
   );
 
   const openUnits = open.filter((doubt) => doubt.kind !== "person");
-  const renamed = mayAsk ? await finishInTurns(findDoubtedUnits(accounting, changed, known, openUnits)) : [];
+  const renamed = await finishInTurns(findDoubtedUnits(accounting, changed, known, openUnits));
   const units = renamed.filter(isOpen);
   const successors = new Set(kept.map(({ successor }) => successor.id));
   const applied = changed.filter(({ isNew, person }) => !isNew || !successors.has(person.id));

@@ -196,9 +196,8 @@ export class AccountImporter {
     const sheet = await openList(file, this.#deps.clock);
     if (isRefusal(sheet)) return sheet;
     const { accounting, zone, currency } = this.#deps;
-    const takesCodes = kind === "activity" && accounting.query({ name: "every-box-updated" });
     const unread: readonly AccountField[] = [
-      ...(takesCodes ? [] : (["code", "client"] as const)),
+      ...(kind === "activity" ? [] : (["code", "client"] as const)),
       ...(isSource ? (["credit", "limited", "users", "groups"] as const) : []),
     ];
     const parse = (chosen: AccountChoices["fields"]) =>

@@ -157,7 +157,6 @@ async function changeMembers(
       sentence: say("acts.preview.same"),
     }));
     const people = [...preview.changed, ...unchanged, ...preview.failed].map(formatPerson);
-    // A box of the previous release sends no consequences.
     const { harms = [] } = preview.consequences ?? {};
     return {
       value: preview,

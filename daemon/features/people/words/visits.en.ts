@@ -82,7 +82,6 @@ export const visits = {
   "visit.vouchers.show": "Show my vouchers",
   "visit.code.wrong": "That isn't this visit's code.",
   "visit.code.lost": "Lost your code? Ask at the front desk.",
-  "visit.left.desk": "You have {amount} left. Ask at the front desk, with your code.",
   "visit.receipt.credit": "Print credit paid",
   "visit.receipt.refunded": "Refunded to your card",
   "visit.ended.not-mine": "That wasn't me",

@@ -85,7 +85,6 @@ export const visits: Translation<typeof english> = {
   "visit.vouchers.show": "Voir mes bons",
   "visit.code.wrong": "Ce n'est pas le code de cette visite.",
   "visit.code.lost": "Code perdu ? Demandez à l'accueil.",
-  "visit.left.desk": "Il vous reste {amount}. Demandez-les à l'accueil, avec votre code.",
   "visit.receipt.credit": "Crédit d'impression payé",
   "visit.receipt.refunded": "Remboursé sur votre carte",
   "visit.ended.not-mine": "Ce n'était pas moi",

@@ -76,9 +76,7 @@ export const budgetStatementRoutes = defineRoutes("books", {
     query: z.object({
       skipUnused: queryBoolean
         .exactOptional()
-        .describe(
-          "Gives no statement to a budget with neither a balance nor a movement. Ignored until every box is updated.",
-        ),
+        .describe("Gives no statement to a budget with neither a balance nor a movement."),
     }),
     answer: statementsView,
   },

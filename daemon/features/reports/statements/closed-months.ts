@@ -47,8 +47,7 @@ export async function closeMonth(
     currency,
     site: await getReportSiteName(context),
     silentBoxes: await listAwaitedBoxes(context, month, language),
-    // A box of the previous release would number the same statements differently.
-    ...(skipUnused && accounting.query({ name: "every-box-updated" }) ? { skipsUnused: true as const } : {}),
+    ...(skipUnused ? { skipsUnused: true as const } : {}),
   };
   const [budgets = [], ...further] = divideBudgets(
     accounting.query({ name: "budgets" }).map(({ owner, code }) => {

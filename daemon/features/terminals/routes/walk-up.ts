@@ -66,7 +66,7 @@ export const walkUpRoutes = defineRoutes("me", {
             .array(z.object({ code: z.string().exactOptional(), amount: moneyOut }))
             .describe("Their codes need the visit's code."),
           deskReceipts: z.array(z.string()),
-          givesVoucher: z.boolean().describe("False where only the desk returns the rest."),
+          givesVoucher: z.boolean().describe("Always true."),
         })
         .exactOptional()
         .describe("On the receipt of a whole visit."),

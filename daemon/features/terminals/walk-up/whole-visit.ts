@@ -63,7 +63,7 @@ export async function buildWholeReceipt(
           ? [till.receipt]
           : [],
       ),
-      givesVoucher: !core.voterActs?.isObserver || core.voterActs.areAvailable,
+      givesVoucher: true,
     },
   };
 }

@@ -58,7 +58,6 @@ export const paymentDevices = {
   "payment-device.trial.voucher": "The code {voucher} is worth the remaining {rest}.",
   "payment-device.trial.kept": "The remaining {rest} is booked as a guest's credit.",
   "refused.coin-line-silent": "No coin acceptor found on this port. Check its power and its cable.",
-  "refused.coin-trial-needs-person": "At this box, sign in to the console to try a coin.",
   "refused.coins-not-ready": "No coin acceptor is ready at this terminal. Check its state and its till.",
   "refused.device-kind-taken": "This terminal already has such a device. Remove that one first.",
   "refused.port-not-found": "This port is unknown or in use. Choose one that the box found.",

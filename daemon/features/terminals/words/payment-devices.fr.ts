@@ -61,7 +61,6 @@ export const paymentDevices: Translation<typeof english> = {
   "payment-device.trial.voucher": "Le code {voucher} vaut le reste, {rest}.",
   "payment-device.trial.kept": "Le reste, {rest}, est inscrit au crédit d'un invité.",
   "refused.coin-line-silent": "Aucun monnayeur trouvé sur ce port. Vérifiez son alimentation et son câble.",
-  "refused.coin-trial-needs-person": "Sur ce boîtier, connectez-vous à la console pour essayer une pièce.",
   "refused.coins-not-ready": "Aucun monnayeur n'est prêt à ce terminal. Vérifiez son état et sa caisse.",
   "refused.device-kind-taken": "Ce terminal a déjà un tel appareil. Retirez-le d'abord.",
   "refused.port-not-found": "Ce port est inconnu ou déjà utilisé. Choisissez-en un trouvé par le boîtier.",

@@ -179,12 +179,7 @@ export class PaymentDevices {
   /** The price of a card at this terminal, or undefined if none can be bought now. */
   cardPrice(terminal: TerminalName): Money | undefined {
     const price = findDeviceAt(this.#dispensers, terminal)?.price;
-    if (price === undefined || !this.#isOpen || !findDeviceAt(this.#cash, terminal)?.isReady)
-      return undefined;
-    // A voter of the previous release would refuse an observer's sale, after the coins were taken.
-    return !this.#isObserver || this.#parts.accounting.query({ name: "every-box-updated" })
-      ? price
-      : undefined;
+    return this.#isOpen && findDeviceAt(this.#cash, terminal)?.isReady ? price : undefined;
   }
 
   /**

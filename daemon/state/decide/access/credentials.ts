@@ -9,7 +9,6 @@ import type { QueueName, UserId } from "#domain/ids.ts";
 import { withRevoked } from "#domain/people/revoked-credentials.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -89,7 +88,7 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
   const kept = user.cards.filter((card) => !replaced.includes(card));
   if (!isOwn && hasMaxCards(kept)) return badInput("card", "too-many", { n: maxCards });
   const isNews = replaced.length > 0 || (!isOwn && isCardNews(view, user, command));
-  const changed = revoke(view, { ...user, cards: isOwn ? kept : [...kept, index] }, replaced);
+  const changed = withRevoked({ ...user, cards: isOwn ? kept : [...kept, index] }, replaced);
   view.put(keys.user(user.id), changed);
   for (const card of replaced) {
     view.delete(keys.card(card));
@@ -110,9 +109,6 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
   return changed;
 }
 
-const revoke = (view: View, user: User, ended: readonly string[]): User =>
-  withRevoked(user, ended.length > 0 && isEveryBoxUpdated(view) ? ended : []);
-
 /** Cards that a desk or a list gives to a person within this time count as their first ones. */
 const firstCardsMs = 60 * 60_000;
 
@@ -131,7 +127,7 @@ function removeCard(command: Command<"remove-card">, view: View): User | Refusal
   if ("refused" in user) return user;
   if (!user.cards.includes(command.index)) return notFound("card", user.login);
   const cards = user.cards.filter((card) => card !== command.index);
-  const changed = revoke(view, { ...user, cards }, command.mayReturn ? [] : [command.index]);
+  const changed = withRevoked({ ...user, cards }, command.mayReturn ? [] : [command.index]);
   view.put(keys.user(user.id), changed);
   view.delete(keys.card(command.index));
   appendAuditRow(view, command, "card removed", user.login);
@@ -153,7 +149,7 @@ function setCode(command: Command<"set-code">, view: View): User | Refusal {
     return refuse("code-refused", { digits: Math.max(requiredDigits, command.digits + 1) });
   if (user.code !== undefined) view.delete(keys.code(user.code));
   const ended = user.code === undefined || command.mayReturn ? [] : [user.code];
-  const changed = revoke(view, { ...user, code: command.index }, ended);
+  const changed = withRevoked({ ...user, code: command.index }, ended);
   view.put(keys.user(user.id), changed);
   view.put(keys.code(command.index), { user: user.id, digits: command.digits });
   appendAuditRow(view, command, "code set", user.login);

@@ -96,7 +96,7 @@ export function mergeRules(
     return sentIds.has(rule.id) ? unplaced.splice(0, 1) : [];
   });
   const rules = [...placed, ...unplaced];
-  if (withStorableIds(view, rules).some((rule) => sentIds.has(rule.id) && !own.hasRule(rule)))
+  if (withStorableIds(rules).some((rule) => sentIds.has(rule.id) && !own.hasRule(rule)))
     return refuseAsShared("wideRule");
   // The others' rules are not taken from the earlier version.
   const { restores: _applied, ...asked } = command;

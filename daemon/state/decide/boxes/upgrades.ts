@@ -3,7 +3,7 @@
 import { type BoxRecord, blockingLevelOf } from "#domain/boxes/box.ts";
 import { withOwnName } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { featureLevelOf, isEveryBoxUpdated, isOlderData, previousRelease } from "#state/feature-levels.ts";
+import { featureLevelOf, isOlderData, previousRelease } from "#state/feature-levels.ts";
 import { keys, type Meta } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader } from "../command-table.ts";
@@ -30,8 +30,7 @@ export function putBox(view: View, after: BoxRecord): void {
 /** The level is never lowered, because older code would not maintain the data that newer code wrote. */
 export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: View): { level: number } {
   const meta = view.get(keys.meta);
-  const isOlder = isOlderData(meta);
-  const level = isOlder
+  const level = isOlderData(meta)
     ? previousRelease.level
     : Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
   if (!meta || !Number.isFinite(level) || level <= featureLevelOf(meta))
@@ -39,9 +38,9 @@ export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: 
   view.put(keys.meta, {
     ...meta,
     level,
-    ...(isOlder && describeStartOfLevel5(command.firstBox ?? view.box, view.at)),
+    ...(featureLevelOf(meta) < 5 && describeStartOfLevel5(command.firstBox ?? view.box, view.at)),
   });
-  if (isEveryBoxUpdated(view)) raiseRulesToIds(view);
+  if (featureLevelOf(meta) < 6) raiseRulesToIds(view);
   appendAuditRow(view, command, "level raised", `${level}`);
   return { level };
 }

@@ -19,7 +19,6 @@ import { isPool } from "#domain/printers/pool.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
@@ -170,16 +169,16 @@ export function appendJobRow(view: View, ending: Ending): void {
     ...(Object.keys(typed).length > 0 ? { erasableFields: true } : {}),
     ...printed,
     ...defined({ offered: printed?.counted?.offered }),
-    ...toLinesField(view, ending),
+    ...toLinesField(ending),
     report: { ...defined({ department }), ...buildJobReport(view, owner, ending) },
   });
 }
 
-function toLinesField(view: View, { lines = [], printed }: Ending): Pick<JobRow, "lines"> {
+function toLinesField({ lines = [], printed }: Ending): Pick<JobRow, "lines"> {
   const hasUnchargedParts =
     !printed?.charged && lines.filter(({ offered }) => offered === undefined).length > 1;
   const saysMore = hasUnchargedParts || lines.some(({ millimetres }) => millimetres !== undefined);
-  return saysMore && isEveryBoxUpdated(view) ? { lines } : {};
+  return saysMore ? { lines } : {};
 }
 
 /** On a tracked queue, a job whose sender is only named gets no activity. */

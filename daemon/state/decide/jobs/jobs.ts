@@ -27,7 +27,6 @@ import { isUserActive, type User } from "#domain/people/user.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { rememberActivity } from "#state/money/activities.ts";
 import {
   findChosenPurse,
@@ -347,9 +346,9 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   return assigned;
 }
 
-/** The message stays until it is read. A box of the previous release would say that the job has expired. */
+/** The message stays until it is read. */
 function notifyFormerOwner(view: View, former: User, { id, title }: Job): void {
-  if (former.closed || !isEveryBoxUpdated(view)) return;
+  if (former.closed) return;
   const message = { id: `${id} reassigned`, title, facts: { reassigned: 1 } };
   notifyUserAlways(view, { ...former, notices: { expired: "confirm" } }, "expired", message);
 }

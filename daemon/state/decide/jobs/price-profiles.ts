@@ -1,6 +1,6 @@
 // Sets and removes price profiles.
 import { defined } from "#domain/defined.ts";
-import { isName, type PriceName, type PrinterName } from "#domain/ids.ts";
+import { isName, type PriceName } from "#domain/ids.ts";
 import {
   neutralPrices,
   type PriceProfile,
@@ -24,8 +24,7 @@ import { auditChange, versionConflict } from "../printers/setup-changes.ts";
 export interface PriceCommands {
   /** Sets a price profile; omitted paper sizes keep their prices. */
   "set-price": { input: { profile: PriceChange } & SeenVersion; answer: PriceProfile };
-  /** Only a box of the previous release reads `usedBy`, the printers that have the price profile. */
-  "remove-price": { input: { price: PriceName; usedBy?: readonly PrinterName[] }; answer: Done };
+  "remove-price": { input: { price: PriceName }; answer: Done };
 }
 
 export const priceCommands: CommandTable<PriceCommands> = {

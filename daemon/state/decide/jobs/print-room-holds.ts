@@ -25,7 +25,6 @@ import type { PrintUse } from "#domain/limits/quota.ts";
 import type { Attribution, CountedUse } from "#domain/limits/quota-usage.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { totalAmount } from "#domain/sum.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -47,9 +46,9 @@ export function putOrder(view: View, before: PrintRoomOrder, state: OrderState):
   return order;
 }
 
-/** An order has no ticket if it was placed before its document was inspected, or before every box was updated. */
+/** An order has no ticket if it was placed before its document was inspected, or before version 0.6. */
 function withTicket(view: View, order: PrintRoomOrder): PrintRoomOrder {
-  if (order.ticket || !isEveryBoxUpdated(view)) return order;
+  if (order.ticket) return order;
   const job = view.get(keys.job(order.job));
   return { ...order, ...defined({ ticket: job && describeOrderTicket(job) }) };
 }
@@ -65,7 +64,7 @@ function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "sto
   const facts = { order: state, ...(answer === "" ? {} : { answer }), ...partly, ...unfinished, ...paidBy };
   const message = { id: `order ${id} ${state}`, title, facts, ...defined({ amount }) };
   // An order waits for its owner, who is therefore mailed whatever their preferences.
-  const isMailed = state !== "stopped" && !unfinished && user.email !== undefined && isEveryBoxUpdated(view);
+  const isMailed = state !== "stopped" && !unfinished && user.email !== undefined;
   notifyUserAlways(view, isMailed ? { ...user, mailed: [] } : user, "printed", message);
   if (!isMailed) return;
   const numbered = { ...message, facts: { ...facts, ...defined({ number: order.number }) } };
@@ -137,7 +136,7 @@ export function chargePrintedOrder(
   if (isPaid || settlement.none || !view.get(keys.user(order.user))) return { charged: zero };
   const part = partOfOrder(order, quote, printed);
   if (printed.impressions >= quote.impressions) {
-    const isUnfinished = mayNeedHandWork(withTicket(view, order)) && isEveryBoxUpdated(view);
+    const isUnfinished = mayNeedHandWork(withTicket(view, order));
     return chargeRestOfOrder(view, isUnfinished ? { ...order, unfinished: true } : order, reservation, part);
   }
   // Two boxes that were apart may both have printed the first pages.

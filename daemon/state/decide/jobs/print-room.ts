@@ -97,7 +97,7 @@ export const printRoomCommands: CommandTable<PrintRoomCommands> = {
   "quote-order": { decide: quoteOrder, ...usualRules.operator("orders.handle") },
   "answer-order": { decide: answerOrder, ...usualRules.person("administrator") },
   "finish-order": { decide: finishOrder, ...usualRules.operator("orders.handle") },
-  "log-order-download": { decide: logOrderDownload, ...usualRules.person("orders.see"), isNew: true },
+  "log-order-download": { decide: logOrderDownload, ...usualRules.person("orders.see") },
 };
 
 type Command<N extends keyof PrintRoomCommands> = CommandOf<PrintRoomCommands, N>;
@@ -146,8 +146,8 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   view.put(keys.job(job.id), ordered);
   const order: PrintRoomOrder = {
     ...wish,
-    ...(isEveryBoxUpdated(view) &&
-      defined({ number: takeOrderNumber(view), ticket: describeOrderTicket(ordered) })),
+    number: takeOrderNumber(view),
+    ...defined({ ticket: describeOrderTicket(ordered) }),
     id,
     user,
     job: job.id,

@@ -12,7 +12,6 @@ import { normalizeLogin } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
 import { notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findApprover, findNamingTime } from "#state/limits/print-approvers.ts";
 import { readFormerRuleBook, readRuleBook, rewriteRules } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -43,7 +42,6 @@ export interface SentRules {
  * that had it, so saving names no newcomer in a leaver's place. Anywhere else it means its present holder.
  */
 export function identifyPeople(view: View, { rules, restores }: SentRules): readonly Rule[] | Refusal {
-  if (!isEveryBoxUpdated(view)) return rules;
   const book = restores === undefined ? readRuleBook(view) : readFormerRuleBook(view, restores);
   if (restores !== undefined && !book) return notFound("rule", String(restores));
   const earlier = new Map(book?.rules.map((rule) => [rule.id, rule]));

@@ -22,8 +22,7 @@ import type { User } from "#domain/people/user.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
-import { checkApproversExist, keepNamingTimes } from "#state/limits/print-approvers.ts";
+import { checkApproversExist } from "#state/limits/print-approvers.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
 import { putRuleBook, readRuleBook } from "#state/limits/rule-books.ts";
@@ -58,10 +57,7 @@ function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): Ru
   if (unknown) return unknown;
   const version = nextVersion(before);
   const { namedAt: _earlier, byUser: _author, ...kept }: Partial<RuleBook> = before ?? {};
-  const signed = isEveryBoxUpdated(view)
-    ? signatureOf(command.by)
-    : { by: command.by.name, ...defined({ namedAt: before && keepNamingTimes(rules, before) }) };
-  const book = { ...kept, rules, ...signed, zone: command.zone, version, at: view.at };
+  const book = { ...kept, rules, ...signatureOf(command.by), zone: command.zone, version, at: view.at };
   putRuleBook(view, book);
   appendAuditRow(
     view,

@@ -39,7 +39,7 @@ export interface ActivityMoveCommands {
 }
 
 export const activityMoveCommands: CommandTable<ActivityMoveCommands> = {
-  "move-to-activity": { decide: moveToActivity, ...usualRules.operator("money.refund"), isNew: true },
+  "move-to-activity": { decide: moveToActivity, ...usualRules.operator("money.refund") },
 };
 
 type Command = CommandOf<ActivityMoveCommands>;

@@ -44,7 +44,6 @@ import {
 } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
 import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { findPayerUnder } from "#state/money/moved-payer.ts";
 import { isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
@@ -130,7 +129,6 @@ const isSamePayer = (user: UserId, a: Purse, b: Purse): boolean =>
 const isFirstCharge = ({ job, rows }: Source): boolean => isOwnerless(job) && !rows.charge;
 
 function moveCharge(command: Command, view: View): object | Refusal {
-  if (command.activity !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const source = findSource(command, view);
   if (isRefusal(source)) return source;
   const target = planTarget(command, view, source);
@@ -240,7 +238,6 @@ function checkPayer(view: View, { user, rows }: Source, command: Command): Purse
       return refuse("charge-not-movable", { gone: 1 });
   } else if (purse === "establishment") {
     if (!listOwnPurses(view, user).includes(purse)) return refuse("charge-not-movable", { establishment: 1 });
-    if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   }
   if (isSamePayer(user.id, purse, payerOfCharge(rows))) return refuse("charge-not-movable", { same: 1 });
   const owner = budgetOwnerOf(purse);

@@ -26,7 +26,6 @@ import type { Payment, PaymentContract, PaymentState } from "#domain/money/payme
 import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { contractFields } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -96,7 +95,6 @@ export const paymentCommands: CommandTable<PaymentCommands> = {
   "learn-payment-statuses": {
     decide: learnPaymentStatuses,
     ...usualRules.operator("administrator"),
-    isNew: true,
   },
   "remove-payment-contract": {
     decide: removePaymentContract,
@@ -128,7 +126,6 @@ function setPaymentContract(command: Command<"set-payment-contract">, view: View
   const { name } = contract;
   const before = view.get(keys.contract(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "contract", name });
-  if (command.learnsStatuses && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const merged = {
     mode: "test",
     fields: {},

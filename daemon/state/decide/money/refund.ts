@@ -58,7 +58,6 @@ import {
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
 import { mayPrintFor } from "#state/money/activities.ts";
@@ -167,13 +166,12 @@ function priceUnchargedRefund(
   const isUncharged = payerOfCharge(rows) === "establishment";
   const paid = listPriceOfCharge(rows, whole);
   if (price !== undefined) {
-    if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
     const total = isUncharged ? paid : zero;
     return price > 0 && price <= total ? price : badInput("amount", "most-money", { total });
   }
   const isPartOfOneColor = refunded < whole.pages && !isMixed(whole);
   if (colorPages === undefined && !isPartOfOneColor) return undefined;
-  if (!isUncharged || !isEveryBoxUpdated(view)) return undefined;
+  if (!isUncharged) return undefined;
   const history = listMovedCharges(rows.charge, (row) => findMoneyRow(view, row));
   const lines = findUnchargedLines(history, findJobEndRow(view, jobOfCharge(reservation)));
   return priceOfPages({ charge: { lines } }, { ...whole, paid }, refunded, colorPages);

@@ -35,7 +35,6 @@ import type { Vat } from "#domain/money/vat.ts";
 import { gotLoginBy } from "#domain/people/login-spans.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -297,7 +296,6 @@ function takeBackPayment(
 ): { balance: Money; receipt: string } | Refusal {
   const { till: name, payment, by, reason = "", id, to } = command;
   if (id !== takeBackCommandId(payment)) return badInput("id", "key");
-  if (to !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const localTill = findOpenTill(view, name, by);
   if (isRefusal(localTill)) return localTill;
   const paid = findMoneyRow(view, payment);

@@ -19,7 +19,6 @@ import { type Money, money } from "#domain/money/money.ts";
 import { isSettlement } from "#domain/money/settlement.ts";
 import type { PayForm } from "#domain/money/till.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -202,7 +201,6 @@ function takeBackTopUp(command: Command<"take-back-top-up">, view: View): { bala
 function takeBackSettlement(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
   const { row: corrects, user: owner } = command;
   if (corrects === undefined || command.id !== takeBackCommandId(corrects)) return badInput("id", "key");
-  if (!isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const row = findMoneyRow(view, corrects);
   const leg = row?.legs[0];
   if (!row || !leg || row.user !== owner) return notFound("receipt", corrects);

@@ -24,7 +24,6 @@ import {
 } from "#domain/people/user-source.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { sourceFields, userFields } from "#state/fields/people.ts";
@@ -140,8 +139,8 @@ export const directoryCommands: CommandTable<DirectoryCommands> = {
   "end-run": { decide: endRun, ...usualRules.voter("people.import") },
   "sync-person": { decide: syncPerson, ...usualRules.voter("people.import") },
   "leave-source": { decide: leaveSource, ...usualRules.voter("people.import") },
-  "doubt-entry": { decide: doubtEntry, isNew: true, ...usualRules.voter("people.import") },
-  "confirm-entry": { decide: confirmEntry, isNew: true, ...usualRules.voter("people.import") },
+  "doubt-entry": { decide: doubtEntry, ...usualRules.voter("people.import") },
+  "confirm-entry": { decide: confirmEntry, ...usualRules.voter("people.import") },
 };
 
 type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
@@ -154,7 +153,6 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
   const before = view.get(keys.source(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
   const holds = command.source.options?.["holds"];
-  if (holds !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // The people of a source would stay linked to a list that no longer has any.
   if (before && holds !== undefined && holds !== before.options["holds"])
     return refuse("already-exists", { kind: "source", name });

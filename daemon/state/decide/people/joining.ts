@@ -51,7 +51,6 @@ export const joiningCommands: CommandTable<JoiningCommands> = {
   "join-users": {
     decide: joinUsers,
     ...usualRules.operator("people.change"),
-    isNew: true,
   },
 };
 

@@ -10,9 +10,8 @@ import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
 import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
-import { includesNewRole, type RoleScope, type User } from "#domain/people/user.ts";
+import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import type { EditedField } from "#state/fields/field-table.ts";
 import { userFields } from "#state/fields/people.ts";
@@ -253,7 +252,6 @@ function validateChange(
   change: Command<"change-user">["change"],
 ): Refusal | undefined {
   if ((change.overdraft ?? 0) < 0) return badInput("overdraft", "too-small", { n: 0 });
-  if (includesNewRole(change.roles) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // A source gives only the activities that are not optional.
   const { activities: _own, ...others } = change;
   const usualOf = ({

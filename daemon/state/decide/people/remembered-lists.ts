@@ -10,7 +10,7 @@ export interface RememberedListCommands {
 }
 
 export const rememberedListCommands: CommandTable<RememberedListCommands> = {
-  "remember-list": { decide: rememberList, isNew: true, ...usualRules.operator("people.change") },
+  "remember-list": { decide: rememberList, ...usualRules.operator("people.change") },
 };
 
 function rememberList({ list }: CommandOf<RememberedListCommands>, view: View): Done {

@@ -10,7 +10,6 @@ import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { maxVisitHours, visitDigits, visitMs } from "#domain/people/visit.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -119,7 +118,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     address: session.address,
     agent: session.agent,
     ...(hours > 1 ? { lastsMs: visitMs(hours) } : {}),
-    ...(isObserverBox(view) && isEveryBoxUpdated(view) ? { begunAt: view.box } : {}),
+    ...(isObserverBox(view) ? { begunAt: view.box } : {}),
   });
   view.put(keys.visitCount, visits + 1);
   return user;

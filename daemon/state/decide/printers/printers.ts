@@ -6,7 +6,7 @@ import {
   refuseWithoutSecret,
 } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
-import { type CopierName, isName, type PrinterName, type QueueName } from "#domain/ids.ts";
+import { type CopierName, isName, type PrinterName } from "#domain/ids.ts";
 import { type CalibrationRecord, isContradicted } from "#domain/printers/calibration-record.ts";
 import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
 import { counterRetentionMs, type JobPaper } from "#domain/printers/lifetime-counter.ts";
@@ -56,16 +56,16 @@ export interface PrinterCommands {
   "report-printer": {
     /**
      * `found` gives an identity to a printer that has none and is still at that address. `habits` too count only
-     * at their address, and not until every box is updated.
+     * at their address.
      */
     input: {
       printer: PrinterName;
       capabilities?: Capabilities;
       found?: { uri: string; identity: DeviceIdentity };
       habits?: { uri: string } & HabitChange;
-      /** Replaces the record of the last calibration. It too is left out until every box is updated. */
+      /** Replaces the record of the last calibration. */
       calibration?: CalibrationRecord | "none";
-      /** Paper that the box has just used without a job. It too is left out until every box is updated. */
+      /** Paper that the box has just used without a job. */
       ownPrint?: JobPaper;
     } & PageEvidence;
     answer: Done;
@@ -73,8 +73,6 @@ export interface PrinterCommands {
   "remove-printer": {
     input: {
       printer: PrinterName;
-      /** The queues that have the printer. Only a box of the previous release reads it. */
-      usedBy?: readonly QueueName[];
       /** Takes it out of its queues, which otherwise refuse the removal. */
       leavesQueues?: true;
       /** With `leavesQueues`: the printer that takes its place, where the table of references says so. */
@@ -110,8 +108,6 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
   if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
   if (price !== defaultPrice && !view.get(keys.price(price))) return notFound("price", price);
-  // The previous release has no driver for such an address.
-  if (/[?&]pjl=/.test(command.uri) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const formerUri = before?.uri ?? command.uri;
   if (before?.snmp && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
     return refuseWithoutSecret("snmp.password");
@@ -198,13 +194,13 @@ function reportPrinter(command: Command<"report-printer">, view: View): Done | R
   const { capabilities } = command;
   const { evidence: _1, countsNothing: _2, formerModel: _3, habits: _4, calibration: _5, ...rest } = before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
-  const change = command.habits?.uri === before.uri && isEveryBoxUpdated(view) ? command.habits : {};
+  const change = command.habits?.uri === before.uri ? command.habits : {};
   const habits = changeHabits(isAnotherModel(before, capabilities) ? [] : before.habits, change);
   putPrinter(view, {
     ...rest,
     ...(habits.length > 0 ? { habits } : {}),
     ...(capabilities ? { capabilities } : {}),
-    ...describeCalibration(command, before, view),
+    ...describeCalibration(command, before),
     ...describeDevice(command, before, isMeasured),
     ...addOwnPrint(command, before, view),
   });
@@ -220,7 +216,7 @@ function addOwnPrint(
   { ownPrints = [] }: Printer,
   view: View,
 ): Pick<Printer, "ownPrints"> {
-  if (!ownPrint || !isEveryBoxUpdated(view)) return {};
+  if (!ownPrint) return {};
   const recent = ownPrints.filter(({ at }) => at > view.at - counterRetentionMs);
   return { ownPrints: [...recent, { ...ownPrint, at: view.at }].slice(-maxOwnPrints) };
 }
@@ -229,16 +225,10 @@ function addOwnPrint(
 function describeCalibration(
   command: Command<"report-printer">,
   before: Printer,
-  view: View,
 ): PageEvidence & Pick<Printer, "calibration"> {
   const earlier = isAnotherModel(before, command.capabilities) ? undefined : before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
   const counting = pickCountingFields(isMeasured ? command : (earlier ?? {}));
-  if (!isEveryBoxUpdated(view)) {
-    if (!counting.evidence) return counting;
-    const { countsSheets: _, ...evidence } = counting.evidence;
-    return { evidence };
-  }
   const calibration = command.calibration ?? earlier?.calibration ?? "none";
   if (calibration === "none") return counting;
   return isContradicted(calibration) ? { calibration } : { ...counting, calibration };
@@ -265,7 +255,6 @@ function removePrinter(command: Command<"remove-printer">, view: View): Done | R
   const removed = view.get(keys.printer(command.printer));
   if (!removed) return notFound("printer", command.printer);
   const { leavesQueues, successor } = command;
-  if (leavesQueues && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // Its queues may be those of other sites.
   if (leavesQueues && findLimitedReach(command, "printers.change", view))
     return refuse("account-authorization-failed");

@@ -18,11 +18,7 @@ export interface TerminalCommands {
     input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
     answer: Terminal;
   };
-  /** Only a box of the previous release reads `screens`, those that are bound to the terminal. */
-  "remove-terminal": {
-    input: { terminal: TerminalName; screens?: readonly string[] };
-    answer: Done;
-  };
+  "remove-terminal": { input: { terminal: TerminalName }; answer: Done };
   /** Sets a reader profile, or removes it if `form` is absent. */
   "set-reader-profile": { input: { profile: string; form?: CardForm }; answer: ReaderProfiles };
 }

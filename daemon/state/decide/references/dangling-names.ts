@@ -16,7 +16,7 @@ export interface DanglingNameCommands {
 }
 
 export const danglingNameCommands: CommandTable<DanglingNameCommands> = {
-  "drop-dangling-name": { decide: dropDanglingName, ...usualRules.operator("settings.change"), isNew: true },
+  "drop-dangling-name": { decide: dropDanglingName, ...usualRules.operator("settings.change") },
 };
 
 function dropDanglingName(command: CommandOf<DanglingNameCommands>, view: View): { dropped: number } {

@@ -29,9 +29,8 @@ export const noticedChangeCommands: CommandTable<NoticedChangeCommands> = {
     decide: noticeChange,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
-    isNew: true,
   },
-  "dismiss-change": { decide: dismissChange, ...usualRules.operator("settings.change"), isNew: true },
+  "dismiss-change": { decide: dismissChange, ...usualRules.operator("settings.change") },
 };
 
 type Command<N extends keyof NoticedChangeCommands> = CommandOf<NoticedChangeCommands, N>;

@@ -2,14 +2,8 @@
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { isDeviceReport, isJobReport, isNewReport } from "#domain/reports/report.ts";
-import {
-  firstDayOfLastEndedSpan,
-  isReportMailDue,
-  isReportMailNarrowed,
-  type ReportMail,
-} from "#domain/reports/report-mail.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { isDeviceReport, isJobReport } from "#domain/reports/report.ts";
+import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "#domain/reports/report-mail.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -52,8 +46,6 @@ function setReportMail(command: Command<"set-report-mail">, view: View): ReportM
     !isDeviceReport(report)
   )
     return refuse("bad-input", { field: "printer" });
-  if ((isNewReport(report) || isReportMailNarrowed(command.mail)) && !isEveryBoxUpdated(view))
-    return refuse("upgrade-under-way");
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
   const mails = listReportMails(view);
   const before = entryOf(mails, command.mail.id);

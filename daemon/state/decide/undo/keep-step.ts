@@ -3,7 +3,6 @@
 import { defined } from "#domain/defined.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import type { ActMark, KeptAct, KeptRecord, KeptStep } from "#domain/undo.ts";
-import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { transactionLimits } from "../store-limits.ts";
@@ -15,7 +14,7 @@ const maxSteps = 600;
 const maxLength = 2_000_000;
 
 export function keepStep(view: View, command: object, mark: ActMark): void {
-  if (view.writes.size === 0 || !isEveryBoxUpdated(view)) return;
+  if (view.writes.size === 0) return;
   const key = keys.keptAct(mark.id);
   const act: KeptAct = view.get(key) ?? { at: view.at, state: "kept", steps: 0, length: 0 };
   if (act.state !== "kept") return;

@@ -26,7 +26,7 @@ export interface UndoCommands {
 }
 
 export const undoCommands: CommandTable<UndoCommands> = {
-  "undo-act": { decide: undoAct, isNew: true, ...usualRules.operator("none"), repeat: "idempotent" },
+  "undo-act": { decide: undoAct, ...usualRules.operator("none"), repeat: "idempotent" },
 };
 
 function undoAct(command: CommandOf<UndoCommands>, view: View): Progress | Refusal {

@@ -13,8 +13,6 @@ import { movedChargeId } from "#domain/money/moved-charge.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import { sumItems } from "#domain/reports/activity-statement.ts";
 import { costOf, pagesOf } from "#domain/reports/report.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
-import { keys } from "#state/storage/keys.ts";
 import { allocate, closingOf, setBudget, setPayer } from "#test/daemon/state/limits/budget-fixtures.ts";
 import { changeAmelie, print, refund } from "#test/daemon/state/limits/counted-jobs.ts";
 import { amelie, createSchool, jobOf, operator } from "#test/daemon/state/school.ts";
@@ -208,13 +206,4 @@ test("a job that was moved to the establishment is refunded by the prices of its
   assert.deepEqual(refundFolder(world, movedChargeId(reservation), { pages: 1, colorPages: 1 }), [
     "gym refund 0 ? -4100",
   ]);
-});
-
-test("until every box is updated, a refund stores no price and counts at the average", () => {
-  const world = createFirm("establishment");
-  const reservation = printFolder(world);
-  const meta = world.get(keys.meta);
-  assert.ok(meta);
-  world.apply(new Map([[keys.meta, { ...meta, level: ownFeatureLevel - 1 }]]));
-  assert.deepEqual(refundFolder(world, reservation, { pages: 1, colorPages: 1 }), ["mill refund 0 ? -6350"]);
 });

@@ -102,7 +102,7 @@ test("a stopped printer is not solved by going offline, being unknown or being r
     fake.conditions.set("hall", { name: "hall", state, reasons: [] });
     assert.match(await nextMails(), expected);
   }
-  world.must({ name: "remove-printer", by: operator, printer: hall, usedBy: [] });
+  world.must({ name: "remove-printer", by: operator, printer: hall });
   assert.equal(await nextMails(), "");
 });
 

@@ -15,7 +15,6 @@ import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { Command } from "#state/commands.ts";
 import { UnwatchedRecords } from "#state/consequences/unwatched-records.ts";
 import { answerQuery } from "#state/queries.ts";
-import { keys } from "#state/storage/keys.ts";
 import { silentLog } from "#test/daemon/offline/journals.ts";
 import { createFurnishedSite, readSite } from "#test/daemon/state/consequences/furnished-site.ts";
 import { letters, setBudget } from "#test/daemon/state/limits/budget-fixtures.ts";
@@ -218,15 +217,6 @@ test("a task that the store could not take is stored once it is back", async () 
   main.seen.isStoreDown = false;
   await main.wait(minuteMs);
   assert.deepEqual([listTasks(world).length, main.seen.comparisons], [1, 1]);
-});
-
-test("nothing is compared or stored beside a box of the previous release", async () => {
-  const world = createFurnishedSite();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 5 }]]));
-  const main = startBox(world);
-  main.send(move(cleo, "Art"));
-  await main.wait(dayMs);
-  assert.deepEqual([main.seen.comparisons, world.get(keys.noticedChanges)], [0, undefined]);
 });
 
 test("the task about a very large change fits into one record, and names somebody in every harm", () => {

@@ -171,7 +171,7 @@ test("the lessor's meter report lists each device once, and flags replaced board
     "hall: last read on 4 March 2026.",
     "No reading: mute.",
   ]);
-  world.must({ name: "remove-printer", by: operator, printer: "hall-raw" as PrinterName, usedBy: [] });
+  world.must({ name: "remove-printer", by: operator, printer: "hall-raw" as PrinterName });
   const removed = await listReadings(deps, { printer: "hall-raw", limit: 3 });
   assert.ok(!isRefusal(removed) && removed.more);
   assert.deepEqual(

@@ -223,7 +223,7 @@ test("removing a printer ends its open alerts", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   stands("unreachable");
   await pass(minuteMs);
-  fake.world.must({ name: "remove-printer", by: operator, printer: hall, usedBy: [] });
+  fake.world.must({ name: "remove-printer", by: operator, printer: hall });
   assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
     ["offline", 0],
     ["offline", 0, 1],

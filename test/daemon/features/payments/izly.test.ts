@@ -4,8 +4,6 @@ import { type TestContext, test } from "node:test";
 import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { OnlinePayments } from "#features/payments/online-payments.ts";
 import { systemClock } from "#runtime/clock.ts";
-import { previousRelease } from "#state/feature-levels.ts";
-import { keys } from "#state/storage/keys.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
@@ -274,11 +272,4 @@ test("the command line leads through the test, with the contract's own least amo
   await izly.pay(newest());
   await quoin("prove izly debited");
   assert.equal(balance(), 25_000);
-});
-
-test("an IZLY contract waits until every box is updated", async (t) => {
-  const { it, save } = await startShop(t);
-  const { world } = it.box;
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: previousRelease.level }]]));
-  assert.equal((await save({ title: "Crous" })).code, "upgrade-under-way");
 });

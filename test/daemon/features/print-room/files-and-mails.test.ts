@@ -1,7 +1,6 @@
 // Tests who gets the file of an order, what the audit log says of it, and which mails its owner gets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keys } from "#state/storage/keys.ts";
 import {
   type Endpoint,
   requestApi,
@@ -129,25 +128,4 @@ test("the estimate that a person sees while ordering is the one that the print r
   assert.deepEqual(await must(ben, `GET /me/order-trial?job=${job}&copies=6&binding=Spiral`), {
     estimate: 3 * estimate,
   });
-});
-
-test("beside the previous release, an order is stored as before, and the role, place and file wait", async () => {
-  await using it = await startFurnishedApi();
-  const ben = await signInBrowser(it, "ben");
-  const { world } = it.box;
-  world.records.set(keys.meta, { value: { ...(world.get(keys.meta) as object), level: 5 }, revision: 1 });
-  const { id } = await placeOrder(it, ben);
-  assert.deepEqual(
-    Object.keys(world.get(keys.order(id)) ?? {}).filter((field) => /number|ticket/.test(field)),
-    [],
-  );
-  assert.equal((await must(ben, "GET /me/orders")).orders[0].ticket.sides, "one-sided");
-  for (const answer of [
-    await ask(it.socket, "PATCH /users/ben", { roles: ["print-room"] }),
-    await ask(it.socket, "PATCH /users/ben", { roles: ["secretary"] }),
-    await ask(it.socket, "PUT /print-room", { ...room, place: "Room 12" }),
-    await ask(ben, `GET /me/orders/${id}/file`),
-    await ask(it.socket, `PUT /orders/${id}/state`, { state: "ready" }),
-  ])
-    assert.equal(answer.json.code, "upgrade-under-way");
 });

@@ -3,8 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "#domain/ids.ts";
 import { namedHabits } from "#domain/printers/printer-habits.ts";
-import { previousRelease } from "#state/feature-levels.ts";
-import { keys } from "#state/storage/keys.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
@@ -53,21 +51,6 @@ test("a password is refused where it could not be sent, and so is a format that 
   assert.equal((await save(it, { login: { ...login, user: "a:b" } })).json.code, "bad-input");
   assert.equal((await save(it, { format: "text/html" })).json.code, "bad-input");
   assert.equal(stored(it), undefined);
-});
-
-test("a format and a password are refused until every box is updated, by the route and by the command", async () => {
-  await using it = await startFurnishedApi();
-  const { world } = it.box;
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: previousRelease.level }]]));
-  for (const body of [{ login }, { format: "image/urf" }])
-    assert.equal((await save(it, body)).json.code, "upgrade-under-way");
-  assert.doesNotMatch(JSON.stringify(it.box.proposals), /annex\.example/);
-  const by = { kind: "operator", name: "cli" } as const;
-  const command = { name: "set-printer", by, printer: annex, uri, format: "image/urf" } as const;
-  assert.partialDeepStrictEqual(await it.box.deps.accounting.execute(command), {
-    refused: "upgrade-under-way",
-  });
-  assert.equal((await save(it, { format: "", login: { user: "" } })).status, 200);
 });
 
 test("undoing a printer's removal brings back its password, format, habits and failed calibration", async () => {

@@ -139,19 +139,6 @@ test("a script's removal may carry a parameter that the box does not know", asyn
   assert.equal(it.box.world.get("/q/printer/annex"), undefined);
 });
 
-test("while a box has the previous release, no removal with a successor is sent to the leader", async (t) => {
-  await using it = await startSite();
-  const { world, deps } = it.box;
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 5 }]]));
-  const execute = t.mock.method(deps.accounting, "execute");
-  const countSent = (): number =>
-    execute.mock.calls.filter(({ arguments: [command] }) => command?.name === "remove-printer").length;
-  assert.equal((await ask(it.web, "DELETE printers/annex?successor=hall")).json.code, "upgrade-under-way");
-  assert.equal(countSent(), 0);
-  await change(it, "DELETE printers/annex");
-  assert.equal(countSent(), 1);
-});
-
 test("a successor gets no denial, no administration or free use, and nothing that is denied at it", async () => {
   await using it = await startSite();
   await change(it, "PUT printers/hall", { uri: "folder:/srv/hall", groups: ["lasers"] });

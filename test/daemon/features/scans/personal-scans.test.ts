@@ -27,19 +27,17 @@ interface Site {
   /** The box that asks, and the one that has Ann's scan. */
   readonly at?: BoxId;
   readonly holder?: BoxId;
-  readonly isUpdated?: boolean;
   /** Gathers the boxes that were shown the session's token. */
   readonly told?: Set<string>;
 }
 
 /** Sets up three connected boxes, of which only the office has a vote in the cluster. */
-function setUpBoxes(session: object, { at = branch, holder = office, isUpdated = true, told }: Site = {}) {
+function setUpBoxes(session: object, { at = branch, holder = office, told }: Site = {}) {
   const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
   const boxes = [office, branch, annex].map((id) => ({ id, role: id === office ? "voter" : "observer" }));
   const ask = ({ name, id }: { name: string; id?: string }): unknown => {
     if (name === "boxes") return boxes;
     if (name === "box") return boxes.find((box) => box.id === id);
-    if (name === "every-box-updated") return isUpdated;
     if (name === "session")
       return id === tokenHash("token")
         ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session }
@@ -106,13 +104,6 @@ test("an observer reaches another observer's scans through a voter, which alone 
   assert.deepEqual(await there.act(ann, letter.id, { act: "remove" }, "token"), letter);
   assert.deepEqual((await there.list(ann, "token")).scans, []);
   assert.deepEqual([...told], [office]);
-});
-
-test("beside the previous release, whose voters pass nothing on, an observer asks another directly", async () => {
-  const told = new Set<string>();
-  const there = setUpBoxes({}, { holder: annex, isUpdated: false, told });
-  assert.equal((await there.list(ann, "token")).scans.length, 1);
-  assert.deepEqual([...told], [office, annex]);
 });
 
 test("a non-voting box can fetch a user's scans from other boxes only with that user's session", async () => {

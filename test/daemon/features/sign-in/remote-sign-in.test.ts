@@ -100,7 +100,7 @@ test("sign-in at a disconnected non-voting box does not wait for the cluster to 
   assert.deepEqual(await service.signIn(request), { done: true });
 });
 
-test("a non-voting box learns which services fail at the voting box, and nothing from the previous release", async () => {
+test("a non-voting box learns which services fail at the voting box, and nothing if the call fails", async () => {
   const box = await createVoter();
   const advice = { code: "client-secret" } as const;
   const provider = { name: "cas" as ProviderName, kind: "cas", address: "https://cas.example" } as const;
@@ -109,11 +109,11 @@ test("a non-voting box learns which services fail at the voting box, and nothing
   assert.deepEqual(await service.listProblems(), []);
   box.deps.providers.health.findProblem = () => advice;
   assert.deepEqual(await service.listProblems(), [{ service: "cas", advice }]);
-  const previous: Voters = {
+  const failing: Voters = {
     peers: { call: () => Promise.reject(new Error("no-route")) },
     voters: () => ["voter"],
   };
-  assert.equal(await signInAtVoters(previous, () => false).listProblems(), undefined);
+  assert.equal(await signInAtVoters(failing, () => false).listProblems(), undefined);
 });
 
 test("a single sign-on response received by a non-voting box is verified and used up by a voting box", async (t) => {

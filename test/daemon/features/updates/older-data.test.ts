@@ -83,18 +83,18 @@ test("a lone appliance raises older data only after the update's trial, and then
 });
 
 test("a box that meets a neighbour of two releases ago does not start, and names the version to install", async () => {
-  for (const version of ["0.4.0", "0.1.0"])
+  for (const version of ["0.5.0", "0.1.0"])
     await assert.rejects(
       prepareRaising(setUp({ neighbour: running(version) }).parts),
-      /version of library\. Install 0\.5\.0 on every box first/,
+      /version of library\. Install 0\.6\.0 on every box first/,
     );
-  for (const version of ["0.5.0", "0.10.0"])
+  for (const version of ["0.6.0", "0.10.0"])
     assert.equal(await (await prepareRaising(setUp({ neighbour: running(version) }).parts)).begin(), true);
 });
 
 test("an appliance does not skip a release in a cluster, even while its neighbours are silent", async () => {
   const { parts } = setUp({ neighbour: { silent: true }, isOnTrial: true });
-  await assert.rejects(prepareRaising(parts), /Install 0\.5\.0 on every box first/);
+  await assert.rejects(prepareRaising(parts), /Install 0\.6\.0 on every box first/);
 });
 
 test("a cluster waits a minute for a silent box, and then raises its data without it", async () => {
@@ -113,7 +113,7 @@ test("a box stops without raising its data when a silent neighbour turns out to 
   await raising.begin();
   machine.neighbour = running("0.4.0");
   await pass(120_000);
-  assert.match((await raising.failed).message, /Install 0\.5\.0/);
+  assert.match((await raising.failed).message, /Install 0\.6\.0/);
   assert.equal(level(), 4);
 });
 

@@ -12,7 +12,6 @@ import type { PrinterDevice, PrintOrder, Progress } from "#printing/printers/dri
 import { HabitBook } from "#printing/printers/habit-book.ts";
 import { printerFault } from "#runtime/faults.ts";
 import { systemRandom } from "#runtime/random.ts";
-import { previousRelease } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { box } from "#test/daemon/state/world.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
@@ -198,13 +197,4 @@ test("calibrating again forgets the habits, but a failure keeps the ignored opti
   assert.deepEqual(stored().habits, ["ignores-black"], "no sheet has tried black again");
   await calibrator.calibrate(hall, attended);
   assert.deepEqual([stored().habits, stored().calibration?.failure], [undefined, undefined]);
-});
-
-test("until every box is updated, a calibration stores only what the previous release knows", async () => {
-  const { calibrator, world, stored } = setUp(printingWhole);
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: previousRelease.level }]]));
-  assert.equal(await calibrator.calibrate(hall, attended), undefined);
-  const { calibration, evidence } = stored();
-  assert.deepEqual([calibration, evidence?.countsSheets, evidence?.perCopy], [undefined, undefined, false]);
-  assert.equal((await calibrator.answer(hall, { red: true }))?.refused, "upgrade-under-way");
 });

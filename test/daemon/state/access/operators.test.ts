@@ -142,7 +142,6 @@ test("a site's manager cannot see people of other sites", () => {
     name: "remove-price",
     by: asOperator("paul"),
     price: "default" as PriceName,
-    usedBy: [],
   } as const;
   assert.equal(refusal(world, price), "account-authorization-failed", "what all sites share is not theirs");
 });
@@ -233,7 +232,6 @@ test("a site's operators can change only that site's printers", () => {
       name: "remove-printer",
       by: asOperator("theo"),
       printer: "attic" as typeof hall,
-      usedBy: [],
     }),
     "no-such-thing",
   );

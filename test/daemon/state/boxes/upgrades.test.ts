@@ -4,9 +4,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boxOutOfUseMs, getUpgradeStatus } from "#domain/boxes/box.ts";
-import type { BoxId, PrinterName } from "#domain/ids.ts";
+import type { BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Command, Outcome } from "#state/commands.ts";
+import { findCommandEntry } from "#state/decide/command-list.ts";
 import { ownFeatureLevel, previousRelease } from "#state/feature-levels.ts";
 import type { Meta } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
@@ -110,6 +111,31 @@ test("older data takes no command until it is raised, and is raised only to the 
   assert.equal((world.get("/q/meta") as Meta).lastingCodesSince, raisedAt, "older data is raised once");
 });
 
+test("data of level 5 keeps the times at which its codes and its shared UUIDs began", () => {
+  const world = createThreeBoxes();
+  const meta = {
+    incarnation: "i",
+    currency: "EUR",
+    lastingCodesSince: 5,
+    sharedUuids: { box: attic, since: 5 },
+  };
+  world.apply(new Map([["/q/meta", { ...meta, level: 5 }]]));
+  raise(world);
+  assert.deepEqual(world.get("/q/meta"), { ...meta, level: previousRelease.level });
+});
+
+test("a command that is new is refused until every box is updated", (t) => {
+  const world = createThreeBoxes();
+  const entry = findCommandEntry("add-join-token") as { isNew?: true };
+  entry.isNew = true;
+  t.after(() => delete entry.isNew);
+  const addToken = (): Outcome => world.execute({ name: "add-join-token", by, hash: "x" });
+  world.apply(new Map([["/q/meta", { level: previousRelease.level, incarnation: "i", currency: "EUR" }]]));
+  assert.deepEqual(addToken(), { refused: "upgrade-under-way" });
+  raise(world);
+  assert.deepEqual(addToken(), { done: true });
+});
+
 test("a box too old for the cluster can neither join nor report its status", () => {
   const world = createThreeBoxes();
   world.records.set("/q/meta", {
@@ -155,13 +181,4 @@ test("a box records a heartbeat once a day", () => {
   world.now += 60 * 60_000;
   reportStart(world, attic, first);
   assert.equal(world.revision, before + 1);
-});
-
-test("a printer's address may say pjl=no only once every box is updated", () => {
-  const world = createThreeBoxes();
-  const printer = "old" as PrinterName;
-  const save = (): Outcome => world.execute({ name: "set-printer", by, printer, uri: "socket://old?pjl=no" });
-  assert.deepEqual(save(), { done: true });
-  world.apply(new Map([["/q/meta", { level: previousRelease.level, incarnation: "i", currency: "EUR" }]]));
-  assert.deepEqual(save(), { refused: "upgrade-under-way" });
 });

@@ -6,7 +6,6 @@ import { isRefusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { findCopyObstacle } from "#features/copiers/allowed-functions.ts";
 import { readBudget } from "#state/decide/access/effects.ts";
-import { previousRelease } from "#state/feature-levels.ts";
 import { answerQuery } from "#state/queries.ts";
 import { SamplePrints } from "#state/release/sample-prints.ts";
 import { SampleSite } from "#state/release/sample-site.ts";
@@ -129,14 +128,4 @@ test("prolonging a budget without a limit needs the same safeguards as opening o
     { ...before, lastDay: "2026-01-01" },
   ].map((after) => readBudget({ before, after }, view, operator).length);
   assert.deepEqual(counts, [1, 1, 0, 0]);
-});
-
-test("a last day waits until every box is updated, because a box of the previous release would go on paying", () => {
-  const world = createBudgetSchool();
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: previousRelease.level }]]));
-  const change = { lastDay };
-  assert.deepEqual(
-    world.execute({ name: "set-budget", by: operator, owner: letters, change }),
-    refuse("upgrade-under-way"),
-  );
 });

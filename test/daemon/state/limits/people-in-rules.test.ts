@@ -4,9 +4,9 @@ import { test } from "node:test";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { approverOf, listConditionPeople, mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
+import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { raiseRulesToIds } from "#state/decide/limits/people-in-rules.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { raiseLevel } from "#state/decide/boxes/upgrades.ts";
 import { mayApprove } from "#state/limits/print-approvers.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -47,10 +47,6 @@ const listNamed = (world: World) =>
 function renamePaul(world: World): void {
   for (const change of [{ login: "pierre" }, { logins: [] }])
     world.must({ name: "change-user", by, user: paul, change });
-}
-
-function setLevel(world: World, level: number): void {
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level }]]));
 }
 
 function isRefusedByRule(world: World, user: UserId): boolean {
@@ -169,34 +165,35 @@ test("a login that nobody had when a rule named it means its first holder, and n
   assert.deepEqual([isRefusedByRule(world, paul), isRefusedByRule(world, heir)], [true, false]);
 });
 
-test("beside the previous release the rules hold no ids, yet follow a rename and ask no newcomer", () => {
+/** Stores rules as version 0.5 did, without ids. Then Paul leaves, and a newcomer gets his login. */
+function createOlderSchool(level: number): { world: World; leaver: User } {
   const world = addPaul(createSchool(), paul);
-  setLevel(world, ownFeatureLevel - 1);
-  save(world, refusing, asking);
-  renamePaul(world);
-  assert.deepEqual(listRules(world), [{ ...refusing, when: { logins: ["pierre"] } }, asking]);
-  addPaul(world, heir);
-  world.now += 1_000;
-  save(world, asking);
-  assert.deepEqual(listApproving(world), []);
-});
-
-test("rules of the previous release get the ids of those who had their logins when they were saved", () => {
-  const world = addPaul(createSchool(), paul);
-  setLevel(world, ownFeatureLevel - 1);
-  save(world, refusing, asking, { ...refusing, id: "hers", when: { logins: ["amelie", "later"] } });
+  const rules = [refusing, asking, { ...refusing, id: "hers", when: { logins: ["amelie", "later"] } }];
+  const book = { rules, zone: "UTC", version: 1, at: world.now };
   const leaver = closePaul(world);
   addPaul(world, heir);
-  setLevel(world, ownFeatureLevel);
-  const view = new View((key) => ({ value: world.get(key), revision: 0 }), {
-    ...world.stamp,
-    loginHolder: (login) => (login === "paul" ? leaver : undefined),
+  const meta = { ...world.reader.get(keys.meta), level };
+  world.apply(
+    new Map<string, object>([
+      [keys.rules, book],
+      [keys.meta, meta],
+    ]),
+  );
+  return { world, leaver };
+}
+
+for (const level of [4, 5])
+  test(`raising data of level ${level} gives its rules the ids of those who had their logins when they were saved`, () => {
+    const { world, leaver } = createOlderSchool(level);
+    const view = new View((key) => ({ value: world.get(key), revision: 0 }), {
+      ...world.stamp,
+      loginHolder: (login) => (login === "paul" ? leaver : undefined),
+    });
+    raiseLevel({ by }, view);
+    world.apply(view.writes);
+    assert.partialDeepStrictEqual(listRules(world), [
+      { users: [paul] },
+      { action: { approver: { user: paul } } },
+      { users: [amelie, null] },
+    ]);
   });
-  raiseRulesToIds(view);
-  world.apply(view.writes);
-  assert.partialDeepStrictEqual(listRules(world), [
-    { users: [paul] },
-    { action: { approver: { user: paul } } },
-    { users: [amelie, null] },
-  ]);
-});

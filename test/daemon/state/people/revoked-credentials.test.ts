@@ -1,8 +1,7 @@
-// Tests what becomes of a user's revoked cards in an upgrade, a joining and an erasure.
+// Tests what becomes of a user's revoked cards in a joining and an erasure.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "#domain/ids.ts";
-import { previousRelease } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { amelie, operator as by, createSchool } from "../school.ts";
 import type { World } from "../world.ts";
@@ -10,9 +9,8 @@ import type { World } from "../world.ts";
 const twin = "u-twin" as UserId;
 const revokedOf = (world: World, user: UserId) => world.reader.get(keys.user(user))?.revoked;
 
-function createWithLostCards(level?: number): World {
+function createWithLostCards(): World {
   const world = createSchool();
-  if (level) world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level }]]));
   world.must({ name: "add-user", by, user: twin, login: "twin", displayName: "Twin", limited: true });
   for (const index of ["1.lost", "1.moved"]) {
     world.must({ name: "add-card", by, user: twin, index });
@@ -20,10 +18,6 @@ function createWithLostCards(level?: number): World {
   }
   return world;
 }
-
-test("no card is revoked until every box is updated", () => {
-  assert.equal(revokedOf(createWithLostCards(previousRelease.level), twin), undefined);
-});
 
 test("a joined account's revoked cards stay revoked, except one that the kept account holds", () => {
   const world = createWithLostCards();

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { HabitChange } from "#domain/printers/printer-habits.ts";
 import type { Printer } from "#domain/printers/printing.ts";
-import { previousRelease } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
 import type { World } from "../world.ts";
@@ -44,11 +43,4 @@ test("habits outlast a change of settings, but not another model or another addr
   world.must({ name: "set-printer", by, printer: hall, uri: "ipp://elsewhere/ipp/print" });
   report(world, { learnt: ["no-chunks"] }, uri);
   assert.equal(readHall(world).habits, undefined);
-});
-
-test("no habit is stored while a box of the previous release may still read the printer", () => {
-  const world = createProbedSchool();
-  world.apply(new Map([["/q/meta", { level: previousRelease.level, incarnation: "i", currency: "EUR" }]]));
-  report(world, { learnt: ["ignores-sides"] });
-  assert.deepEqual([readHall(world).habits, readHall(world).capabilities?.duplex], [undefined, true]);
 });
