@@ -82,7 +82,9 @@ export function formatOwnSettings({ revision, changed, values }: OwnSettings): s
     }, file);
     section[path.at(-1) ?? ""] = values[name];
   }
-  return fileHeader + stringify({ ...file, revision, changed });
+  // After a rollback, a retired setting's change without its value would look like a reset by hand.
+  const known = Object.entries(changed).filter(([name]) => settings.some((each) => each.name === name));
+  return fileHeader + stringify({ ...file, revision, changed: Object.fromEntries(known) });
 }
 
 /**

@@ -2,7 +2,7 @@
 // previous one's, and raises older data when it opens it.
 import { keys, type Meta } from "./storage/keys.ts";
 
-/** Each release raises this by one, and deletes every use of {@link isEveryBoxUpdated} and of `isNew`. */
+/** Each release raises this by one, and deletes every `isNew` and what else waited for {@link isEveryBoxUpdated}. */
 export const ownFeatureLevel = 7;
 
 /** The only release beside which this one works. */

@@ -52,7 +52,8 @@ for (const archive of isSweep ? archives : archives.slice(0, 1)) {
     await using today = await copyWorkingTree({ isBundled: true });
     await using old = isSweep && isOlderData(held) ? await checkOutRelease(held.level) : undefined;
     const links = proxyLinks();
-    const isExposed = isOlderData(held);
+    // Until level 5, observers held secrets that they do not need.
+    const isExposed = held.level < 5;
     await using site = await Site.start({
       boxes: 3,
       links,

@@ -36,7 +36,8 @@ export function* checkSharedSettings(
     const kinds = [
       ["settings-disagree", "needs", own.flatMap((each) => (each.where === undefined ? each.name : []))],
       ["settings-file-differs", "advice", own.flatMap((each) => (each.where === undefined ? [] : each.name))],
-      ["settings-refused", "needs", refused],
+      // A box of the previous release may refuse a setting that this one has retired.
+      ["settings-refused", "needs", refused.filter((each) => settings.some(({ name }) => name === each))],
     ] as const;
     for (const [code, level, names] of kinds)
       if (names.length > 0)

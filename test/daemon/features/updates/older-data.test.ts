@@ -31,7 +31,7 @@ function setUp(machine: { neighbour?: NeighbourStatus; isOnTrial?: boolean }) {
   };
   const parts = {
     box,
-    version: "0.6.0",
+    version: "0.7.0",
     clock,
     log: { info: () => undefined, error: assert.fail },
     shutdown: { add: () => undefined },
@@ -111,7 +111,7 @@ test("a box stops without raising its data when a silent neighbour turns out to 
   const { parts, pass, level } = setUp(machine);
   const raising = await prepareRaising(parts);
   await raising.begin();
-  machine.neighbour = running("0.4.0");
+  machine.neighbour = running("0.5.0");
   await pass(120_000);
   assert.match((await raising.failed).message, /Install 0\.6\.0/);
   assert.equal(level(), 4);
