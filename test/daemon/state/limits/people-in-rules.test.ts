@@ -189,7 +189,7 @@ for (const level of [4, 5])
       ...world.stamp,
       loginHolder: (login) => (login === "paul" ? leaver : undefined),
     });
-    raiseLevel({ by }, view);
+    raiseLevel({ name: "raise-level", by }, view);
     world.apply(view.writes);
     assert.partialDeepStrictEqual(listRules(world), [
       { users: [paul] },
