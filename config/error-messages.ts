@@ -30,7 +30,6 @@ export interface ProblemReason {
     | "snmp-password"
     | "oauth-plain"
     | "type-again"
-    | "no-tls"
     | "fixed"
     | "currency";
   readonly with?: Readonly<Record<string, string>>;

@@ -33,4 +33,4 @@ export {
   parseTypedValueInSteps,
   readChangeHistory,
 } from "./settings-file-format.ts";
-export { type Listen, parseListen } from "./values.ts";
+export { coerceBoolean, type Listen, parseListen } from "./values.ts";

@@ -1,8 +1,11 @@
 // The settings of the addresses at which a box listens.
-import { booleanSetting, listenSetting, local, ofSite, scopes, section } from "./entries.ts";
+import { booleanSetting, listenSetting, local, scopes, section } from "./entries.ts";
 
 export const listen = section({
-  http: listenSetting("Where the pages and the API are served.", "127.0.0.1:8080")
+  http: listenSetting(
+    "Where the pages and the API are served without TLS. Other machines are sent to `https`, if they can reach it.",
+    "127.0.0.1:8080",
+  )
     .prefault("127.0.0.1:8080")
     .register(scopes, local),
   https: listenSetting(
@@ -11,20 +14,15 @@ export const listen = section({
   )
     .optional()
     .register(scopes, local),
-  plainPages: booleanSetting(
-    true,
-    "Whether the pages are served without TLS. If not, each box that has a valid certificate of an outside authority sends browsers to its encrypted pages.",
-  ).register(scopes, ofSite),
-  ipp: listenSetting("Where jobs arrive over IPP, with TLS or without.", "0.0.0.0:8631")
+  ipp: listenSetting(
+    "Where jobs arrive over IPP. Other machines must use TLS, unless an administrator has allowed them not to.",
+    "0.0.0.0:8631",
+  )
     .prefault("0.0.0.0:8631")
     .register(scopes, local),
   ipps: listenSetting("A second port for IPP, with TLS only; absent: none.", "0.0.0.0:8632")
     .optional()
     .register(scopes, local),
-  plainIpp: booleanSetting(
-    true,
-    "Whether IPP is answered without TLS. If not, such clients are told to switch to TLS, which CUPS does by itself.",
-  ).register(scopes, ofSite),
   lpd: listenSetting(
     "Where old machines that know no IPP send jobs by LPD, to the queue they name; absent: nowhere. Who sent one is a mere name.",
     "0.0.0.0:515",

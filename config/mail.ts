@@ -139,10 +139,6 @@ export const mailToPrint = section({
   )
     .optional()
     .register(scopes, ofBox),
-  onlyEncrypted: booleanSetting(
-    false,
-    "Whether mail that arrives there without TLS is refused. TLS is always offered, with the box's certificate.",
-  ),
   trustedService: z
     .string()
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,252}$/)

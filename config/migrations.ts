@@ -24,7 +24,11 @@ export const migrations: readonly Migration[] = [];
  * Settings that no longer exist, each with its step in CHANGELOG.md. A file that names one still loads, and the
  * line has no effect. The file's version stays, because the previous release must read it after a failed update.
  */
-export const retiredSettings: readonly string[] = [];
+export const retiredSettings: readonly string[] = [
+  "listen.plainIpp",
+  "listen.plainPages",
+  "mailToPrint.onlyEncrypted",
+];
 
 /** Migrates a parsed settings file from version `from` to the newest, in place. */
 export function migrate(document: Document, from: number, list: readonly Migration[] = migrations): void {

@@ -60,8 +60,6 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "box.name",
   "language",
   "names",
-  "listen.plainPages",
-  "listen.plainIpp",
   "network.domains",
   "network.proxy",
   "network.proxyUser",
@@ -89,7 +87,7 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
       (name) => `${section}.${name}`,
     ),
   ),
-  ...(["address", "onlyEncrypted", "server", "port", "encryption", "user", "password"] as const).map(
+  ...(["address", "server", "port", "encryption", "user", "password"] as const).map(
     (name) => `mailToPrint.${name}`,
   ),
   "mailToPrint.trustedService",

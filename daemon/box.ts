@@ -47,12 +47,7 @@ import {
   readSettings,
   type SettingProblem,
 } from "./settings/layered-settings.ts";
-import {
-  cannotListen,
-  chooseListenAddresses,
-  findListenProblems,
-  portsOf,
-} from "./settings/listen-addresses.ts";
+import { cannotListen, chooseListenAddresses, portsOf } from "./settings/listen-addresses.ts";
 import {
   recordNotices,
   recordSettings,
@@ -165,10 +160,7 @@ async function startOnce(
     data: options.data,
     ...defined({ file: options.config }),
     flags: options,
-    judge: (config, running) => [
-      ...findSettingProblems(config, running, money),
-      ...findListenProblems(options, config, running),
-    ],
+    judge: (config, running) => findSettingProblems(config, running, money),
     ...defined({ undone }),
   });
   const logFiles = await openBoxLog(options.data);

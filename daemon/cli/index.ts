@@ -2,6 +2,7 @@
 // Never loaded by `quoin run`.
 
 import yargs from "yargs";
+import { isExternalHost } from "#domain/access/external-host.ts";
 import { type Fault, isFault } from "#runtime/faults.ts";
 import { type Language, languageOf, say } from "#words/index.ts";
 import { faultSentence } from "#words/problems/faults.ts";
@@ -137,9 +138,10 @@ export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCo
   return code;
 }
 
-/** Parses a box's address as the console shows it. A bare HOST:PORT means http. */
+/** Parses a box's address as the console shows it. A bare HOST:PORT means https, unless it is this machine. */
 function parseBoxAddress(text: string): string {
-  const url = URL.parse(/^(?:[^/:@]+|\[[\da-f:]+\]):\d+$/i.test(text) ? `http://${text}` : text);
+  const host = /^([^/:@]+|\[[\da-f:]+\]):\d+$/i.exec(text)?.[1];
+  const url = URL.parse(host === undefined ? text : `${isExternalHost(host) ? "https" : "http"}://${text}`);
   if (url?.protocol !== "http:" && url?.protocol !== "https:")
     throw usageError("cli.usage.box", { url: text });
   return url.href;

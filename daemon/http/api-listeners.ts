@@ -25,7 +25,7 @@ import {
   readBrowserRequest,
   type SessionChecks,
 } from "./cookies-and-csrf.ts";
-import { findRequiredOrigin, keepPagesEncrypted } from "./encrypted-pages.ts";
+import { keepPagesEncrypted, lacksTls } from "./encrypted-pages.ts";
 import { accessProblem, type Problem } from "./error-responses.ts";
 import { createLazyServer, createTlsServer, listen, listenLocally, type WebAddress } from "./listening.ts";
 import { type AdmittedListener, addLive } from "./live-updates.ts";
@@ -149,7 +149,7 @@ const createLiveAdmission =
   (request: IncomingMessage): AdmittedListener | number => {
     const browserRequest = readBrowserRequest(context, request);
     if (detectForeignRequest(context, browserRequest, isOwnName)) return 403;
-    if (findRequiredOrigin(context, webApp, request) !== undefined) return 403;
+    if (lacksTls(context, webApp, request)) return 403;
     const allows = (needed: NetworkAccess): boolean =>
       networkAllows(context.accounting.query({ name: "client-network", address: browserRequest.ip }), needed);
     if (!allows("portal")) return 403;

@@ -88,7 +88,7 @@ export const isObserver = ({ accounting, box }: Core): boolean =>
  * coins count, or what is lent to a cut-off box.
  */
 export const isSensitiveSetting = (name: string): boolean =>
-  /^(people\.(secondFactor(ForHeads)?|recoveryByStick|domains)$|listen\.plainPages$|devices\.simulated$|library\.|registration\.|updates\.)|\.(overdraft|unlimited)\w+Hundredths$/.test(
+  /^(people\.(secondFactor(ForHeads)?|recoveryByStick|domains)$|devices\.simulated$|library\.|registration\.|updates\.)|\.(overdraft|unlimited)\w+Hundredths$/.test(
     name,
   );
 

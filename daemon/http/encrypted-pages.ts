@@ -1,70 +1,90 @@
-// Sends browsers to the encrypted pages once the setting `listen.plainPages` is off.
-import type { FastifyInstance, FastifyRequest } from "fastify";
+// Where HTTPS listens, keeps other machines off plain HTTP: pages are redirected, and everything else is refused.
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Core } from "#core.ts";
-import {
-  type ArrivedRequest,
-  clientUsesTls,
-  isLoopback,
-  isReverseProxy,
-  peerAddressOf,
-} from "#runtime/network/client-address.ts";
-import { readBearerToken } from "./caller-authentication.ts";
+import { type ArrivedRequest, crossesInClear } from "#runtime/network/client-address.ts";
+import { createBrowser } from "./cookies-and-csrf.ts";
 import { accessProblem } from "./error-responses.ts";
-import { routePathOf, serverPaths } from "./network-admission.ts";
-import { sendProblem } from "./server.ts";
+import { routePathOf } from "./network-admission.ts";
+import { sendProblemOrSentence } from "./server.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
 /**
- * What printing needs: the terminals' screens, which another address would unpair, and the public files from
- * which computers are set up.
+ * What carries no password, session or document, and is asked for by those who may not trust the certificate yet.
+ * A payment must be heard at the address that its provider was once given.
  */
-const printingPaths = /^\/((api\/v1\/)?kiosk(\/|$)|panel$|pages\/|trust\/quoin\.|add\/\{queue\}\/\{file\}$)/;
+const openPaths =
+  /^\/(healthz$|readyz$|\.well-known\/acme-challenge\/|trust\/quoin\.|payments\/\{contract\}\/notification$)/;
+/** A redirect would hide from a program that it has just sent its key unencrypted. */
+const programPaths = /^\/(api\/|scim\/|metrics$)/;
+/** What a screen loads before it can show its token. */
+const screenFiles = /^\/(kiosk$|pages\/)/;
+/** What a linked screen uses besides the routes that are made for screens. */
+const screenPaths = /^\/(panel|api\/v1\/(establishment|establishment\/logo|outage))$/;
+const linkRoute = "POST /api/v1/kiosk";
+
+type PagesCore = Pick<Core, "config" | "accounting" | "secrets">;
+type PagesApp = Pick<WebApp, "routes" | "demandsTls" | "findEncryptedOrigin">;
+
+/** Says whether a request came over plain HTTP although its sender has to use HTTPS. */
+export const lacksTls = ({ config }: PagesCore, web: PagesApp, request: ArrivedRequest): boolean =>
+  web.demandsTls && crossesInClear(request, config.network.reverseProxies);
 
 export function keepPagesEncrypted(
   app: FastifyInstance,
-  core: Core,
-  web: WebApp,
+  core: PagesCore,
+  web: PagesApp,
   languageFor: LanguageOfRequest,
 ): void {
+  const refuse = (request: FastifyRequest, reply: FastifyReply): FastifyReply =>
+    sendProblemOrSentence(
+      reply,
+      accessProblem(languageFor(request), claimsTls(request) ? "unnamed-proxy" : "tls-required"),
+    );
   app.addHook("onRequest", async (request, reply) => {
-    const origin = findRequiredOrigin(core, web, request);
-    if (origin === undefined || mayStayPlain(web, request)) return;
-    // A redirect would hide from a caller that it has just sent its password unencrypted.
-    if (routePathOf(request).startsWith("/api/"))
-      return sendProblem(reply, accessProblem(languageFor(request), "tls-required"));
-    // Browsers would remember a permanent redirect beyond the certificate's end.
+    if (!lacksTls(core, web, request) || mayStayPlain(core, web, request, reply)) return;
+    const isPage =
+      (request.method === "GET" || request.method === "HEAD") &&
+      !programPaths.test(routePathOf(request) || request.url) &&
+      request.headers.authorization === undefined;
+    if (!isPage || claimsTls(request)) return refuse(request, reply);
+    const browser = createBrowser(request, reply);
+    if (browser.shown("session")) browser.forget("session");
+    const origin = web.findEncryptedOrigin(`http://${request.headers.host}`);
+    // Browsers would remember a permanent redirect beyond a change of the name or the port.
     return reply.redirect(origin + (request.url.startsWith("/") ? request.url : "/"), 307);
+  });
+  // A screen that links itself has its token in the body, which is read only now.
+  app.addHook("preHandler", async (request, reply) => {
+    if (routeNameOf(request) !== linkRoute || !lacksTls(core, web, request)) return;
+    if (!isPlainScreen(core, (request.body as { readonly token?: unknown } | undefined)?.token))
+      return refuse(request, reply);
   });
 }
 
-/** Returns the encrypted origin that a browser has to use instead, or undefined if it may stay. */
-export function findRequiredOrigin(
-  { config }: Core,
-  web: WebApp,
-  request: ArrivedRequest,
-): string | undefined {
-  const proxies = config.network.reverseProxies;
-  if (config.listen.plainPages || clientUsesTls(request, proxies)) return undefined;
-  const peer = peerAddressOf(request.socket);
-  // A proxy that does not tell its client's scheme would be redirected to itself for ever.
-  if (isReverseProxy(peer, proxies) && !request.headers["x-forwarded-proto"]) return undefined;
-  const asked = `http://${request.headers.host}`;
-  if (URL.parse(asked)?.hostname === "localhost" && isLoopback(peer)) return undefined;
-  const origin = web.findEncryptedOrigin(asked);
-  // A proxy that is not named would loop too. Whoever forges its headers exposes only their own traffic.
-  return origin === claimedOriginOf(request) ? undefined : origin;
+/** A proxy that the settings do not name would be redirected to itself for ever. */
+const claimsTls = ({ headers }: FastifyRequest): boolean => headers["x-forwarded-proto"] === "https";
+
+const routeNameOf = (request: FastifyRequest): string => `${request.method} ${routePathOf(request)}`;
+
+function mayStayPlain(
+  core: PagesCore,
+  { routes }: PagesApp,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): boolean {
+  const path = routePathOf(request);
+  if (openPaths.test(path)) return true;
+  if (request.headers.authorization !== undefined) return false;
+  if (screenFiles.test(path) || routeNameOf(request) === linkRoute)
+    return core.accounting.query({ name: "has-plain-screens" });
+  const audience = routes[routeNameOf(request)]?.who ?? "anyone";
+  if (audience !== "kiosk" && !(audience === "anyone" && screenPaths.test(path))) return false;
+  const { link } = request.query as { readonly link?: unknown };
+  return isPlainScreen(core, (path === "/panel" && link) || createBrowser(request, reply).shown("kiosk"));
 }
 
-const claimedOriginOf = ({ headers }: ArrivedRequest): string | undefined =>
-  URL.parse(`${headers["x-forwarded-proto"] ?? "http"}://${headers["x-forwarded-host"] ?? headers.host}`)
-    ?.origin;
-
-function mayStayPlain({ routes }: WebApp, request: FastifyRequest): boolean {
-  const path = routePathOf(request);
-  if (serverPaths.test(path) || printingPaths.test(path)) return true;
-  const audience = routes[`${request.method} ${path}`]?.who;
-  if (audience === "anyone" && request.method === "GET") return true;
-  const { authorization, cookie } = request.headers;
-  const isProgram = readBearerToken(authorization) !== undefined && cookie === undefined;
-  return isProgram && !path.startsWith("/api/v1/session");
+function isPlainScreen({ accounting, secrets }: PagesCore, token: unknown): boolean {
+  const screen =
+    typeof token === "string" && accounting.query({ name: "screen", id: secrets.tokenHash(token) });
+  return screen ? !screen.needsTls : false;
 }

@@ -191,6 +191,7 @@ export const accessProblemStatus = {
   "unknown-host": 403,
   "wrong-network": 403,
   "tls-required": 403,
+  "unnamed-proxy": 403,
   "second-factor-required": 403,
   "no-such-route": 404,
   "too-many-requests": 429,

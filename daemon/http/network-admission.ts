@@ -12,7 +12,7 @@ import type { LanguageOfRequest, WebApp } from "./web-app.ts";
  * The paths that other servers call, from addresses that no site can list. Each authenticates its caller, or reveals
  * nothing. A payment must be heard wherever its provider is.
  */
-export const serverPaths =
+const serverPaths =
   /^\/(healthz$|readyz$|\.well-known\/|scim\/|payments\/\{contract\}\/notification$|sign-in\/\{service\}\/(sign-out|metadata)$)/;
 /** What operators use besides the API's routes. */
 const consolePaths = /^\/(admin(\/|$)|metrics$|api\/openapi\.json$)/;

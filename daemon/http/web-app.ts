@@ -18,8 +18,10 @@ export interface WebApp {
   readonly uploads: UploadAdmission;
   /** Tells whether a host name is one of this box's own. */
   isOwnName(name: string): boolean;
-  /** Returns the origin of the pages under a certificate that browsers trust, if possible with the host that was asked. */
-  findEncryptedOrigin(asked: string): string | undefined;
+  /** Whether other machines can reach the encrypted pages, and so must use them. Known before any port opens. */
+  readonly demandsTls: boolean;
+  /** Returns the origin of the encrypted pages for a browser that asked for this plain origin. */
+  findEncryptedOrigin(asked: string): string;
   /** Tells whether the box is not set up yet: it is unclaimed and has no users. */
   isNew(): boolean;
   /** Calls `changed` when the condition of a printer changes. Returns the function that unsubscribes. */

@@ -3,7 +3,7 @@
 import type { Config, Listen } from "#config/index.ts";
 import { isExternalHost } from "#domain/access/external-host.ts";
 import { Fault } from "#runtime/faults.ts";
-import type { ListenFlags, SettingProblem } from "./layered-settings.ts";
+import type { ListenFlags } from "./layered-settings.ts";
 
 const listenerNames = ["http", "https", "ipp", "ipps"] as const;
 type ListenerName = (typeof listenerNames)[number];
@@ -59,15 +59,7 @@ export const isReachable = (addresses: ListenAddresses, { listen }: Config): boo
  */
 export const usesTls = ({ https, ipp, ipps }: ListenAddresses, { listen, mailToPrint }: Config): boolean =>
   (https ?? ipps ?? mailToPrint.listen ?? mailToPrint.listenTls ?? listen.ldaps ?? listen.ldap) !==
-    undefined ||
-  isExternalHost(ipp.host) ||
-  !listen.plainIpp;
-
-/** Refuses to close plain IPP at a running box without TLS, where nobody could print any more. */
-export function findListenProblems(flags: ListenFlags, wanted: Config, running = wanted): SettingProblem[] {
-  if (wanted.listen.plainIpp || usesTls(chooseListenAddresses(flags, running), running)) return [];
-  return [{ setting: "listen.plainIpp", sentence: "", why: { code: "no-tls" } }];
-}
+    undefined || isExternalHost(ipp.host);
 
 /** Reads the ports out of the listeners' addresses, to be used again after a restart. */
 export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>>>): Ports =>

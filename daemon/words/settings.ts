@@ -139,7 +139,6 @@ export const settingProblem = (
     | "simulated"
     | "snmp-password"
     | "oauth-plain"
-    | "no-tls"
     | "type-again"
     | "fixed"
     | "currency",

@@ -28,6 +28,7 @@ const withoutPreview: Readonly<Record<string, readonly string[]>> = {
     "terminals/{terminal}/screens/{screen}",
     "terminals/{terminal}/devices/{device}",
     "reader-profiles/{profile}",
+    "plain-printing/devices/{address}",
     "copiers/{copier}/panel",
     "scanning/scanners/{scanner}",
   ],

@@ -4,4 +4,6 @@ import { retiredSettings } from "#config/migrations.ts";
 
 export const intendedBreaks: readonly string[] = [
   ...retiredSettings.map((name) => `settings.${name} is gone`),
+  "quoin plain-printing close is gone",
+  "quoin plain-printing open is gone",
 ];

@@ -121,7 +121,8 @@ export class Site implements AsyncDisposable {
       const box = await start();
       site.#logs.set(name, [box]);
       links.trackProcesses(i, () => [box.pid, etcdOf(data)]);
-      site.stations.push({ name, data, ipp: `ipp://${listen.ipp}/ipp/print`, box, id: box.ready.box });
+      const scheme = listen.ipp.startsWith("127.") ? "ipp" : "ipps";
+      site.stations.push({ name, data, ipp: `${scheme}://${listen.ipp}/ipp/print`, box, id: box.ready.box });
     }
     return site;
   }

@@ -66,6 +66,7 @@ export const debianPackages = {
   soffice: "libreoffice-writer",
   socat: "socat", // pseudo-terminals for serial readers
   strace: "strace", // injects failures into system calls
+  tcpdump: "tcpdump", // shows what crosses a cable
   tesseract: "tesseract-ocr", // recognises the text of scans
   "tessdata/fra.traineddata": "tesseract-ocr-fra",
   tiff2pdf: "libtiff-tools", // converts multi-page scans

@@ -1,5 +1,6 @@
 // An API client for a box in a virtual machine, acting as its administrator's browser.
-import { type IncomingMessage, request } from "node:http";
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
 import { buffer, text as readText } from "node:stream/consumers";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { scaleDeadline } from "./guest.ts";
@@ -8,23 +9,24 @@ import { scaleDeadline } from "./guest.ts";
 const answerMs = scaleDeadline(60_000);
 const documentMs = scaleDeadline(900_000);
 
+/** The box signs its own certificate, which `encrypted-printing.ts` verifies. */
+const connection = { agent: false, rejectUnauthorized: false };
+
 export class RemoteBox {
   readonly #origin: string;
   #cookie = "";
   #csrf = "";
 
   constructor(port: number) {
-    this.#origin = `http://127.0.0.1:${port}`;
+    this.#origin = `https://127.0.0.1:${port}`;
   }
 
   /** Waits until the box responds. */
   async waitUntilUp(withinMs: number): Promise<void> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
-      const isThere = await fetch(`${this.#origin}/api/v1/setup`, {
-        signal: AbortSignal.timeout(scaleDeadline(10_000)),
-      }).then(
-        (answer) => answer.ok,
+      const isThere = await this.download("/api/v1/setup", scaleDeadline(10_000)).then(
+        () => true,
         () => false,
       );
       if (isThere) return;
@@ -33,10 +35,10 @@ export class RemoteBox {
     }
   }
 
-  async download(path: string): Promise<Buffer> {
+  async download(path: string, withinMs = documentMs): Promise<Buffer> {
     const options = {
-      agent: false,
-      signal: AbortSignal.timeout(documentMs),
+      ...connection,
+      signal: AbortSignal.timeout(withinMs),
       headers: { cookie: this.#cookie },
     };
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -60,7 +62,7 @@ export class RemoteBox {
     // fetch gives up after five minutes, which the upload of an update can take.
     const outgoing = request(`${this.#origin}${path}`, {
       method,
-      agent: false,
+      ...connection,
       signal: AbortSignal.timeout(method === "GET" ? answerMs : documentMs),
       headers: {
         cookie: this.#cookie,

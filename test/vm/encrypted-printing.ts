@@ -37,14 +37,16 @@ async function verifyCertificate({ ports }: Site): Promise<void> {
   socket.resume().end();
 }
 
-/** Sends a document by `ipps://`, and checks that only a sender by `ipp://` is listed as unencrypted. */
+/** Sends a document by `ipps://` and by `ipp://`, and checks that both are encrypted and that plain pages redirect. */
 export async function printEncrypted(site: Site): Promise<void> {
   const { box, ports, say } = site;
   const queue = `127.0.0.1:${ports.ipp}/ipp/print/school`;
-  assert.equal(await askSecurity(`ipp://${queue}`), "none");
+  assert.equal(await askSecurity("-T", "120", `ipp://${queue}`), "tls");
   assert.equal(await askSecurity(`ipps://${queue}`), "tls");
   assert.equal(await askSecurity("-E", "-T", "120", `ipp://${queue}`), "tls");
   await verifyCertificate(site);
+  const plainPage = await fetch(`http://127.0.0.1:${ports.http}/admin`, { redirect: "manual" });
+  assert.equal(plainPage.headers.get("location"), "https://127.0.0.1/admin");
 
   const countPlainSenders = async (): Promise<number> =>
     (await box.sendRequest<{ senders: unknown[] }>("GET /api/v1/plain-printing")).senders.length;
@@ -53,7 +55,7 @@ export async function printEncrypted(site: Site): Promise<void> {
   await sendWithCups(`ipps://${queue}`, document);
   assert.equal(await countPlainSenders(), before);
   await sendWithCups(`ipp://${queue}`, document);
-  assert.equal(await countPlainSenders(), before + 1);
+  assert.equal(await countPlainSenders(), before);
 
   const held = await box.sendRequest<{ jobs: { id: string; title: string }[] }>("GET /api/v1/jobs?held=true");
   const jobs = held.jobs.filter(({ title }) => title.endsWith("Encryption"));

@@ -34,12 +34,13 @@ export async function followGuide(site: Site): Promise<void> {
   try {
     const page = await browser.newPage({
       viewport: { width: 900, height: 880 },
+      ignoreHTTPSErrors: true,
       locale: "en-GB",
       reducedMotion: "reduce",
     });
     page.setDefaultTimeout(vmTimeoutMs);
     registerNewBox(page, { code, printer: `ipp://${hostAddress}:${printerPort}/ipp/print` });
-    await page.goto(`http://127.0.0.1:${ports.http}/admin`);
+    await page.goto(`https://127.0.0.1:${ports.https}/admin`);
     for (const shot of firstRunShots)
       await step(shot.name, async () => {
         const seen = { page, language, say: text } as const;

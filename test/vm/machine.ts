@@ -191,7 +191,7 @@ export class Machine {
 
   static async start(
     { folder, disks, devices = [], memory = "1024", hasTpm, plugged }: MachineParts,
-    ports: { readonly http: number; readonly ipp: number },
+    ports: { readonly http: number; readonly https: number; readonly ipp: number },
   ): Promise<Machine> {
     const options = [
       // -nodefaults omits the empty CD drive, which the system would wait for.
@@ -210,7 +210,7 @@ export class Machine {
       `if=pflash,unit=1,format=raw,file=${join(folder, "variables.fd")}`,
       ...(disks ? [] : ["-drive", `if=virtio,format=raw,cache=unsafe,file=${join(folder, "disk.img")}`]),
       "-netdev",
-      `user,id=net,domainname=school.local,hostfwd=tcp:127.0.0.1:${ports.http}-:80,hostfwd=tcp:127.0.0.1:${ports.ipp}-:631`,
+      `user,id=net,domainname=school.local,hostfwd=tcp:127.0.0.1:${ports.http}-:80,hostfwd=tcp:127.0.0.1:${ports.https}-:443,hostfwd=tcp:127.0.0.1:${ports.ipp}-:631`,
       "-device",
       "virtio-net-pci,netdev=net,romfile=",
       "-device",

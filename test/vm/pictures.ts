@@ -14,12 +14,13 @@ async function openPage(
 ): Promise<Page> {
   const page = await browser.newPage({
     viewport: sizes[size],
+    ignoreHTTPSErrors: true,
     locale: "en-GB",
     reducedMotion: "reduce",
     serviceWorkers: "block",
   });
   page.setDefaultTimeout(vmTimeoutMs);
-  await page.goto(`http://127.0.0.1:${ports.http}${path}`);
+  await page.goto(`https://127.0.0.1:${ports.https}${path}`);
   return page;
 }
 

@@ -18,7 +18,7 @@ async function showStick({ machine, folder }: Site, label: string, code: string)
 export async function recoverByStick(site: Site): Promise<void> {
   const { box, ports, say } = site;
   const recover = (code: string) =>
-    new RemoteBox(ports.http).sendRequest("POST /api/v1/session/recovery", { code, password });
+    new RemoteBox(ports.https).sendRequest("POST /api/v1/session/recovery", { code, password });
   const [early, allowed] = ["KQ7M4XTD9HWC3RPF", "W3HF9CXR7TMK4DQP"];
   await showStick(site, "EARLY", early);
   await assert.rejects(recover(early), /recovery: 4\d\d/);

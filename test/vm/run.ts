@@ -99,7 +99,7 @@ const say = (text: string): void =>
   );
 
 /** Fixed ports are safe, because the test has its own network namespace. */
-const ports = { http: 8080, ipp: 8631, printer: 8632 };
+const ports = { http: 8080, https: 8443, ipp: 8631, printer: 8632 };
 
 /** Starts a fake printer on this host, so that its paper log survives the machine's power cuts. */
 async function startPrinter(): Promise<{ readonly paper: string; stop(): void }> {
@@ -143,7 +143,7 @@ const start = async (more: readonly string[] = []): Promise<Machine> => {
   machines.push(machine);
   return machine;
 };
-const box = new RemoteBox(ports.http);
+const box = new RemoteBox(ports.https);
 const site: Site = {
   machine: await start(),
   start,

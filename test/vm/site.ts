@@ -20,7 +20,7 @@ export interface Site {
   /** Cuts the machine's power, and starts another computer in its place. */
   readonly changeComputer: (parts: Pick<MachineParts, "folder" | "disks">) => Promise<Machine>;
   readonly box: RemoteBox;
-  readonly ports: { readonly http: number; readonly ipp: number };
+  readonly ports: { readonly http: number; readonly https: number; readonly ipp: number };
   readonly coins: CoinLine["machine"];
   readonly printerPort: number;
   /** Path of the printer's paper log. */
@@ -189,7 +189,7 @@ export async function sendDocument(
     yield document;
   })();
   return printJob(
-    `ipp://127.0.0.1:${ports.ipp}/ipp/print/school`,
+    `ipps://127.0.0.1:${ports.ipp}/ipp/print/school`,
     pieces,
     "amelie",
     title,

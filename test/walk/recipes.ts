@@ -611,6 +611,8 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     "GET /copiers/{copier}/panel, DELETE /copiers/{copier}/panel",
     after("PUT /copiers/{copier}/panel"),
   ),
+  "PUT /plain-printing/devices/{address}": () => ({ params: { address: "192.0.2.9" } }),
+  "DELETE /plain-printing/devices/{address}": after("PUT /plain-printing/devices/{address}"),
   "PUT /reader-profiles/{profile}": () => ({ body: { form: { reverse: true } } }),
   "DELETE /reader-profiles/{profile}": after("PUT /reader-profiles/{profile}"),
   "PATCH /terminals/{terminal}/devices/{device}": async (walk, as) => ({

@@ -211,6 +211,8 @@ export interface TerminalScreen {
   readonly id: string;
   readonly terminal: TerminalName;
   readonly createdAt: number;
+  /** Absent if an administrator let the screen use plain HTTP, or if it was linked when every screen could. */
+  readonly needsTls?: true;
 }
 
 /** One queue can hold every printer of a large site. */

@@ -169,6 +169,8 @@ export const auditActs = {
   "terminal removed": { thing: "printers" },
   "screen added": { thing: "printers" },
   "screen removed": { thing: "printers" },
+  "plain device allowed": { thing: "printers" },
+  "plain device removed": { thing: "printers" },
   "reader profile set": { thing: "printers" },
   "reader profile removed": { thing: "printers" },
   "scans set": { thing: "printers" },

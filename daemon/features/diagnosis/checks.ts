@@ -37,7 +37,7 @@ import {
   checkLinks,
   checkMachine,
   checkOfficePackages,
-  checkPlainPages,
+  checkPlainDevices,
   checkReverseProxies,
   checkSettings,
 } from "./findings/machine.ts";
@@ -165,7 +165,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkMachine(context, status),
     checkOfficePackages,
     () => checkCertificate(context, language),
-    () => checkPlainPages(context),
+    () => checkPlainDevices(context),
     () => checkConstraints(context, status, language),
     () => checkDiskEncryption(context),
     () => checkUsbStart(context),

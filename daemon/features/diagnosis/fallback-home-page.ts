@@ -24,15 +24,10 @@ export function renderPlainHome(core: Core, status: BoxStatus, language: Languag
           .join(" ");
   const title = escapeHtmlFully(say(language, "home.title", { name: status.name }));
   const facts: [string, string][] = [
-    [say(language, "home.printing"), `<code>${escapeHtmlFully(printAddress(status.ipp))}</code>`],
-    ...(status.ipps === undefined
-      ? []
-      : [
-          [
-            say(language, "home.printing-safe"),
-            `<code>${escapeHtmlFully(printAddress(status.ipps))}</code>`,
-          ] as [string, string],
-        ]),
+    [
+      say(language, "home.printing"),
+      `<code>${escapeHtmlFully(printAddress(status.ipps ?? status.ipp))}</code>`,
+    ],
     [say(language, "home.queues"), formatNames(queues)],
     [say(language, "home.printers"), formatNames(printers)],
     [say(language, "home.terminals"), formatNames(terminals)],

@@ -30,7 +30,7 @@ export type TabUses<Context> = { readonly [Tab in OptionalTab]?: (context: Conte
 
 export interface DiagnosisService
   extends SessionService,
-    Pick<NetworkService, "certificates" | "network" | "isHttpsReachable">,
+    Pick<NetworkService, "certificates" | "network" | "demandsTls" | "isHttpsReachable" | "plainDevices">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
     Pick<ListsService, "pins">,

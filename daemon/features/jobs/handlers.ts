@@ -126,6 +126,12 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/plain-printing": buildPlainPrintingView,
 
+  "PUT /api/v1/plain-printing/devices/{address}": async ({ plainDevices }, { params, by }) =>
+    (await plainDevices.allow(params.address, by)) ?? { done: true },
+
+  "DELETE /api/v1/plain-printing/devices/{address}": async ({ plainDevices }, { params, by }) =>
+    (await plainDevices.remove(params.address, by)) ?? { done: true },
+
   // The custom fields that administrators define for jobs.
 
   "GET /api/v1/job-fields": ({ accounting }) => ({

@@ -10,6 +10,7 @@ import type { Printing } from "#printing/start.ts";
 import type { Addresses } from "#runtime/network/addresses.ts";
 import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { Clouds } from "./clouds/clouds.ts";
+import { listInheritedDevices } from "./inherited-devices.ts";
 import { serveJobContents } from "./job-contents.ts";
 import { createJobListeners } from "./listeners/ipp-listeners.ts";
 import { receiveMail } from "./listeners/mail-listener.ts";
@@ -35,7 +36,7 @@ export type { JobsService } from "./service.ts";
 interface JobsNeeds
   extends Pick<
     JobsService,
-    "addresses" | "printers" | "visits" | "mailedVisits" | "scans" | "documentBoxes"
+    "addresses" | "printers" | "visits" | "mailedVisits" | "scans" | "documentBoxes" | "plainDevices"
   > {
   readonly certificates: Certificates;
   readonly printing: Printing;
@@ -51,8 +52,12 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
   const { accounting, secrets, http, config, log } = core;
   const { certificates, addresses, printers, visits, scans, printing, listen, listening, signedInPeople } =
     needs;
+  const { plainDevices } = needs;
   const { tls } = certificates;
-  const plainSenders = await PlainSenders.open(core);
+  const plainSenders = await PlainSenders.open({
+    ...core,
+    inherit: (ippSenders) => plainDevices.inherit(listInheritedDevices(core, ippSenders)),
+  });
   core.shutdown.add("plain senders", () => plainSenders.close());
   const computers: Computers = {
     signedIn: signedInPeople,
@@ -71,6 +76,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     mailedVisits: needs.mailedVisits,
     scans,
     plainSenders,
+    plainDevices,
     signedIn: signedInPeople,
     release: (request) => printing.releases.releaseOnce(request),
     progressOf: (job) => printing.releases.progressOf(job),

@@ -1,5 +1,5 @@
-// Remembers who sent jobs to this box without TLS, so that an administrator knows when plain IPP can be
-// closed. Users are stored by id only, and their entries are deleted when their account is closed or erased.
+// Remembers who sent jobs to this box without TLS, so that an administrator knows which devices still need that.
+// Users are stored by id only, and their entries are deleted when their account is closed or erased.
 import { join } from "node:path";
 import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
@@ -28,12 +28,19 @@ const plainSender = z.object({
   jobs: z.int(),
   lastAt: z.number(),
 });
-const storedList = z.object({ since: z.number(), senders: z.array(plainSender) });
+const storedList = z.object({
+  since: z.number(),
+  senders: z.array(plainSender),
+  /** Absent if a release wrote the list that took plain IPP from any device. */
+  demandsTls: z.literal(true).exactOptional(),
+});
 
 export type PlainSender = z.output<typeof plainSender>;
 
 interface PlainSendersParts extends Pick<Core, "data" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query">;
+  /** Gets the addresses that printed by plain IPP lately, once, at the first start that demands TLS. */
+  readonly inherit: (addresses: readonly string[]) => Promise<void>;
 }
 
 interface PlainJob {
@@ -58,13 +65,20 @@ export class PlainSenders {
     this.#parts = parts;
     this.#senders = new Map(stored?.senders.map((sender) => [keyOf(sender), sender]));
     this.#since = stored?.since ?? parts.clock.now();
-    this.#isChanged = stored === undefined;
+    this.#isChanged = !stored?.demandsTls;
     this.#saving = runEvery(saveIntervalMs, "save who prints without TLS", () => this.#save(), parts);
   }
 
   /** Loads the list. If its file is missing or damaged, the list begins now. */
   static async open(parts: PlainSendersParts): Promise<PlainSenders> {
-    return new PlainSenders(parts, await readDispensableFile(fileOf(parts.data), storedList, parts.log));
+    const stored = await readDispensableFile(fileOf(parts.data), storedList, parts.log);
+    const list = new PlainSenders(parts, stored);
+    if (!stored || stored.demandsTls) return list;
+    const oldest = parts.clock.now() - keptDays * dayMs;
+    const byIpp = stored.senders.filter(({ protocol, lastAt }) => protocol === "ipp" && lastAt >= oldest);
+    await parts.inherit(byIpp.map(({ address }) => address));
+    await list.#save();
+    return list;
   }
 
   /** The time from which the list is complete, in ms since 1970. */
@@ -119,7 +133,11 @@ export class PlainSenders {
     this.#forget();
     if (!this.#isChanged) return;
     this.#isChanged = false;
-    const text = JSON.stringify({ since: this.#since, senders: [...this.#senders.values()] });
+    const text = JSON.stringify({
+      since: this.#since,
+      senders: [...this.#senders.values()],
+      demandsTls: true,
+    });
     await replaceFile(fileOf(this.#parts.data), text).catch((error: unknown) => {
       this.#isChanged = true;
       this.#parts.log.warn("the list of who prints without TLS is not saved", { error });

@@ -73,6 +73,7 @@ export interface JobsService
   readonly upload: (upload: Upload) => Promise<Job | Refusal>;
   readonly signedIn: SignedInLookup;
   readonly plainSenders: Pick<PlainSenders, "list" | "since">;
+  readonly plainDevices: NetworkService["plainDevices"];
   /** The subscriptions of IPP clients to events. */
   readonly subscriptions: LoginKeeper;
   readonly clouds: Pick<Clouds, "of" | "begin" | "finish" | "list" | "read" | "end">;

@@ -43,6 +43,19 @@ export function boxOrigin(given: SiteParts, reader: Reader, asked?: string): str
   return suits(own) ? own : listenerOrigin(parts.addresses("unnamed"));
 }
 
+/** Returns where to send a browser that asked for a plain page: to a certificate that it trusts, or else to the same host. */
+export function findEncryptedOrigin(context: NetworkContext, asked: string): string {
+  const own = listenerOrigin(context.addresses("unnamed"));
+  const host = URL.parse(asked)?.hostname;
+  const published = URL.parse(context.accounting.query({ name: "public-address" }) ?? "");
+  // The public address knows the port that a container or a router maps to the listener's.
+  if (published?.protocol === "https:" && published.hostname === host) return published.origin;
+  const certified = boxOrigin(context, "encrypted", asked);
+  if (certified && (new URL(certified).hostname === host || !mayLeadToOtherBox(context, certified)))
+    return certified;
+  return context.isHttpsReachable && host ? new URL(replaceUrlHost(own, host)).origin : own;
+}
+
 /** With TLS if the box has that. Empty until it listens. */
 const listenerOrigin = ({ http, https = http }: Addresses): string => URL.parse(https)?.origin ?? "";
 

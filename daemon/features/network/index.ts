@@ -16,10 +16,11 @@ import { keepCertificate, keepCupsPins } from "./certificates/kept-certificate.t
 import { SiteCertificate } from "./certificates/site-certificate.ts";
 import { createSiteNetwork } from "./network-api-adapter.ts";
 import { openNetwork } from "./network-changes.ts";
+import { PlainDevices } from "./plain-devices.ts";
 import { publicAddresses } from "./public-addresses.ts";
 import type { NetworkService } from "./service.ts";
 
-export { boxOrigin, findUuidBox, isPublicHost } from "./box-origin.ts";
+export { boxOrigin, findEncryptedOrigin, findUuidBox, isPublicHost } from "./box-origin.ts";
 export { describeAcmeProblem } from "./certificate-view.ts";
 export { type Authority, buildPrinterProfile } from "./certificates/apple-profile.ts";
 export {
@@ -79,8 +80,12 @@ export async function start(
   settings.follow(async (changed) => {
     if (changed.includes("names") || changed.includes("network.domains")) await certificates.checkNow();
   });
+  const plainDevices = await PlainDevices.open(core);
+  shutdown.add("plain devices", () => plainDevices.close());
   return {
     certificates,
+    plainDevices,
+    demandsTls: listen.https !== undefined && isExternalHost(listen.https.host),
     isHttpsReachable:
       listen.https !== undefined && ["0.0.0.0", "::", listen.http.host].includes(listen.https.host),
     network: createSiteNetwork(network, () => settings.wanted, clock),

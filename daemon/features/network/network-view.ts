@@ -79,7 +79,7 @@ export function buildConfirmationAddress(
     origin !== undefined && origin === context.accounting.query({ name: "public-address" })
       ? boxOrigin(context, "direct")
       : origin;
-  const { protocol, hostname, port } = new URL(direct ?? context.addresses().http);
+  const { protocol, hostname, port } = new URL(direct ?? boxOrigin(context, "direct"));
   // With DHCP the new address is not known yet, so use the box's .local name, which follows the address.
   const host = confirm.address ?? context.certificates.state().local ?? hostname;
   return `${protocol}//${host}${port === "" ? "" : `:${port}`}/admin/here#${confirm.token}`;

@@ -102,16 +102,12 @@ function collectDataExchanges({ accounting, settings, clock }: Core): Pick<Regis
   };
 }
 
-function listUnencryptedChannels({ settings, addresses }: PapersContext): readonly string[] {
-  const { listen, mail, mailToPrint, scans, library } = settings.config;
+function listUnencryptedChannels({ settings, plainDevices }: PapersContext): readonly string[] {
+  const { listen, mail, scans, library } = settings.config;
   const channels: readonly (readonly [boolean, string])[] = [
-    [listen.plainIpp && addresses().ipps !== undefined, "Envoi par IPP accepté sans TLS"],
+    [plainDevices.listAllowed().length > 0, "Envoi accepté sans TLS depuis des appareils désignés"],
     [listen.lpd !== undefined, "Envoi par LPD activé"],
     [listen.raw !== undefined, "Envoi direct (port 9100) activé"],
-    [
-      mailToPrint.listen !== undefined && !mailToPrint.onlyEncrypted,
-      "Documents acceptés par e-mail sans chiffrement",
-    ],
     [library.url?.startsWith("sip2:") ?? false, "PIN des lecteurs vérifiés par SIP2 sans TLS"],
     [scans.ftp !== undefined, "Numérisations reçues par FTP"],
     [

@@ -2,4 +2,4 @@
 import type { Core } from "#core.ts";
 import type { NetworkService } from "#features/network/index.ts";
 
-export type PapersContext = Core & Pick<NetworkService, "certificates" | "addresses">;
+export type PapersContext = Core & Pick<NetworkService, "certificates" | "addresses" | "plainDevices">;

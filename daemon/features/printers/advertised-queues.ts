@@ -7,18 +7,18 @@ import {
   checkDiscoveryZone,
   type ExpectedService,
   findUuidBox,
+  type NetworkService,
   type ZoneFinding,
 } from "#features/network/index.ts";
 import { type AdvertisedQueue, buildAdvertisement, formatZoneLines } from "#ipp/server/dns-sd-records.ts";
 import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
 import type { Printing } from "#printing/start.ts";
 import { type Addresses, portOf } from "#runtime/network/addresses.ts";
-import type { BoxSettings } from "#settings/layered-settings.ts";
 
 interface Parts extends Pick<Core, "accounting" | "box" | "config"> {
   readonly printing: Pick<Printing, "reads">;
   readonly addresses: Addresses;
-  readonly settings: Pick<BoxSettings, "config" | "follow">;
+  readonly plainDevices: NetworkService["plainDevices"];
   /** The public host name shared by all boxes, if configured. */
   readonly publicName: () => string | undefined;
 }
@@ -38,14 +38,15 @@ export function createAdvertisedQueues({
   config,
   printing,
   addresses,
-  settings,
+  plainDevices,
   publicName,
 }: Parts): AdvertisedQueues {
   const service = { reads: printing.reads, query: accounting.query.bind(accounting) };
   const list = (identity = box): readonly AdvertisedQueue[] => {
     const endpoints = (["ipp", "ipps"] as const).flatMap((type) => {
       const at = addresses[type];
-      const isOpen = type === "ipps" || settings.config.listen.plainIpp;
+      // An allowed device may look its printer up by this service before each job.
+      const isOpen = type === "ipps" || plainDevices.listAllowed().length > 0;
       return at && isOpen && isExternalHost(new URL(at.replace(/^ipp/, "http")).hostname)
         ? [{ type, port: portOf(at), upgrades: addresses.ipps !== undefined }]
         : [];
@@ -61,12 +62,12 @@ export function createAdvertisedQueues({
   return {
     list,
     follow(changed) {
-      let isFollowing = true;
-      settings.follow(async (names) => isFollowing && names.includes("listen.plainIpp") && changed());
-      const unfollow = accounting.follow(({ kind }) => kind === "config" && changed());
+      const unfollow = [
+        plainDevices.follow(changed),
+        accounting.follow(({ kind }) => kind === "config" && changed()),
+      ];
       return () => {
-        isFollowing = false;
-        unfollow();
+        for (const stop of unfollow) stop();
       };
     },
     zone() {

@@ -1,7 +1,7 @@
 // Printers, queues and prices, and the ways in which computers find a queue.
 
 import type { StartupCore } from "#core.ts";
-import type { Certificates } from "#features/network/index.ts";
+import type { Certificates, NetworkService } from "#features/network/index.ts";
 import { createDiscovery } from "#printing/printers/discovery/index.ts";
 import { deriveSnmpUser } from "#printing/printers/snmp/user.ts";
 import type { TrialWatcher } from "#printing/printers/trial-watcher.ts";
@@ -32,6 +32,7 @@ interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
   /** The addresses of the listeners, filled in as each of them starts. */
   readonly listening: Readonly<Addresses>;
   readonly trialLog?: TrialWatcher;
+  readonly plainDevices: NetworkService["plainDevices"];
 }
 
 export interface StartedPrinters extends PrintersService {
@@ -46,6 +47,7 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
     ...core,
     printing,
     addresses: listening,
+    plainDevices: needs.plainDevices,
     publicName: () => certificates.publicName,
   });
   return {

@@ -4,7 +4,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { toCents } from "#domain/money/money.ts";
 import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { creditSize } from "#http/approvals/request-size.ts";
 import { completeView } from "#http/complete-view.ts";
@@ -28,7 +28,7 @@ import { addScreen, linkBrowser, offerScreenCode, removeScreen } from "./screen-
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
-import { fetchReport, listPluggedInHere } from "./site/box-reports.ts";
+import { fetchReport, findPlainOrigin, listPluggedInHere } from "./site/box-reports.ts";
 import { actOnDevice, findOtherBox } from "./site/device-acts.ts";
 import { listPlaces, listPluggedInEverywhere } from "./site/site-devices.ts";
 import { checkSameBox } from "./site/split-terminal.ts";
@@ -91,7 +91,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "GET /api/v1/terminals/{terminal}/screens": (context, { params }) => ({
     screens: context.accounting
       .query({ name: "screens", terminal: params.terminal })
-      .map(({ id, createdAt }) => ({ id, createdAt })),
+      .map(({ id, createdAt, needsTls }) => ({ id, createdAt, unencrypted: !needsTls })),
   }),
 
   "POST /api/v1/terminals/{terminal}/screens": async (context, { params, query, by, browser, language }) => {
@@ -101,10 +101,12 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     if (elsewhere) return elsewhere;
     const report = other && (await fetchReport(context, other.id, language));
     if (other && !report) return refuse("box-silent", { name: other.name });
-    const token = await addScreen(context, params.terminal, by);
-    if (isRefusal(token)) return token;
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
-    const box = report?.origin ?? boxOrigin(context, "this-box", origin);
+    const usual = report?.origin ?? boxOrigin(context, "this-box", origin);
+    const box = query.unencrypted ? (report ? report.plainOrigin : findPlainOrigin(context)) : usual;
+    if (box === undefined) return badInput("unencrypted", "no-plain-pages");
+    const token = await addScreen(context, params.terminal, by, box);
+    if (isRefusal(token)) return token;
     // A touch screen's token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
     return { token, address: `${box}/kiosk#${token}`, panelAddress: box + panelAddress({ link: token }) };
   },
@@ -112,9 +114,10 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "POST /api/v1/screen-code": (context, { body: { terminal, printer }, by, browser }) => {
     const elsewhere = checkSameBox(context, terminal, context.box);
     if (elsewhere) return elsewhere;
-    const { code, lastsMs } = offerScreenCode(context, { name: terminal, printers: [printer] }, by);
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
-    return { address: `${boxOrigin(context, "this-box", origin)}/e/${code}`, lastsMs };
+    const box = boxOrigin(context, "this-box", origin);
+    const { code, lastsMs } = offerScreenCode(context, { name: terminal, printers: [printer] }, by, box);
+    return { address: `${box}/e/${code}`, lastsMs };
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>

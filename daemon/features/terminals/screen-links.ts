@@ -11,11 +11,15 @@ import type { Outcome } from "#state/commands.ts";
 import type { ScreenCode } from "./screen-code.ts";
 import type { TerminalsContext } from "./service.ts";
 
-/** Returns the token with which a screen signs in as the terminal's. Only its hash is stored. */
+/**
+ * Returns the token with which a screen signs in as the terminal's. Only its hash is stored. A screen that
+ * is sent to an encrypted `origin` may never use plain HTTP.
+ */
 export async function addScreen(
   { accounting, secrets }: Core,
   terminal: TerminalName,
   by: Actor,
+  origin: string,
 ): Promise<string | Refusal> {
   const token = secrets.newToken();
   const outcome = await accounting.execute({
@@ -23,6 +27,7 @@ export async function addScreen(
     by,
     terminal,
     hash: secrets.tokenHash(token),
+    needsTls: origin.startsWith("https:"),
   });
   return isRefusal(outcome) ? outcome : token;
 }
@@ -35,6 +40,7 @@ export function offerScreenCode(
   context: TerminalsContext,
   terminal: Terminal,
   by: Actor,
+  origin: string,
 ): ReturnType<ScreenCode["offer"]> {
   const { accounting, screenCode } = context;
   const proof = findCallerProof(by);
@@ -42,7 +48,7 @@ export function offerScreenCode(
     const made =
       accounting.query({ name: "terminal", terminal: terminal.name }) ??
       (await accounting.execute({ name: "set-terminal", by, terminal }));
-    return isRefusal(made) ? made : addScreen(context, terminal.name, by);
+    return isRefusal(made) ? made : addScreen(context, terminal.name, by, origin);
   };
   return screenCode.offer(() => withCallerProof(by, proof, add));
 }

@@ -50,10 +50,8 @@ export interface IppContext extends Omit<Notify, "close"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
   /** Scheme and port of the box's web pages, if it serves them. */
   readonly web: () => { readonly scheme: "http" | "https"; readonly port: number } | undefined;
-  /** Where the same queues are served under the scheme (ipp or ipps) that a connection does not use. */
-  readonly sibling: (
-    secure: boolean,
-  ) => { readonly scheme: "ipp" | "ipps"; readonly port: number } | undefined;
+  /** Returns the port that takes TLS, if the box has one. */
+  readonly ippsPort: () => number | undefined;
 }
 
 export interface Call {

@@ -19,6 +19,7 @@ import { addressGroupOf } from "#runtime/network/address-group.ts";
 import {
   clientAddressOf,
   clientUsesTls,
+  crossesInClear,
   isReverseProxy,
   peerAddressOf,
   type ReverseProxies,
@@ -100,8 +101,8 @@ export interface IppServerOptions {
   readonly tls?: Tls;
   /** Whether every connection must begin with a TLS handshake. */
   readonly onlyTls?: boolean;
-  /** Says whether requests without TLS are answered at present. By default they are. */
-  readonly acceptsPlain?: () => boolean;
+  /** Decides which devices may cross the network without TLS, and is told who uses it. By default all may. */
+  readonly plainDevices?: { admit(address: string): boolean; noteEncrypted(address: string): void };
   readonly identity?: IppContext["identity"];
   readonly languages?: IppContext["languages"];
   readonly version?: string;
@@ -111,8 +112,7 @@ export interface IppServerOptions {
    * own.
    */
   readonly notify?: Notify;
-  /** Returns the listener for the other scheme (ipp or ipps), so that both URIs are announced. */
-  readonly sibling?: IppContext["sibling"];
+  readonly ippsPort?: IppContext["ippsPort"];
   readonly web?: IppContext["web"];
   readonly recordSecurityEvent?: RecordSecurityEvent;
   /** Returns the reverse proxies that the settings name at present. */
@@ -137,7 +137,7 @@ const buildContext = (deps: IppServerOptions, notify: Notify, limits: IppLimits)
   currency: deps.currency ?? "EUR",
   unpack: limits.unpack,
   ...notify,
-  sibling: deps.sibling ?? (() => undefined),
+  ippsPort: deps.ippsPort ?? (() => undefined),
   web: deps.web ?? (() => undefined),
   recordSecurityEvent: deps.recordSecurityEvent ?? (() => undefined),
 });
@@ -170,7 +170,8 @@ export function createIppServer(deps: IppServerOptions): IppServer {
       secure: clientUsesTls(request, proxies()),
       published: findPublished(request, context),
       hasUnlistedProxy: request.headers["x-forwarded-for"] !== undefined && !isFromProxy(request.socket),
-      acceptsPlain: deps.acceptsPlain?.() ?? true,
+      isInClear: crossesInClear(request, proxies()),
+      plainDevices: deps.plainDevices,
       context,
       limits,
       signIns,
@@ -222,7 +223,8 @@ interface Exchange extends Arrival {
   readonly expects: boolean;
   readonly hasUnlistedProxy: boolean;
   readonly outside?: OutsideCaller;
-  readonly acceptsPlain: boolean;
+  readonly isInClear: boolean;
+  readonly plainDevices: IppServerOptions["plainDevices"];
   readonly context: IppContext;
   readonly limits: IppLimits;
   readonly signIns: SignIns;
@@ -240,7 +242,7 @@ async function admitAndServe(exchange: Exchange, admission: OutsideAdmission): P
 }
 
 async function serve(exchange: Exchange): Promise<void> {
-  const { request, response, address, secure, context, limits, signIns } = exchange;
+  const { request, response, address, secure, context, limits, signIns, plainDevices } = exchange;
   const path = (request.url ?? "/").split("?")[0];
   if (request.method === "GET" || request.method === "HEAD") {
     return path === "/"
@@ -252,8 +254,10 @@ async function serve(exchange: Exchange): Promise<void> {
   if (!/^application\/ipp\s*(;|$)/i.test(request.headers["content-type"] ?? ""))
     return sendText(response, 415, "Only application/ipp is taken here.\n");
   const { authorization } = request.headers;
+  if (secure) plainDevices?.noteEncrypted(address);
+  const mustEncrypt = exchange.isInClear && plainDevices?.admit(address) === false;
   // Passwords are never requested or accepted without TLS (RFC 8010 §8).
-  if (!secure && (authorization !== undefined || !exchange.acceptsPlain))
+  if (mustEncrypt || (!secure && authorization !== undefined))
     return sendText(response, 426, "Come again over ipps.\n", {
       upgrade: "TLS/1.2, HTTP/1.1",
       connection: "Upgrade",

@@ -27,7 +27,7 @@ export function clientAddressOf(request: ArrivedRequest, proxies: ReverseProxies
   if (!isReverseProxy(peer, proxies)) return peer;
   const hops = splitHeader(request.headers["x-forwarded-for"]).slice(-maxHops).reverse();
   for (const hop of hops) {
-    const address = parseHop(hop);
+    const address = parseAddress(hop);
     // A loopback address means the proxy's own machine, and must not be taken for the box.
     if (address === undefined || (isLoopback(address) && !isLoopback(peer))) break;
     if (!isReverseProxy(address, proxies)) return address;
@@ -41,6 +41,15 @@ export function clientUsesTls(request: ArrivedRequest, proxies: ReverseProxies):
   return scheme !== "" && isReverseProxy(peerAddressOf(request.socket), proxies)
     ? /^(https|wss)$/i.test(scheme)
     : "encrypted" in request.socket;
+}
+
+/**
+ * Says whether a request has crossed the network unencrypted. One from this machine has not, and a named proxy
+ * answers for its own clients.
+ */
+export function crossesInClear({ socket }: ArrivedRequest, proxies: ReverseProxies): boolean {
+  const peer = peerAddressOf(socket);
+  return !("encrypted" in socket || isLoopback(peer) || isReverseProxy(peer, proxies));
 }
 
 /** Returns the address at the other end of a connection, with IPv4 in its usual form. */
@@ -83,10 +92,10 @@ const splitHeader = (header: string | readonly string[] = ""): string[] =>
     .map((entry) => entry.trim());
 
 /**
- * Reads one entry of X-Forwarded-For, which some proxies write with a port. The address is returned as Node
- * writes that of a socket, so that one computer has one address with and without the proxy.
+ * Reads an address that was typed, or one entry of X-Forwarded-For, which some proxies write with a port. It is
+ * returned as Node writes that of a socket, so that one computer has one address with and without the proxy.
  */
-function parseHop(hop: string): string | undefined {
+export function parseAddress(hop: string): string | undefined {
   const withPort = /^(?:\[([^\]]+)\](?::\d{1,5})?|([\d.]+):\d{1,5})$/.exec(hop);
   const address = withPort?.[1] ?? withPort?.[2] ?? hop;
   if (isIP(address) === 0) return undefined;

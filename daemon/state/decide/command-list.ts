@@ -12,6 +12,7 @@ import { type ApiKeyCommands, apiKeyCommands } from "./access/api-keys.ts";
 import { type ApprovalCommands, approvalCommands } from "./access/approvals.ts";
 import { type CredentialCommands, credentialCommands } from "./access/credentials.ts";
 import { type PasskeyCommands, passkeyCommands } from "./access/passkeys.ts";
+import { type PlainDeviceCommands, plainDeviceCommands } from "./access/plain-devices.ts";
 import { type RecoveryCommands, recoveryCommands } from "./access/recovery-codes.ts";
 import { type SamlMetadataCommands, samlMetadataCommands } from "./access/saml-metadata.ts";
 import { type SignInCommands, signInCommands } from "./access/sessions-and-lockout.ts";
@@ -114,6 +115,7 @@ export interface AllCommands
     AlertCommands,
     MeterCommands,
     TerminalCommands,
+    PlainDeviceCommands,
     PeopleCommands,
     PatronCommands,
     UnitCommands,
@@ -210,6 +212,7 @@ const commands: CommandTable<AllCommands> = {
   ...alertCommands,
   ...meterCommands,
   ...terminalCommands,
+  ...plainDeviceCommands,
   ...peopleCommands,
   ...patronCommands,
   ...unitCommands,

@@ -10,6 +10,7 @@ import type {
   SamlKey,
   SecondFactor,
 } from "#domain/access/identity-provider.ts";
+import type { PlainDeviceList } from "#domain/access/plain-device.ts";
 import type { Recovery } from "#domain/access/recovery-code.ts";
 import type { ExposedSecret, SecretOwner } from "#domain/access/secret-owner.ts";
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
@@ -282,6 +283,7 @@ export const keys = {
   /** A user's copier code, by its hash. A code is never reassigned, because copiers keep counters for it. */
   copierCode: (index: string) => `/q/copier-code/${index}` as const,
   readerProfiles: "/q/reader-profiles",
+  plainDevices: "/q/plain-devices",
   till: (name: TillName) => `/q/till/${name}` as const,
   tillState: (name: TillName) => `/q/till-state/${name}` as const,
   tillCount: "/q/count/till",
@@ -457,6 +459,7 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };
   "/q/reader-profiles": ReaderProfiles;
+  "/q/plain-devices": PlainDeviceList;
   "/q/till/": Till;
   /** Kept when its till is removed, so that receipt numbering continues. */
   "/q/till-state/": TillState;

@@ -125,6 +125,9 @@ export const admin = {
   "admin.screens.none": "No screen yet.",
   "admin.screens.since": "Address created {at}",
   "admin.screens.bind": "Link a screen",
+  "admin.screens.plain": "May work unencrypted. To end that, link it again and unlink this one.",
+  "admin.screens.no-tls": "Its browser cannot encrypt",
+  "admin.screens.no-tls.hint": "What people type on this screen can then be read on the network.",
   "admin.screens.unbind": "Unlink",
   "admin.screens.address": "Open this address on the screen",
   "admin.screens.address.hint": "It is shown only once. Don't share it.",
@@ -289,6 +292,4 @@ export const admin = {
   "admin.box.memory": "Memory in use",
   "admin.box.http": "Address of the pages",
   "admin.box.ipp": "Printing address",
-  "admin.box.ipps": "The same, encrypted",
-  "admin.box.no-ipps": "none: printing is not encrypted",
 } as const;

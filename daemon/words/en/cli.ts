@@ -84,6 +84,8 @@ export const cli = {
   "cli.option.user": "Only this person's",
   "cli.option.wait": "Wait until it is printed",
   "cli.option.beside": "A printer next to it; can be repeated",
+  "cli.option.unencrypted":
+    "for a browser that cannot encrypt: an http:// address of the pages without scripts",
   "cli.option.two-lines": "As on a display of two lines",
   "cli.option.limit": "Number of rows",
   "cli.option.terminal": "The terminal",

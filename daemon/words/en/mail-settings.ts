@@ -68,10 +68,6 @@ export const mailSettings = {
     label: "Receive them by SMTP over TLS",
     what: "For copiers set to “SSL”, usually on port 465. Empty: none.",
   },
-  "mailToPrint.onlyEncrypted": {
-    label: "Refuse mail without encryption",
-    what: "Encryption is always offered.",
-  },
   "mailToPrint.trustedService": {
     label: "Trust this mail service about senders",
     what: "microsoft, google, or your mail server's name. Empty: the box checks senders alone.",

@@ -16,16 +16,8 @@ export const settings = {
     label: "Pages and API, with TLS",
     what: "Address of the encrypted pages, which passwords need. Empty: none.",
   },
-  "listen.ipp": { label: "Printing", what: "Printing address for IPP, with TLS or without." },
+  "listen.ipp": { label: "Printing", what: "Printing address for IPP." },
   "listen.ipps": { label: "Printing, with TLS only", what: "A second printing address. Empty: none." },
-  "listen.plainPages": {
-    label: "Accept unencrypted pages",
-    what: "If off, a box with a trusted certificate sends browsers to its encrypted pages.",
-  },
-  "listen.plainIpp": {
-    label: "Accept unencrypted printing",
-    what: "If off, computers must print with TLS. Queues shows who doesn't yet.",
-  },
   "listen.lpd": {
     label: "Printing by LPD, for old machines",
     what: "For machines without IPP. The sender is not verified. Empty: none.",

@@ -129,6 +129,10 @@ export const admin: Translation<typeof english> = {
   "admin.screens.none": "Aucun écran pour l'instant.",
   "admin.screens.since": "Adresse créée le {at}",
   "admin.screens.bind": "Lier un écran",
+  "admin.screens.plain":
+    "Peut fonctionner en clair. Pour y mettre fin, liez-le de nouveau et déliez celui-ci.",
+  "admin.screens.no-tls": "Son navigateur ne sait pas chiffrer",
+  "admin.screens.no-tls.hint": "Ce que l'on saisit sur cet écran sera lisible sur le réseau.",
   "admin.screens.unbind": "Délier",
   "admin.screens.address": "Ouvrez cette adresse sur l'écran",
   "admin.screens.address.hint": "Elle ne s'affiche qu'une fois. Ne la partagez pas.",
@@ -295,6 +299,4 @@ export const admin: Translation<typeof english> = {
   "admin.box.memory": "Mémoire utilisée",
   "admin.box.http": "Adresse des pages",
   "admin.box.ipp": "Adresse d'impression",
-  "admin.box.ipps": "La même, chiffrée",
-  "admin.box.no-ipps": "aucune : l'impression n'est pas chiffrée",
 };

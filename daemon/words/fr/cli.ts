@@ -89,6 +89,8 @@ export const cli: Translation<typeof english> = {
   "cli.option.user": "Seulement celles de cette personne",
   "cli.option.wait": "Attendre que ce soit imprimé",
   "cli.option.beside": "Une imprimante à côté ; peut être répété",
+  "cli.option.unencrypted":
+    "pour un navigateur qui ne sait pas chiffrer : une adresse http:// des pages sans scripts",
   "cli.option.two-lines": "Comme sur un afficheur de deux lignes",
   "cli.option.limit": "Nombre de lignes",
   "cli.option.terminal": "Le terminal",

@@ -109,10 +109,6 @@ export const mailSettings = {
     label: "Les recevoir par SMTP sur TLS",
     what: "Pour les copieurs réglés sur SSL, en général sur le port 465. Vide : aucune adresse.",
   },
-  "mailToPrint.onlyEncrypted": {
-    label: "Refuser les e-mails non chiffrés",
-    what: "Le chiffrement est toujours proposé.",
-  },
   "mailToPrint.trustedService": {
     label: "Messagerie qui garantit l'expéditeur",
     what: "microsoft, google ou le nom de votre serveur. Vide : le boîtier vérifie seul.",

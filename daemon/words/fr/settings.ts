@@ -33,18 +33,10 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Pages et API, avec TLS",
     what: "Adresse des pages chiffrées, nécessaires aux mots de passe. Vide : aucune.",
   },
-  "listen.ipp": { label: "Impression", what: "Adresse d'impression par IPP, avec ou sans TLS." },
+  "listen.ipp": { label: "Impression", what: "Adresse d'impression par IPP." },
   "listen.ipps": {
     label: "Impression, en TLS seulement",
     what: "Une seconde adresse d'impression. Vide : aucune.",
-  },
-  "listen.plainPages": {
-    label: "Accepter les pages non chiffrées",
-    what: "Sinon, un boîtier au certificat reconnu renvoie les navigateurs vers ses pages chiffrées.",
-  },
-  "listen.plainIpp": {
-    label: "Accepter l'impression non chiffrée",
-    what: "Sinon, les ordinateurs doivent imprimer en TLS. La page des files montre les retardataires.",
   },
   "listen.lpd": {
     label: "Impression par LPD, pour d'anciennes machines",

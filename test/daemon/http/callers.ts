@@ -192,6 +192,8 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "DELETE /api/v1/webhooks/{hook}": "mts",
   "POST /api/v1/webhooks/{hook}/send": "mts",
   "GET /api/v1/plain-printing": "mlohnuts",
+  "PUT /api/v1/plain-printing/devices/{address}": "mts",
+  "DELETE /api/v1/plain-printing/devices/{address}": "mts",
   "GET /api/v1/job-fields": "mlohnuts",
   "PUT /api/v1/job-fields": "mts",
   "DELETE /api/v1/imports/{import}": "mltsP",

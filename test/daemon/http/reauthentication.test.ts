@@ -60,7 +60,6 @@ test("an old browser session cannot grant large amounts or access without re-aut
     ["POST /users/ann/queue-tokens", { queue: queues[0].name }],
     ["POST /api-keys", { name: "mine", scopes: ["read"] }],
     ["PUT /sign-in-services/mine", { kind: "cas", address: "https://cas.example/cas" }],
-    ["PATCH /settings", { values: { "listen.plainPages": "true" } }],
     ["PATCH /settings", { values: { "people.secondFactorForHeads": "false" } }],
     ["POST /backup", { passphrase: chosenPassword }],
     ["POST /restore", "a backup"],

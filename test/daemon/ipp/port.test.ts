@@ -63,16 +63,6 @@ test("CUPS can use one port for plain IPP, direct TLS and an upgrade to TLS", {
   assert.equal(await askIpptool("-E", "-T", "30", `ipp://${place}`), "tls");
 });
 
-test("where plain IPP is closed a request gets 426, and CUPS switches to TLS by itself", {
-  skip: needs("ipptool"),
-}, async (t) => {
-  const port = await startPort(t, { acceptsPlain: () => false });
-  const { http, headers } = await sendIpp(port, query);
-  assert.deepEqual([http, headers["upgrade"]], [426, "TLS/1.2, HTTP/1.1"]);
-  assert.equal((await sendIpp(port, { ...query, secure: true })).status, statuses.ok);
-  assert.equal(await askIpptool(`ipp://127.0.0.1:${port}/ipp/print`), "tls");
-});
-
 test("a request to upgrade to another protocol is answered without upgrading", async (t) => {
   const headers = { connection: "Upgrade", upgrade: "h2c" };
   assert.equal((await sendIpp(await startPort(t), { ...query, headers })).status, statuses.ok);

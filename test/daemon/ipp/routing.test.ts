@@ -393,7 +393,7 @@ test("a queue advertises its plain and TLS URIs with their security, and the por
   service.addQueue("main", { leastStrength: "proven" });
   const port = await startIppServer(
     service,
-    { sibling: () => ({ scheme: "ipps", port: 631 }), web: () => ({ scheme: "https", port: 8443 }) },
+    { ippsPort: () => 631, web: () => ({ scheme: "https", port: 8443 }) },
     context,
   );
   const attributes = await attributesOf(port, "/ipp/print");

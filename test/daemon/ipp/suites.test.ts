@@ -162,7 +162,7 @@ test("lp and lpstat can list the box's queues, find the default, and submit and 
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("hall");
-  const port = await startIppServer(service, { sibling: () => ({ scheme: "ipps", port: 8632 }) }, context);
+  const port = await startIppServer(service, { ippsPort: () => 8632 }, context);
   const at = async (command: string, ...args: string[]) =>
     (
       await run(command, ["-h", `localhost:${port}`, ...args], {

@@ -474,6 +474,8 @@ export const samples: Samples<CommandName> = {
   "remove-price": () => ({ by, price }),
   "set-terminal": (_, n) => ({ by, terminal: { name: terminal, printers: n % 2 ? [hall] : [] } }),
   "clear-overrun": () => ({ by, job: j1 }),
+  "set-plain-device": (_, n) => ({ by, address: `192.0.2.${n % 200}`, isAllowed: true }),
+  "share-plain-devices": (_, n) => ({ by, box, addresses: [`198.51.100.${n % 200}`] }),
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
   "set-copier": (_, n) => ({
     by,

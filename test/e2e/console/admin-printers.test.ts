@@ -302,7 +302,7 @@ test("the console shows copyable DNS records that advertise the queues to other 
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/queues");
   await page.getByRole("button", { name: "Autres réseaux" }).click();
   const lines = await page.getByLabel("Lignes pour le fichier de zone").inputValue();
-  assert.match(lines, /^_universal\._sub\._ipp\._tcp IN PTR school\._ipp\._tcp$/m);
+  assert.match(lines, /^_universal\._sub\._ipps\._tcp IN PTR school\._ipps\._tcp$/m);
   await picture("admin-queues-zone");
   const checked = {
     found: false,

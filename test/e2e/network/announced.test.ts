@@ -54,8 +54,10 @@ test("another computer resolves quoin-XXXX.local and discovers the console until
     ipps.port,
   ]);
   const isPlainAnnounced = async () => (await ask("avahi-browse", "-rptk", "_ipp._tcp")).includes("school");
+  assert.equal(await isPlainAnnounced(), false);
+  await box.quoin("plain-printing", "allow", "192.0.2.78");
   await until("the plain service", async () => (await isPlainAnnounced()) || undefined);
-  await box.quoin("plain-printing", "close");
+  await box.quoin("plain-printing", "remove", "192.0.2.78");
   await until("the end of the plain service", async () => ((await isPlainAnnounced()) ? undefined : true));
   await box.client.call("DELETE /api/v1/queues/{queue}", { params: { queue: "school" } });
   await until("it is gone from the list", async () =>

@@ -1,23 +1,16 @@
 // Tests a box with the listeners of the image and the Debian package: HTTPS and one IPP port.
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { test } from "node:test";
-import { promisify } from "node:util";
 import { textsOf } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
-import { startCupsd } from "#test/fakes/cupsd.ts";
-import { needsCupsd } from "#test/setup/cupsd.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, type TestBox } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall, waitForPricedJobs } from "../support/hall.ts";
 
-const run = promisify(execFile);
 const shipped = { box: { config: `${hallConfig}listen: { https: "127.0.0.1:0" }\n` } };
 const portOf = ({ ready }: TestBox): number => Number(new URL(ready.ipp).port);
 const print = (box: TestBox, user: string, secure: boolean) =>
@@ -56,28 +49,8 @@ test("the Chromebook policy uses IPP over TLS, and its jobs are matched to users
   assert.deepEqual(await listPlainLogins(box), []);
 });
 
-test("a CUPS queue set up with ipp:// keeps printing over TLS after plain IPP is disabled", {
-  skip: needs("lp") || needsCupsd(),
-}, async (t) => {
+test("a client with TLS is told no address without", async (t) => {
   const { box } = await startHall(t, shipped);
-  const cups = await startCupsd(`${box.ready.ipp}/school`);
-  t.after(() => cups.close());
-  const file = join(box.data, "essay.pdf");
-  const { host, pathname } = new URL(cups.uri);
-  const send = async (title: string): Promise<void> => {
-    await writeFile(file, buildCalibrationPdf(title));
-    await run("lp", ["-h", host, "-d", pathname.split("/").at(-1) ?? "", "-U", "amelie", file]);
-  };
-  await send("before");
-  await waitForPricedJobs(box, 1);
-  assert.equal((await box.quoin("plain-printing", "close"))["open"], false);
-  await send("after");
-  await waitForPricedJobs(box, 2);
-  const { senders } = await box.client.call("GET /api/v1/plain-printing", {});
-  assert.deepEqual(
-    senders.map(({ user, jobs }) => [user?.login, jobs]),
-    [["amelie", 1]],
-  );
   const { message } = await sendIpp(portOf(box), {
     code: operations.getPrinterAttributes,
     printer: "/ipp/print",
@@ -86,13 +59,7 @@ test("a CUPS queue set up with ipp:// keeps printing over TLS after plain IPP is
   assert.deepEqual(textsOf(message.groups[1], "uri-security-supported"), ["tls"]);
 });
 
-test("a box without TLS refuses to disable plain IPP", async (t) => {
-  const { box } = await startHall(t);
-  await assert.rejects(box.quoin("plain-printing", "close"), /no encrypted printing|ne chiffre pas/);
-  assert.equal((await print(box, "amelie", false)).http, 200);
-});
-
-test("the console lists who prints without TLS, disables plain IPP and warns before a host name change", {
+test("the console lists who prints without TLS, allows one device, and warns before a host name change", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -110,15 +77,15 @@ test("the console lists who prints without TLS, disables plain IPP and warns bef
     .locator("#plain")
     .getByRole("row", { name: /Am.lie.*127\.0\.0\.1/ })
     .waitFor();
+  await page.goto(`${box.ready.http}/admin/queues?device=192.0.2.9#plain`);
+  await page.getByRole("button", { name: "Allow 192.0.2.9" }).click();
+  const removal = page.getByRole("button", { name: "Remove 192.0.2.9" });
+  await removal.waitFor();
   await pictures("plain-printing");
   await assertAccessible();
-  await page.locator("#plain").getByRole("link", { name: "Open the setting" }).click();
-  await page.getByRole("switch").click();
-  await page.getByRole("button", { name: "Save", exact: true }).click();
-  await page.getByRole("switch").waitFor({ state: "detached" });
-  await page.goBack();
-  await page.getByText("Unencrypted IPP is refused.").waitFor();
-  assert.equal((await print(box, "amelie", false)).http, 426);
+  await removal.click();
+  await removal.waitFor({ state: "detached" });
+  assert.deepEqual((await box.client.call("GET /api/v1/plain-printing", {})).allowed, []);
 
   const names = async () => (await box.client.call("GET /api/v1/certificate", {})).names;
   await page.goto(`${box.ready.http}/admin/settings?q=names`);

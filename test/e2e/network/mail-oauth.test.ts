@@ -102,7 +102,7 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
   const fields = ["X-MS-Exchange-Organization-AuthAs: Internal"];
   await dovecot.deliver(mailWith(attachedPart("Essay.pdf", "application/pdf", blankLast()), { fields }));
   // A change of the mailbox's settings starts the next poll.
-  await setSettings({ "mailToPrint.onlyEncrypted": "true" });
+  await setSettings({ "mailToPrint.trustedRelays": "192.0.2.25" });
   const answer = await relay.mail(({ to }) => to.includes("amelie@school.example"));
   assert.match(answer.text, /Essay\.pdf/);
   assert.deepEqual(

@@ -61,10 +61,8 @@ function InstallationFacts({ about }: { readonly about: AboutView }) {
   return (
     <Facts
       facts={[
-        [say("admin.box.http"), about.http],
-        [say("about.https"), about.https],
-        [say("admin.box.ipp"), about.ipp],
-        [say("admin.box.ipps"), about.ipps],
+        [say("admin.box.http"), about.https ?? about.http],
+        [say("admin.box.ipp"), about.ipps ?? about.ipp],
         [say("about.data"), about.data],
         [say("about.disk"), say("about.disk.of", { free, total })],
       ]}

@@ -46,9 +46,8 @@ export function BoxFacts({ status }: { readonly status: StatusView }) {
         [say("admin.box.rows"), say("admin.box.rows.of", { n: books.rows, behind: books.behind })],
         [say("admin.box.documents"), documents],
         [say("admin.box.memory"), fileSize(status.memoryBytes)],
-        [say("admin.box.http"), status.http],
-        [say("admin.box.ipp"), status.ipp],
-        [say("admin.box.ipps"), status.ipps ?? say("admin.box.no-ipps")],
+        [say("admin.box.http"), status.https ?? status.http],
+        [say("admin.box.ipp"), status.ipps ?? status.ipp],
       ]}
     />
   );

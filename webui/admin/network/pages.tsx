@@ -17,10 +17,9 @@ export const networkPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "certificates",
     fixes: [
-      { codes: ["no-tls", "pages-plain"], label: "admin.fix.encrypt" },
+      { codes: ["no-tls"], label: "admin.fix.encrypt" },
       {
         codes: [
-          "pages-still-plain",
           "certificate-ends",
           "certificate-ended",
           "certificate-order",

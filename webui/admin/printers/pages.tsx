@@ -56,6 +56,11 @@ export const queuePages: readonly ConsolePage[] = [
         at: queueUrl,
       },
       { codes: ["overrun", "overrun-unowned"], label: "admin.fix.overrun" },
+      {
+        codes: ["plain-device"],
+        label: "admin.fix.plain-device",
+        at: (address) => `/admin/queues?device=${encodeURIComponent(address)}#plain`,
+      },
       { codes: ["printer-without-queue"], label: "admin.fix.choose-queue" },
     ],
     Page: lazySection(() => import("./queues/queues.tsx").then((file) => file.QueuesPage)),

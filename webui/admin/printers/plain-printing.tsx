@@ -1,30 +1,78 @@
-// Section of the queues page: who still prints without encryption.
-import { Box, Table, Text } from "@mantine/core";
+// Section of the queues page: the devices that cannot encrypt, and who still prints without.
+import { Box, Button, Group, Table, Text } from "@mantine/core";
+import type { ReactNode } from "react";
 import type { PlainPrintingView } from "#features/jobs/routes/encryption.ts";
+import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint } from "#shared/layout/states.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 export function PlainPrinting() {
   const { say, when } = useWords();
   const { data } = useApi("GET /api/v1/plain-printing");
+  const toInput = (address: string) => ({ params: { address } });
+  const allow = useApiAction("PUT /api/v1/plain-printing/devices/{address}", toInput);
+  const remove = useApiAction("DELETE /api/v1/plain-printing/devices/{address}", toInput);
   if (!data?.tls) return null;
-  const { open, senders } = data;
+  const { allowed, refused, senders } = data;
+  // A task may name a device that another box has refused.
+  const named = new URLSearchParams(location.search).get("device");
+  const isListed = [...allowed, ...refused].some(({ address }) => address === named);
+  const toButton = (address: string, act: "allow" | "ignore" | "remove") => (
+    <Button
+      variant="default"
+      size="xs"
+      aria-label={`${say(`plain.${act}`)} ${address}`}
+      onClick={() => (act === "allow" ? allow : remove).mutate(address)}
+    >
+      {say(`plain.${act}`)}
+    </Button>
+  );
   return (
     <Section title={say("plain.title")} id="plain">
-      <Text>{say(open ? "plain.open" : "plain.closed")}</Text>
+      <Hint>{say("plain.hint")}</Hint>
+      {named && !isListed && remove.isIdle && (
+        <DeviceLine address={named} sentence={say("plain.named")}>
+          {toButton(named, "allow")}
+        </DeviceLine>
+      )}
+      {refused.map(({ address, lastAt }) => (
+        <DeviceLine key={address} address={address} sentence={say("plain.refused", { at: when(lastAt) })}>
+          {toButton(address, "allow")}
+          {toButton(address, "ignore")}
+        </DeviceLine>
+      ))}
+      {allowed.map(({ address, allowedAt }) => (
+        <DeviceLine key={address} address={address} sentence={say("plain.allowed", { at: when(allowedAt) })}>
+          {toButton(address, "remove")}
+        </DeviceLine>
+      ))}
+      <ProblemNotice error={allow.error ?? remove.error} />
       <Text>{say(senders.length === 0 ? "plain.none" : "plain.since", { since: when(data.since) })}</Text>
       {senders.length > 0 && <SenderTable senders={senders} />}
-      <Allowed to="settings.change">
-        <Hint>
-          {open && say("plain.close.hint")}
-          <SettingLink after="plain.close.hint" />
-        </Hint>
-      </Allowed>
     </Section>
+  );
+}
+
+interface DeviceLineProps {
+  readonly address: string;
+  readonly sentence: string;
+  readonly children: ReactNode;
+}
+
+function DeviceLine({ address, sentence, children }: DeviceLineProps) {
+  return (
+    <Group justify="space-between">
+      <div>
+        <Text className="figures wraps">{address}</Text>
+        <Hint>{sentence}</Hint>
+      </div>
+      <Allowed to="settings.change">
+        <Group gap="xs">{children}</Group>
+      </Allowed>
+    </Group>
   );
 }
 

@@ -1,6 +1,7 @@
 // Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
 // opens it acts as that terminal.
-import { Alert, Box, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Alert, Box, Button, Checkbox, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { useState } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
@@ -20,7 +21,10 @@ export function TerminalScreens({ terminal }: Props) {
   const params = { terminal: terminal.name };
   const { data } = useApi("GET /api/v1/terminals/{terminal}/screens", { params });
   const box = useBoxChoice(terminal);
-  const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params, query: box.query });
+  const [isPlain, setPlain] = useState(false);
+  const query = { ...box.query, ...(isPlain && { unencrypted: "true" }) };
+  const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params, query });
+  const hasTls = location.protocol === "https:";
   const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
     params: { ...params, screen },
   }));
@@ -29,9 +33,12 @@ export function TerminalScreens({ terminal }: Props) {
       <Hint>{say("admin.screens.hint")}</Hint>
       {!data && <Skeleton h={40} />}
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
-      {data?.screens.map(({ id, createdAt }) => (
+      {data?.screens.map(({ id, createdAt, unencrypted }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
-          <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
+          <div>
+            <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
+            {hasTls && unencrypted && <Hint>{say("admin.screens.plain")}</Hint>}
+          </div>
           <Button variant="default" size="xs" onClick={() => unbind.mutate(id)}>
             {say("admin.screens.unbind")}
           </Button>
@@ -54,6 +61,14 @@ export function TerminalScreens({ terminal }: Props) {
       )}
       <ProblemNotice error={bind.error ?? unbind.error} />
       {box.field}
+      {hasTls && (
+        <Checkbox
+          label={say("admin.screens.no-tls")}
+          description={say("admin.screens.no-tls.hint")}
+          checked={isPlain}
+          onChange={({ currentTarget }) => setPlain(currentTarget.checked)}
+        />
+      )}
       <Group>
         <ActionButton
           action={bind}

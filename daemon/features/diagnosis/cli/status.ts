@@ -42,9 +42,8 @@ function formatStatus({ say, date, pairs, table, language }: Context, status: St
       ["thing.box", `${status.name}  ${status.box}`],
       ["cli.head.version", status.version],
       ["cli.head.since", date(status.startedAt)],
-      ["home.printing", status.ipp],
-      ["home.printing-safe", status.ipps],
-      [{ text: "HTTP" }, status.http],
+      ["home.printing", status.ipps ?? status.ipp],
+      ["admin.box.http", status.https ?? status.http],
       ["cli.head.jobs", say("cli.jobs-now", status.jobs)],
       ["cli.head.users", status.users],
       [

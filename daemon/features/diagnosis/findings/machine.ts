@@ -168,10 +168,14 @@ export function* checkCertificate(
     yield { level: "advice", code: "certificate-names", facts: { names: missing.join(", ") } };
 }
 
-/** Proposes to make the pages TLS only once that is possible, and reports a box that cannot keep to it. */
-export function* checkPlainPages(context: DiagnosisContext): Iterable<FindingFacts> {
-  const isPossible = boxOrigin(context, "encrypted") !== undefined;
-  const { plainPages } = context.config.listen;
-  if (plainPages && isPossible) yield { level: "advice", code: "pages-plain" };
-  if (!plainPages && !isPossible) yield { level: "needs", code: "pages-still-plain" };
+/** Names the devices that were told to encrypt and did not come back. */
+export function* checkPlainDevices({ plainDevices }: DiagnosisContext): Iterable<FindingFacts> {
+  for (const { address } of plainDevices.listRefused().slice(0, maxNamesShown))
+    yield {
+      level: "needs",
+      code: "plain-device",
+      subject: address,
+      facts: { address },
+      command: `quoin plain-printing allow ${address}`,
+    };
 }

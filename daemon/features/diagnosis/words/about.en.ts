@@ -6,7 +6,6 @@ export const about = {
   "about.id": "Box number",
   "about.license": "Licence",
   "about.place": "Addresses and disk",
-  "about.https": "Pages, encrypted",
   "about.data": "Data directory",
   "about.disk": "Free space",
   "about.disk.of": "{free} of {total}",

@@ -10,7 +10,6 @@ export const about: Translation<typeof english> = {
   "about.id": "Numéro du boîtier",
   "about.license": "Licence",
   "about.place": "Adresses et disque",
-  "about.https": "Pages, chiffrées",
   "about.data": "Répertoire de données",
   "about.disk": "Espace libre",
   "about.disk.of": "{free} sur {total}",

@@ -1,18 +1,30 @@
-// Command `plain-printing`: shows who prints without TLS, and closes or opens plain IPP.
+// Command `plain-printing`: shows who prints without TLS, and allows single devices to.
 import { type Context, command, noun, type Output } from "#cli/declare.ts";
 import { formatDate } from "#words/format.ts";
 
 export const plainPrintingCommand = noun("plain-printing", [
   command("list", { run: showPlainPrinting }),
-  command("close", { run: (context) => setPlainIpp(context, false) }),
-  command("open", { run: (context) => setPlainIpp(context, true) }),
+  command("allow <address>", {
+    route: "PUT /api/v1/plain-printing/devices/{address}",
+    done: "cli.plain.allowed",
+  }),
+  command("remove <address>", {
+    route: "DELETE /api/v1/plain-printing/devices/{address}",
+    done: "cli.plain.removed",
+  }),
 ]);
 
 async function showPlainPrinting({ client, say, table, language }: Context): Promise<Output> {
   const value = await client.call("GET /api/v1/plain-printing");
-  const { open, senders, since } = value;
+  const { allowed, refused, senders, since } = value;
   const lines = [
-    say(open ? "plain.open" : "plain.closed"),
+    ...refused.map(
+      ({ address, lastAt }) => `${address}  ${say("plain.refused", { at: formatDate(language, lastAt) })}`,
+    ),
+    ...allowed.map(
+      ({ address, allowedAt }) =>
+        `${address}  ${say("plain.allowed", { at: formatDate(language, allowedAt) })}`,
+    ),
     say(senders.length === 0 ? "plain.none" : "plain.since", { since: formatDate(language, since) }),
     senders.length > 0 &&
       table(senders, [
@@ -25,10 +37,4 @@ async function showPlainPrinting({ client, say, table, language }: Context): Pro
       ]),
   ];
   return { value, lines };
-}
-
-async function setPlainIpp(context: Context, isOpen: boolean): Promise<Output> {
-  const values = { "listen.plainIpp": String(isOpen) };
-  await context.client.call("PATCH /api/v1/settings", { body: { values } });
-  return showPlainPrinting(context);
 }

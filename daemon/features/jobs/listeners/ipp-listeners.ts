@@ -6,7 +6,7 @@ import { withRolesOpenedBy } from "#domain/access/credential-trust.ts";
 import { defined } from "#domain/defined.ts";
 import type { LoginKeeper } from "#domain/people/erasure.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { findUuidBox } from "#features/network/index.ts";
+import { findUuidBox, type NetworkService } from "#features/network/index.ts";
 import { type SignIn, withoutProtectedRoles } from "#features/sign-in/index.ts";
 import { listIppLanguages } from "#ipp/server/language.ts";
 import { openNotify } from "#ipp/server/notify/notify.ts";
@@ -35,6 +35,7 @@ interface JobListenerParts
   readonly printing: Printing;
   readonly identify: PrintServiceParts["identify"];
   readonly plainSenders: PrintServiceParts["plainSenders"];
+  readonly plainDevices: NetworkService["plainDevices"];
   readonly proxyWatch: ProxyWatch;
   readonly shutdown: Shutdown;
 }
@@ -118,17 +119,17 @@ async function openIppPorts(
     shutdown,
     recordSecurityEvent,
     proxyWatch,
+    plainDevices,
   }: JobListenerParts,
   shared: Pick<IppServerOptions, "service" | "notify" | "tls">,
   { ipp, ipps }: ListenAddresses,
   addresses: Addresses,
 ): Promise<void> {
-  const acceptsPlain = (): boolean => config.listen.plainIpp;
   const open = async (scheme: "ipp" | "ipps", { host, port }: Listen): Promise<string> => {
     const server = createIppServer({
       ...shared,
       onlyTls: scheme === "ipps",
-      acceptsPlain,
+      plainDevices,
       clock,
       version,
       log: log.child(scheme),
@@ -138,10 +139,7 @@ async function openIppPorts(
       recordSecurityEvent,
       proxyWatch,
       proxies: () => config.network.reverseProxies,
-      sibling: (secure) =>
-        secure
-          ? toEndpoint("ipp", acceptsPlain() ? addresses.ipp : undefined)
-          : toEndpoint("ipps", addresses.ipps),
+      ippsPort: () => (addresses.ipps === undefined ? undefined : portOf(addresses.ipps)),
       web: () => toEndpoint("https", addresses.https) ?? toEndpoint("http", addresses.http),
     });
     const bound = await server.listen(host, port);

@@ -1,9 +1,11 @@
 // Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by
 // SMTP. An observer takes only what scanners send it, because it knows who was signed in beside them.
+
 import { resolve } from "node:dns/promises";
 import type { StartupCore } from "#core.ts";
 import { createScannerGateway, findScannerAt } from "#features/scans/index.ts";
 import { type SmtpListenerParts, startSmtpListener } from "#runtime/mail/received/smtp-listener.ts";
+import { isLoopback } from "#runtime/network/client-address.ts";
 import type { Tls } from "#runtime/network/tls.ts";
 import { fetchMailToPrint, printMail } from "../mail-print.ts";
 import type { JobsContext } from "../service.ts";
@@ -22,7 +24,7 @@ function pollMailbox(context: MailContext): void {
 }
 
 export async function receiveMail(context: MailContext, tls: Tls | undefined): Promise<void> {
-  const { config, log, shutdown } = context;
+  const { config, plainDevices, log, shutdown } = context;
   const isObserver = context.role === "observer";
   if (!isObserver) pollMailbox(context);
   const { listen, listenTls } = config.mailToPrint;
@@ -36,7 +38,10 @@ export async function receiveMail(context: MailContext, tls: Tls | undefined): P
     scanners: createScannerGateway(context),
     tls,
     clock: context.clock,
-    onlyEncrypted: () => config.mailToPrint.onlyEncrypted,
+    admits(address, isEncrypted) {
+      if (isEncrypted) plainDevices.noteEncrypted(address);
+      return isEncrypted || isLoopback(address) || plainDevices.admit(address);
+    },
     log: log.child("smtp"),
   };
   if (listen) shutdown.add("smtp", (await startSmtpListener(listen, parts)).close);

@@ -2,8 +2,14 @@
 
 export const encryption = {
   "plain.title": "Unencrypted printing",
-  "plain.open": "Unencrypted IPP is accepted. These documents can be read on the network.",
-  "plain.closed": "Unencrypted IPP is refused.",
+  "plain.hint":
+    "Devices must encrypt what they print. Allow one that cannot: its documents can then be read on the network.",
+  "plain.refused": "Cannot print: it did not encrypt on {at}",
+  "plain.named": "Cannot print: it does not encrypt",
+  "plain.allowed": "May print unencrypted since {at}",
+  "plain.allow": "Allow",
+  "plain.remove": "Remove",
+  "plain.ignore": "Ignore",
   "plain.since": "Printed to this box without encryption since {since}:",
   "plain.none": "No unencrypted job at this box since {since}.",
   "plain.user": "Person",
@@ -13,12 +19,17 @@ export const encryption = {
   "plain.queue": "Queue",
   "plain.jobs": "Jobs",
   "plain.last": "Last job",
-  "plain.close.hint":
-    "Linux switches to encryption by itself. Other computers may need the printer added again. LPD and port 9100 have their own settings.",
-  "setting.why.no-tls":
-    "This box has no encrypted printing yet. First set “Pages and API, with TLS”, then restart.",
+  "doctor.plain-device": "The device {address} cannot print, because it does not encrypt.",
+  "doctor.plain-device.remedy":
+    "Add the printer there again with its ipps:// address, or allow this device to print unencrypted.",
+  "admin.fix.plain-device": "See the device",
+  "detail.ip-address": "write one IP address, such as 192.168.1.20",
+  "detail.no-plain-pages":
+    "first open “Pages and API, unencrypted” to the network, in the settings of that box",
+  "cli.plain.allowed": "{address} may print unencrypted.",
+  "cli.plain.removed": "{address} must encrypt what it prints.",
   "cli.help.plain-printing": "Printing without encryption",
+  "cli.help.plain-printing.allow": "Allow one device to print unencrypted",
+  "cli.help.plain-printing.remove": "Demand encryption of a device again",
   "cli.help.plain-printing.list": "Show who still prints without encryption",
-  "cli.help.plain-printing.close": "Refuse unencrypted IPP at this box",
-  "cli.help.plain-printing.open": "Accept unencrypted IPP at this box",
 } as const;

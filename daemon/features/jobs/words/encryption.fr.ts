@@ -5,8 +5,14 @@ import type { encryption as english } from "./encryption.en.ts";
 
 export const encryption: Translation<typeof english> = {
   "plain.title": "Impression non chiffrée",
-  "plain.open": "L'IPP non chiffré est accepté. Ces documents sont lisibles sur le réseau.",
-  "plain.closed": "L'IPP non chiffré est refusé.",
+  "plain.hint":
+    "Les appareils doivent chiffrer leurs impressions. Autorisez celui qui ne le peut pas : ses documents seront lisibles sur le réseau.",
+  "plain.refused": "Ne peut pas imprimer : il n'a pas chiffré le {at}",
+  "plain.named": "Ne peut pas imprimer : il ne chiffre pas",
+  "plain.allowed": "Peut imprimer en clair depuis le {at}",
+  "plain.allow": "Autoriser",
+  "plain.remove": "Retirer",
+  "plain.ignore": "Ignorer",
   "plain.since": "Impressions non chiffrées sur ce boîtier depuis le {since} :",
   "plain.none": "Aucune impression non chiffrée sur ce boîtier depuis le {since}.",
   "plain.user": "Personne",
@@ -16,12 +22,17 @@ export const encryption: Translation<typeof english> = {
   "plain.queue": "File",
   "plain.jobs": "Impressions",
   "plain.last": "Dernière",
-  "plain.close.hint":
-    "Linux passe seul au chiffrement. Ailleurs, il faudra peut-être réinstaller l'imprimante. LPD et le port 9100 ont leurs propres réglages.",
-  "setting.why.no-tls":
-    "Ce boîtier ne chiffre pas encore l'impression. Réglez d'abord « Pages et API, avec TLS », puis redémarrez.",
+  "doctor.plain-device": "L'appareil {address} ne peut pas imprimer, car il ne chiffre pas.",
+  "doctor.plain-device.remedy":
+    "Réinstallez-y l'imprimante avec son adresse ipps://, ou autorisez cet appareil à imprimer en clair.",
+  "admin.fix.plain-device": "Voir l'appareil",
+  "detail.ip-address": "écrivez une seule adresse IP, comme 192.168.1.20",
+  "detail.no-plain-pages":
+    "ouvrez d'abord « Pages et API, sans chiffrement » au réseau, dans les réglages de ce boîtier",
+  "cli.plain.allowed": "{address} peut imprimer en clair.",
+  "cli.plain.removed": "{address} doit chiffrer ses impressions.",
   "cli.help.plain-printing": "L'impression sans chiffrement",
+  "cli.help.plain-printing.allow": "Autoriser un appareil à imprimer en clair",
+  "cli.help.plain-printing.remove": "Exiger de nouveau le chiffrement d'un appareil",
   "cli.help.plain-printing.list": "Voir qui imprime encore sans chiffrement",
-  "cli.help.plain-printing.close": "Refuser l'IPP non chiffré sur ce boîtier",
-  "cli.help.plain-printing.open": "Accepter l'IPP non chiffré sur ce boîtier",
 };

@@ -85,9 +85,7 @@ export const certificateView = z
     encryptedOrigin: z
       .string()
       .exactOptional()
-      .describe(
-        "Where the pages have a certificate that browsers trust. Without it, they cannot be made TLS only.",
-      ),
+      .describe("Where the pages have a certificate that browsers trust."),
     unencrypted: z.array(z.enum(plainTraffic)).describe("What this box's settings let travel unencrypted."),
     stoppedComputers,
     apart: optionalFlag.describe("This box does not share the other boxes' certificate."),

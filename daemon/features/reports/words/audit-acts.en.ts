@@ -135,6 +135,8 @@ export const auditActs = {
   "audit.act.terminal removed": "{by} removed the terminal {subject}.",
   "audit.act.screen added": "{by} added a screen to the terminal {subject}.",
   "audit.act.screen removed": "{by} removed a screen from the terminal {subject}.",
+  "audit.act.plain device allowed": "{by} allowed {subject} to print unencrypted.",
+  "audit.act.plain device removed": "{by} stopped {subject} from printing unencrypted.",
   "audit.act.reader profile set": "{by} saved the reader profile {subject}.",
   "audit.act.reader profile removed": "{by} removed the reader profile {subject}.",
   "audit.act.scans set": "{by} changed the scanners or where scans go.",

@@ -136,6 +136,8 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.terminal removed": "{by} a supprimé le terminal {subject}.",
   "audit.act.screen added": "{by} a ajouté un écran au terminal {subject}.",
   "audit.act.screen removed": "{by} a retiré un écran du terminal {subject}.",
+  "audit.act.plain device allowed": "{by} a autorisé {subject} à imprimer en clair.",
+  "audit.act.plain device removed": "{by} a retiré à {subject} l'impression en clair.",
   "audit.act.reader profile set": "{by} a enregistré le profil de lecteur {subject}.",
   "audit.act.reader profile removed": "{by} a supprimé le profil de lecteur {subject}.",
   "audit.act.scans set": "{by} a modifié les scanners ou la destination des numérisations.",

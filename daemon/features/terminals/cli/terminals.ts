@@ -22,10 +22,14 @@ const verbs = [
       ]),
   }),
   command("screen [name]", {
-    async run(context, { name }) {
+    options: { unencrypted: flag("cli.option.unencrypted") },
+    async run(context, { name, unencrypted = false }) {
       const params = { terminal: name ?? (await findOnlyTerminal(context)) };
-      const value = await context.client.call("POST /api/v1/terminals/{terminal}/screens", { params });
-      return { value, lines: value.address };
+      const value = await context.client.call("POST /api/v1/terminals/{terminal}/screens", {
+        params,
+        query: unencrypted ? { unencrypted: "true" } : {},
+      });
+      return { value, lines: unencrypted ? value.panelAddress : value.address };
     },
   }),
 ];

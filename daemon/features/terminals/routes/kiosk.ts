@@ -90,7 +90,15 @@ export const kioskRoutes = defineRoutes("screen", {
     subject: "terminals",
     permission: "equipment.change",
     params: terminal,
-    answer: z.object({ screens: z.array(z.object({ id: z.string(), createdAt: time })) }),
+    answer: z.object({
+      screens: z.array(
+        z.object({
+          id: z.string(),
+          createdAt: time,
+          unencrypted: z.boolean().describe("Whether the screen may use plain HTTP."),
+        }),
+      ),
+    }),
   },
   "POST /api/v1/terminals/{terminal}/screens": {
     summary: {
@@ -101,7 +109,12 @@ export const kioskRoutes = defineRoutes("screen", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: terminal,
-    query: deviceBoxQuery,
+    query: deviceBoxQuery.extend({
+      unencrypted: z
+        .stringbool()
+        .exactOptional()
+        .describe("Lets this one screen use plain HTTP, for a browser that cannot do TLS."),
+    }),
     answer: z.object({
       address: z.string(),
       panelAddress: z.string().describe("The same link for a browser that runs no scripts."),

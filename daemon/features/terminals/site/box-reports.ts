@@ -1,5 +1,6 @@
 // What a box tells the others about its own devices. Asking needs no majority, and writes nothing.
 import { z } from "zod";
+import { isExternalHost } from "#domain/access/external-host.ts";
 import type { BoxId, TerminalName } from "#domain/ids.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { type Language, languageOf } from "#words/index.ts";
@@ -11,6 +12,8 @@ import { listDeviceViews } from "../terminal-view.ts";
 const deviceReport = z.object({
   /** Where a terminal's screen reaches the box. */
   origin: z.string(),
+  /** The same for a screen that cannot do TLS. */
+  plainOrigin: z.string().optional(),
   terminals: z.array(z.object({ name: z.string(), devices: z.array(siteDevice) })),
   /** The terminals that have a screen open at the box. */
   screens: z.array(z.string()).default([]),
@@ -31,6 +34,7 @@ function buildReport(context: TerminalsContext, language: Language): DeviceRepor
   const { accounting, config, copiers } = context;
   return {
     origin: boxOrigin(context, "this-box"),
+    plainOrigin: findPlainOrigin(context),
     terminals: config.terminals.map(({ name }) => ({
       name,
       devices: listDeviceViews(context, name as TerminalName, language),
@@ -44,6 +48,12 @@ function buildReport(context: TerminalsContext, language: Language): DeviceRepor
         return point?.record.alarm ? [{ name, state: "alarm" }] : [];
       }),
   };
+}
+
+/** Returns undefined if the plain pages listen for this machine alone. */
+export function findPlainOrigin({ addresses }: TerminalsContext): string | undefined {
+  const url = URL.parse(addresses("unnamed").http);
+  return url && isExternalHost(url.hostname) ? url.origin : undefined;
 }
 
 export const listPluggedInHere = async ({ terminals }: TerminalsContext): Promise<PluggedInView[]> =>

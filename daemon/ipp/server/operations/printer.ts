@@ -117,7 +117,7 @@ const printerNameFor = ({ token, proven }: Call, { name }: Queue): string =>
 
 /**
  * Lists a queue's URIs. The first is the URI that the client used, including the token that identifies the
- * user if it is a personal URI. The next is the same URI under the other scheme (ipp or ipps).
+ * user if it is a personal URI. A client without TLS is also told the same URI with it.
  */
 function listQueueUris(call: Call, context: IppContext, queue: Queue): PrinterSubject["uris"] {
   const path = queuePath(queue.name, call.token);
@@ -132,16 +132,11 @@ function listQueueUris(call: Call, context: IppContext, queue: Queue): PrinterSu
     secure: call.connection.secure,
     authentication: authentication(call.connection.secure),
   } as const;
-  const sibling = context.sibling(call.connection.secure);
-  if (sibling === undefined || call.connection.publicPages !== undefined) return [own];
-  const secure = sibling.scheme === "ipps";
+  const port = context.ippsPort();
+  if (own.secure || port === undefined) return [own];
   return [
     own,
-    {
-      uri: `${sibling.scheme}://${hostOf(call)}:${sibling.port}${path}`,
-      secure,
-      authentication: authentication(secure),
-    },
+    { uri: `ipps://${hostOf(call)}:${port}${path}`, secure: true, authentication: authentication(true) },
   ];
 }
 

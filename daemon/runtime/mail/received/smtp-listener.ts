@@ -56,8 +56,8 @@ export interface SmtpListenerParts {
   readonly tls?: Tls | undefined;
   /** Whether clients use TLS from the first byte (RFC 8314), with the same certificate. */
   readonly startsWithTls?: boolean;
-  /** Says whether mail without TLS is refused, read at each mail. */
-  readonly onlyEncrypted: () => boolean;
+  /** Says whether a client may send a mail over its connection, which may lack TLS. */
+  readonly admits: (address: string, isEncrypted: boolean) => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -69,7 +69,7 @@ const smtpErrorFor = (outcome: keyof typeof replies): Error =>
 
 export async function startSmtpListener(
   { host, port }: Listen,
-  { address, take, scanners, tls, startsWithTls = false, onlyEncrypted, clock, log }: SmtpListenerParts,
+  { address, take, scanners, tls, startsWithTls = false, admits, clock, log }: SmtpListenerParts,
 ): Promise<{ readonly port: number; close(): Promise<void> }> {
   const { SMTPServer } = await import("smtp-server");
   const listOthers = (recipients: readonly { readonly address: string }[]): readonly string[] =>
@@ -86,11 +86,10 @@ export async function startSmtpListener(
     disabledCommands: tls ? ["AUTH"] : ["AUTH", "STARTTLS"],
     onConnect: (session, callback) =>
       callback(clients.paceOf(session) ? null : smtpError(421, "4.7.0 too many connections")),
-    onMailFrom: (_from, session, callback) =>
+    // The refusal is temporary, so that a relay keeps the mail until an administrator has allowed that relay.
+    onMailFrom: (_from, { remoteAddress, secure }, callback) =>
       callback(
-        onlyEncrypted() && !session.secure
-          ? smtpError(530, "5.7.0 must issue a STARTTLS command first")
-          : null,
+        admits(remoteAddress, secure) ? null : smtpError(451, "4.7.0 must issue a STARTTLS command first"),
       ),
     onRcptTo: (to, { remoteAddress, envelope }, callback) => {
       const checkRecipient = async (): Promise<Error | null> => {

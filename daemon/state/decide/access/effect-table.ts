@@ -157,6 +157,7 @@ const effectReaders: {
   "/q/copier-code/": "none",
   "/q/page/overruns/": "none",
   "/q/reader-profiles": "none",
+  "/q/plain-devices": "none",
   "/q/till/": "none",
   "/q/till-state/": "none",
   "/q/till-explained/": "none",

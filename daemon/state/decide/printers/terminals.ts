@@ -3,6 +3,7 @@ import { isName, type TerminalName } from "#domain/ids.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import { type CardForm, maxReaderProfiles, type ReaderProfiles } from "#domain/printers/reader-profile.ts";
 import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -12,7 +13,7 @@ import { appendAuditRow } from "../reports/audit.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface TerminalCommands {
-  "add-screen": { input: { terminal: TerminalName; hash: string }; answer: Done };
+  "add-screen": { input: { terminal: TerminalName; hash: string; needsTls?: boolean }; answer: Done };
   "remove-screen": { input: { hash: string }; answer: Done };
   "set-terminal": {
     input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
@@ -69,7 +70,8 @@ function removeTerminal(command: Command<"remove-terminal">, view: View): Done |
 function addScreen(command: Command<"add-screen">, view: View): Done | Refusal {
   const { hash: id, terminal } = command;
   if (!view.get(keys.terminal(terminal))) return notFound("terminal", terminal);
-  view.put(keys.screen(id), { id, terminal, createdAt: view.at });
+  const needsTls = command.needsTls === true && isEveryBoxUpdated(view);
+  view.put(keys.screen(id), { id, terminal, createdAt: view.at, ...(needsTls && { needsTls }) });
   appendAuditRow(view, command, "screen added", terminal);
   return done;
 }

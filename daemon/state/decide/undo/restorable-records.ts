@@ -56,6 +56,7 @@ const ofSite: readonly Prefix[] = [
   "/q/default/queue",
   "/q/alert/",
   "/q/reader-profiles",
+  "/q/plain-devices",
   "/q/run/",
   "/q/remembered-lists",
   "/q/source/",

@@ -1,6 +1,8 @@
 // Queries about the establishment's name and logo, and about the first steps that it declined.
+
 import type { OutsidePrinting } from "#domain/access/outside-printing.ts";
 import { type ClientNetwork, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import type { PlainDeviceList } from "#domain/access/plain-device.ts";
 import type { Establishment, Letterhead } from "#domain/boxes/establishment.ts";
 import type { DeclinableStep } from "#domain/boxes/first-steps.ts";
 import { defined } from "#domain/defined.ts";
@@ -12,6 +14,7 @@ export interface EstablishmentQueries {
   /** What a client at this IP address may do. */
   "client-network": { input: { address: string }; answer: ClientNetwork };
   "public-address": { input: object; answer: string | undefined };
+  "plain-devices": { input: object; answer: PlainDeviceList };
   /** Undefined unless personal addresses print from any network. */
   "outside-printing": { input: object; answer: OutsidePrinting | undefined };
   "declined-steps": { input: object; answer: readonly DeclinableStep[] };
@@ -32,6 +35,7 @@ export const establishmentQueries: QueryTable<EstablishmentQueries> = {
     answer: (state) => state.get(keys.establishment)?.publicAddress || undefined,
     scope: "unscoped",
   },
+  "plain-devices": { answer: (state) => state.get(keys.plainDevices) ?? {}, scope: "unscoped" },
   "outside-printing": { answer: readOutsidePrinting, scope: "unscoped" },
   "declined-steps": { answer: (state) => state.get(keys.declinedSteps) ?? [], scope: "unscoped" },
   letterhead: { answer: readLetterhead, scope: "unscoped" },

@@ -13,6 +13,8 @@ export interface TerminalQueries {
   screen: { input: { id: string }; answer: TerminalScreen | undefined };
   /** Oldest first. */
   screens: { input: { terminal: TerminalName }; answer: readonly TerminalScreen[] };
+  /** Whether any screen may use plain HTTP. */
+  "has-plain-screens": { input: object; answer: boolean };
   "reader-profiles": { input: object; answer: ReaderProfiles };
 }
 
@@ -32,6 +34,10 @@ export const terminalQueries: QueryTable<TerminalQueries> = {
         .filter(({ terminal }) => terminal === query.terminal)
         .sort((a, b) => a.createdAt - b.createdAt),
     scope: { filter: (all, scope) => all.filter(({ terminal }) => scope.includesTerminal(terminal)) },
+  },
+  "has-plain-screens": {
+    answer: (state) => [...state.scan("/q/screen/")].some(({ needsTls }) => !needsTls),
+    scope: "unscoped",
   },
   "reader-profiles": { answer: (state) => state.get(keys.readerProfiles) ?? {}, scope: "unscoped" },
 };

@@ -32,6 +32,7 @@ export const setupRecipes: Recipes = {
     params: { terminal: newName(campus) },
     body: { printers: [printerOf(0)] },
   })),
+  ...putAndDelete("/plain-printing/devices/{address}", () => ({ params: { address: "192.0.2.9" } })),
   ...putAndDelete("/reader-profiles/{profile}", () => ({
     params: { profile: "cards" },
     body: { form: { reverse: true } },

@@ -95,7 +95,7 @@ async function uploadTo(fake: FakeBox, { document, title, user, account }: Uploa
 const intakeOptions = {
   clock: new ManualClock(),
   address: () => address,
-  onlyEncrypted: () => false,
+  admits: () => true,
   log: createLog({ level: "error" }),
 };
 
@@ -169,7 +169,7 @@ for (const startsWithTls of [false, true])
     };
     const listener = await startSmtpListener(
       { host: "127.0.0.1", port: 0 },
-      { ...intakeOptions, take, tls, startsWithTls, onlyEncrypted: () => true },
+      { ...intakeOptions, take, tls, startsWithTls, admits: (_address, isEncrypted) => isEncrypted },
     );
     t.after(() => listener.close());
     const sent = (how: SMTPOptions) =>

@@ -15,7 +15,7 @@ import {
 import { ManualClock } from "#test/fakes/clock.ts";
 
 const openList = ({ box, data }: ServedBox, clock = new ManualClock(100 * dayMs)): Promise<PlainSenders> =>
-  PlainSenders.open({ ...box.deps, data, clock });
+  PlainSenders.open({ ...box.deps, data, clock, inherit: () => assert.fail("this release wrote the list") });
 
 const jobFrom = (address: string, user?: UserId) =>
   ({

@@ -37,7 +37,7 @@ test("one address gets half of the SMTP connections, and loses them if it sends 
   const log = createLog({ level: "error", sink: { write: () => undefined } });
   const listener = await startSmtpListener(
     { host: "127.0.0.1", port: 0 },
-    { address: () => undefined, take: async () => "done", onlyEncrypted: () => false, clock, log },
+    { address: () => undefined, take: async () => "done", admits: () => true, clock, log },
   );
   t.after(() => listener.close());
   const sockets = Array.from({ length: 11 }, () => connect(listener.port, "127.0.0.1"));

@@ -442,6 +442,8 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "remove-price": ["an administrator", { price: "default" as PriceName }],
   "set-terminal": ["the box", { terminal: { name: "t" as TerminalName, printers: [hall] } }],
   "clear-overrun": ["an administrator", { job: "j1" as JobId }],
+  "set-plain-device": ["an administrator", { address: "192.0.2.9", isAllowed: true }],
+  "share-plain-devices": ["the box", { box: otherBox, addresses: ["192.0.2.9"] }],
   "set-reader-profile": ["an administrator", { profile: "office", form: {} }],
   "remove-terminal": ["an administrator", { terminal: "t" as TerminalName }],
   "add-screen": ["an administrator", { terminal: "t" as TerminalName, hash: "s" }],

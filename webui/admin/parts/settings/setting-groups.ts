@@ -81,7 +81,7 @@ const groups = {
     at: services,
     names: under(
       "mailToPrint",
-      "address server port encryption signIn user password visitors listen listenTls onlyEncrypted trustedService trustedRelays",
+      "address server port encryption signIn user password visitors listen listenTls trustedService trustedRelays",
     ),
   },
   guests: { at: services, names: under("visits", "open keepHours queue group offered") },
@@ -94,7 +94,7 @@ const groups = {
 
   ports: {
     at: advancedUrl,
-    names: under("listen", "https http plainPages ipp ipps plainIpp lpd raw ldaps ldap announce"),
+    names: under("listen", "https http ipp ipps lpd raw ldaps ldap announce"),
   },
   proxy: {
     at: advancedUrl,

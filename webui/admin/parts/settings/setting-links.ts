@@ -37,8 +37,6 @@ export const settingLinks = {
   "panel.problem.port-closed": settingUrl("listen.ldaps"),
   "boxes.begin.needs.address": settingUrl("cluster.address"),
   "network.try.syslog.hint": settingUrl("log.syslog"),
-  "plain.close.hint": settingUrl("listen.plainIpp"),
-  "unencrypted.check": settingUrl("listen.plainPages"),
   "mail.oauth.untrusted": settingUrl("mailToPrint.trustedService"),
   "report.mail.set-up": mail,
   "services.register.name": settingUrl("names"),

@@ -149,8 +149,6 @@ function useSettingsEdits({ view, box, names, close }: Props) {
         body: { since: since.current, values, ...meant },
       });
       if (!box) setAnswer(client, "GET /api/v1/settings", saved);
-      // The box may now refuse this very page, and then sends the browser to the encrypted one.
-      if (values["listen.plainPages"] === "false" && location.protocol === "http:") location.reload();
     } catch (refusal) {
       // The form now shows what the other person saved, so the next save may replace it.
       if (refusal instanceof Problem && refusal.code === "settings-changed")
