@@ -28,6 +28,7 @@ export const retiredSettings: readonly string[] = [
   "listen.plainIpp",
   "listen.plainPages",
   "mailToPrint.onlyEncrypted",
+  "people.strictSenders",
 ];
 
 /** Migrates a parsed settings file from version `from` to the newest, in place. */

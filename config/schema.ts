@@ -204,10 +204,6 @@ export const configSchema = section({
         example: "[SITE, site.example]",
         entry: { kind: "list" },
       }),
-    strictSenders: booleanSetting(
-      false,
-      "Whether a job without a personal name, such as one from mobile, always waits for a claim. Otherwise it goes to the person whose page is open at its address, if nobody else was seen there in eight hours. The first run turns this on.",
-    ),
     recoveryByStick: booleanSetting(
       false,
       "Whether a USB stick at a main box, or at the only box, can give an administrator a recovery code, or open the console to one computer. Switch it on only where no stranger reaches the USB ports.",

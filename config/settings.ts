@@ -75,7 +75,6 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "people.recoveryByStick",
   "people.secondFactor",
   "people.secondFactorForHeads",
-  "people.strictSenders",
   "clouds.nextcloud",
   ...librarySettingNames,
   "log.syslog",

@@ -66,7 +66,7 @@ export interface Core {
    */
   readonly scope?: OperatorScope;
   /**
-   * Set for a request of a caller who may not read all titles of documents. `accounting` and `books` hide
+   * Set for a request of a caller who may not read everybody's titles of documents. `accounting` and `books` hide
    * them already; a handler needs it for titles that it reads from a feature's service.
    */
   readonly hidesTitlesOf?: (owner: UserId | undefined) => boolean;

@@ -77,8 +77,6 @@ async function runOnce(): Promise<DemoPrintResult> {
   await box.start(`version: 1
 box:
   name: demo
-people:
-  strictSenders: true
 devices:
   simulated: true
 terminals:

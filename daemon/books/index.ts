@@ -28,6 +28,7 @@ import {
   type AccountSum,
   type ArchiveRow,
   dumpLedger,
+  dumpShownLedger,
   type EndedJobsQuery,
   findCommand,
   findHighestJobNumber,
@@ -95,8 +96,8 @@ export interface Books {
    * constant memory.
    */
   dump(last?: number): Iterable<string>;
-  /** Like `dump`, but with hidden fields empty: for people to read, where `dump` is for a restore. */
-  dumpShown(): Iterable<string>;
+  /** Like `dump`, but with hidden fields and titles empty: for people to read, where `dump` is for a restore. */
+  dumpShown(hidesTitlesOf?: (owner: UserId | undefined) => boolean): Iterable<string>;
   verify(): Verification;
   /** Like `verify`, but awaits `pause` between slices so that other work can run. */
   verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
@@ -169,8 +170,8 @@ export function openBooks(path: string, options: OpenOptions = {}): Books {
     get rows() {
       return file.rows;
     },
-    dump: (last) => dumpLedger(file, "wholeRow", last),
-    dumpShown: () => dumpLedger(file, "row"),
+    dump: (last) => dumpLedger(file, last),
+    dumpShown: (hidesTitlesOf) => dumpShownLedger(file, hidesTitlesOf),
     verify: () => verifyLedger(file),
     verifyGently: (pause) => verifyLedgerInSlices(file, pause),
     hashOf: (seq) => readChainHash(file, seq),

@@ -48,7 +48,7 @@ export interface LedgerReader
    */
   readonly follow: Keeper["follow"];
   /** Yields every ledger row as one line of JSON, oldest first. */
-  dump(): Iterable<string>;
+  readonly dump: Books["dumpShown"];
   readonly verify: Verifier["run"];
   readonly mistakes: BookReview["mistakes"];
   /** Returns the VAT that later corrections added to a ledger row. */
@@ -119,7 +119,7 @@ export function createLedgerReader({
   const review = new BookReview({ books, rateAt, state });
   return {
     follow: (listener) => keeper.follow(listener),
-    dump: () => books.dumpShown(),
+    dump: (hidesTitlesOf) => books.dumpShown(hidesTitlesOf),
     verify: () => verifier.run(),
     mistakes: () => review.mistakes(),
     correctedVat: (row) =>

@@ -1,4 +1,5 @@
 // Read-only ledger queries: rows in order, account statements, sums, and the rows of an action by its id.
+
 import {
   type AccountId,
   type BoxId,
@@ -37,7 +38,13 @@ import {
   withCurrentActivity,
 } from "./job-moves.ts";
 import type { BooksFile } from "./ledger-database.ts";
-import { getFieldProof, listStoredActionIds } from "./personal-data/personal-fields.ts";
+import type { KeptRow } from "./personal-data/personal-fields.ts";
+import {
+  getFieldProof,
+  listStoredActionIds,
+  withBlanks,
+  withoutPersonalFields,
+} from "./personal-data/personal-fields.ts";
 import { buildPagesSql, isOnAccountSql, sumCharges } from "./reports/charge-sums.ts";
 import { isOrderChargeSql } from "./schema.ts";
 import { isShownJobSql, jobEndConditions, secondPrintsSql } from "./searches/timeline.ts";
@@ -160,18 +167,35 @@ export function* iterateArchiveRows(books: BooksFile, first: number, last: numbe
  * Yields the ledger as lines of text, up to and including row `last`. The limit lets a backup cut the ledger
  * at the same point as the copy of the store that it contains.
  */
-export function* dumpLedger(
-  books: BooksFile,
-  form: "row" | "wholeRow",
-  last = Number.POSITIVE_INFINITY,
-): Generator<string> {
+export function* dumpLedger(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
   for (const row of iterateStoredRows(books)) {
     if (row.seq > last) return;
     yield formatDumpLine(
       row,
-      /"(sealed|withheld)":"/.test(row.json) ? toCanonicalJson(books[form](row.json)) : row.json,
+      /"(sealed|withheld)":"/.test(row.json) ? toCanonicalJson(books.wholeRow(row.json)) : row.json,
     );
   }
+}
+
+/**
+ * Like {@link dumpLedger}, for people to read: without hidden fields and confidential titles, nor the titles of the
+ * users for whom `hidesTitlesOf` is true. A title goes as an expired one does, so the row still matches its hash.
+ */
+export function* dumpShownLedger(
+  books: BooksFile,
+  hidesTitlesOf?: (owner: UserId | undefined) => boolean,
+): Generator<string> {
+  const show = (row: KeptRow): KeptRow =>
+    "title" in row && row.title && ("confidential" in row || hidesTitlesOf?.(row.user))
+      ? withBlanks(withoutPersonalFields(row, ["title"]), ["title"])
+      : row;
+  for (const row of iterateStoredRows(books))
+    yield formatDumpLine(
+      row,
+      /"(sealed|withheld|title)":"[^"]/.test(row.json)
+        ? toCanonicalJson(show(books.row(row.json)))
+        : row.json,
+    );
 }
 
 /** Returns the chain hash at a row in hex, or undefined if there is no such row. */
@@ -273,8 +297,8 @@ export interface EndedJobsQuery {
    * the job number are searched too.
    */
   readonly search?: string;
-  /** Searches the titles of these users only. By default all titles are searched. */
-  readonly titlesOf?: readonly UserId[];
+  /** For a search by the staff: whose titles it looks at, but for confidential ones. By default it looks at all. */
+  readonly titlesOf?: readonly UserId[] | "everybody";
   /** Only jobs whose row is older than the row with this id. */
   readonly before?: RowId;
   readonly limit: number;
@@ -330,14 +354,10 @@ function buildSearchCondition(
   titlesOf: EndedJobsQuery["titlesOf"],
 ): readonly [string, ...string[]] {
   const withTitle = `has_words(?, concat_ws(' ', json_extract(json, '$.title'), ${line}), json_extract(json, '$.sealed'))`;
-  return titlesOf === undefined
-    ? [withTitle, words]
-    : [
-        `iif(${userInListSql}, ${withTitle}, has_words(?, ${line}, NULL))`,
-        JSON.stringify(titlesOf),
-        words,
-        words,
-      ];
+  if (titlesOf === undefined) return [withTitle, words];
+  const [ofUsers, ...users] = titlesOf === "everybody" ? ["TRUE"] : [userInListSql, JSON.stringify(titlesOf)];
+  const isReadable = `json_extract(json, '$.confidential') IS NULL AND ${ofUsers}`;
+  return [`iif(${isReadable}, ${withTitle}, has_words(?, ${line}, NULL))`, ...users, words, words];
 }
 
 /** Finds a page of ended jobs by user, time, printer, outcome or search words. */

@@ -41,8 +41,6 @@ const printerNames = printers.map(({ name }) => name as PrinterName);
 const settings = `version: 1
 box:
   name: mediatheque
-people:
-  strictSenders: true
 devices:
   simulated: true
   cards: ${JSON.stringify(patrons.map(({ name, barcode }) => ({ name, number: barcode })))}

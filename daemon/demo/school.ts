@@ -255,8 +255,6 @@ export const schoolCopier = {
 export const settingsOf = ({ printers }: Pick<School, "printers">): string => `version: 1
 box:
   name: lycee
-people:
-  strictSenders: true
 visits:
   open: true
 devices:

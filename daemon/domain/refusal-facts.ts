@@ -18,6 +18,7 @@ export interface RefusalFacts extends ExtraFacts {
     ownerOnly?: Flag;
     othersWaiting?: Flag;
     shared?: Flag;
+    toOneself?: Flag;
     voucher?: Flag;
     wideRule?: Flag;
   };
@@ -354,6 +355,7 @@ export interface RefusalFacts extends ExtraFacts {
   "nesting-impossible": { circle?: string; closed?: string; n?: number };
   "not-at-printer": Named; // the user is outside the site's network and has not proven that they are there
   "strength-too-low": { atReader?: Flag };
+  "title-word-needed": { common?: Flag; wrong?: Flag }; // a claim lacks a word of the job's title
   "test-page-not-printed": { name: string; reason: string };
   "receipt-counted": None; // the cashier may not reverse this receipt, because its till has been counted since
   "receipt-overtaken": None; // the till has already issued later receipt numbers

@@ -1,10 +1,10 @@
-// Hides the titles of documents from callers without the permission `titles.see`. Titles are replaced as they
-// leave the state and the ledger, so that no handler can show, search or sort by them.
+// Hides the titles of documents from callers without the permission `titles.see`, and confidential ones from every
+// caller. Titles are replaced as they leave the state and the ledger, so that no handler can show, search or sort by them.
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { type Reach, scopesGrantPermission } from "#domain/access/role-permissions.ts";
 import type { UserId } from "#domain/ids.ts";
-import { withHiddenTitle } from "#domain/jobs/hidden-title.ts";
+import { withHiddenTitle, withoutConfidentialTitle } from "#domain/jobs/hidden-title.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Answer, Query, QueryName } from "#state/queries.ts";
 import type { Principal } from "./caller-authentication.ts";
@@ -16,11 +16,11 @@ type HidesTitlesOf = NonNullable<Core["hidesTitlesOf"]>;
 /** Returns `core` without the titles that this caller of an operator's route may not read. */
 export function hideTitlesFrom(core: Core, principal: Principal): Core {
   const reach = findTitleReach(core, principal);
-  if (reach === "everywhere") return core;
-  const hidesTitlesOf: HidesTitlesOf = (owner) => !isUserInReach(core, reach, owner);
+  const hidesTitlesOf: HidesTitlesOf = (owner) =>
+    reach !== "everywhere" && !isUserInReach(core, reach, owner);
   return {
     ...core,
-    hidesTitlesOf,
+    ...(reach !== "everywhere" && { hidesTitlesOf }),
     accounting: hideTitlesInState(core.accounting, hidesTitlesOf),
     books: hideTitlesInLedger(core, reach, hidesTitlesOf),
   };
@@ -37,13 +37,14 @@ function findTitleReach(core: Core, principal: Principal): Reach {
 const createHider =
   (hidesTitlesOf: HidesTitlesOf) =>
   <T extends { readonly user?: UserId }>(record: T): T =>
-    hidesTitlesOf(record.user) ? withHiddenTitle(record) : record;
+    hidesTitlesOf(record.user) ? withHiddenTitle(record) : withoutConfidentialTitle(record);
 
 /** For each query whose answer has titles of documents, the function that hides them. */
 type TitledQueries = { readonly [N in QueryName]?: (answer: Answer<N>, query: Query<N>) => Answer<N> };
 
 function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf): Accounting {
-  const hideJob = (job: Job): Job => (hidesTitlesOf(job.sender.user) ? withHiddenTitle(job) : job);
+  const hideJob = (job: Job): Job =>
+    hidesTitlesOf(job.sender.user) ? withHiddenTitle(job) : withoutConfidentialTitle(job);
   const titled: TitledQueries = {
     job: (job) => job && hideJob(job),
     "job-by-number": (job) => job && hideJob(job),
@@ -53,7 +54,7 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
     "ended-jobs": (all) => all.map((ended) => ({ ...ended, job: hideJob(ended.job) })),
     order: (order) => order && createHider(hidesTitlesOf)(order),
     orders: (orders) => orders.map(createHider(hidesTitlesOf)),
-    messages: (messages, { user }) => (hidesTitlesOf(user) ? messages.map(withHiddenTitle) : messages),
+    messages: (messages) => messages.map(withHiddenTitle),
   };
   return {
     execute: (command) => accounting.execute(command),
@@ -70,10 +71,7 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
   };
 }
 
-/**
- * The queries for the whole ledger (`dump`, `rowsAfter`, `ruleTrial`) are left as they are: every role and
- * key that may use them has `titles.see` everywhere.
- */
+/** `ruleTrial` is for administrators and leaves out confidential titles itself. `rowsAfter` serves webhooks, which carry none. */
 function hideTitlesInLedger(
   { accounting, books }: Core,
   reach: Reach,
@@ -86,8 +84,10 @@ function hideTitlesInLedger(
   });
   return {
     ...books,
+    dump: () => books.dump(hidesTitlesOf),
     endedJobs: async (query) => {
-      const titlesOf = query.search ? accounting.query({ name: "people-within", reach }) : [];
+      const listUsers = () => (query.search ? accounting.query({ name: "people-within", reach }) : []);
+      const titlesOf = reach === "everywhere" ? "everybody" : listUsers();
       const found = await books.endedJobs({ ...query, titlesOf });
       return { ...found, jobs: found.jobs.map(hide) };
     },

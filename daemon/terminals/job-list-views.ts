@@ -2,7 +2,7 @@
 import { defined } from "#domain/defined.ts";
 import { layoutOf } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
-import { isUnverifiedMail, lockOf } from "#domain/jobs/job.ts";
+import { hasOnlyTypedName, lockOf } from "#domain/jobs/job.ts";
 import { toRestView } from "#domain/jobs/job-rest.ts";
 import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
 import { money } from "#domain/money/money.ts";
@@ -100,7 +100,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     ...defined({ activity: row.job.activityLabel, ruledActivity: priceOf(row)?.ruled?.activity }),
     ...(nearest ? { nearest } : {}),
     ...(isSentTwice(row.job) ? { sentTwice: true } : {}),
-    ...(isUnverifiedMail(row.job) ? { unverified: true } : {}),
+    ...(hasOnlyTypedName(row.job) ? { unverified: true } : {}),
     ...(price && price.sheets < price.impressions ? { twoSided: true } : {}),
     ...(lock ? { lock } : {}),
   };

@@ -7,7 +7,7 @@ import type { JobId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import type { Quote, RuledChange } from "#domain/jobs/charges/price.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
-import { isHeld, type Job, lockOf } from "#domain/jobs/job.ts";
+import { hasOnlyTypedName, isHeld, type Job, lockOf } from "#domain/jobs/job.ts";
 import type { Finishing } from "#domain/jobs/options/finishings.ts";
 import type { OptionCapabilities } from "#domain/jobs/options/print-options.ts";
 import type { OmittedOption } from "#domain/jobs/options/ticket-adaptation.ts";
@@ -395,12 +395,12 @@ export const rowOf = (visit: UserSession, job: JobId): Row | undefined =>
 /** Returns the rows that the user has chosen. */
 export const chosenRows = (visit: UserSession): Row[] => visit.rows.filter((row) => row.chosen);
 
-/**
- * Returns the listed jobs that "select all" would add. Jobs that were sent twice are left out, so that nobody
- * pays twice by accident.
- */
+/** Says whether "select all" leaves a job out, so that nobody pays twice, or for a stranger's job, by accident. */
+export const needsChoosing = (job: Job): boolean => isSentTwice(job) || hasOnlyTypedName(job);
+
+/** Returns the listed jobs that "select all" would add. */
 export const selectableRows = (visit: UserSession): Row[] =>
-  visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
+  visit.rows.filter((row) => !row.chosen && !needsChoosing(row.job));
 
 /** Adds up the prices of rows; a row without a price counts as 0. */
 export const totalPriceOf = (rows: readonly Row[]): Money =>

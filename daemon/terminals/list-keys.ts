@@ -1,8 +1,8 @@
 // Handles keypad keys on the job list. The screens for messages, refusals and price changes handle keys the
 // same way, so that pressing 1 and then # means the first document whatever the screen shows. Pure.
-import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import {
   chosenRows,
+  needsChoosing,
   nextPage,
   type Row,
   rowsOnPage,
@@ -20,7 +20,7 @@ import type { Transition } from "./transitions/transition.ts";
 /** Deselects all jobs in the job list. */
 export const clearSelection = (visit: UserSession): UserSession => selectRows(visit, () => false);
 const selectAll = (visit: UserSession): UserSession =>
-  selectRows(visit, ({ chosen, job }) => chosen || !isSentTwice(job));
+  selectRows(visit, ({ chosen, job }) => chosen || !needsChoosing(job));
 
 /** Returns the state that shows the user's job list. */
 export const toListState = (visit: UserSession): StateNamed<"list"> => ({ name: "list", visit });
@@ -39,8 +39,8 @@ export function toReviewState(visit: UserSession): State {
 /**
  * Returns the job that the `#` key opens when nothing is selected: the user's only job. With several jobs it
  * returns undefined, so that a user who missed a digit key does not pay for all of them (the `0` key selects
- * all). Jobs marked as sent twice do not count. If there are only such jobs, it returns the first, whose
- * screen warns of the duplicate.
+ * all). Jobs that "select all" leaves out do not count. If there are only such jobs, it returns the first,
+ * whose screen warns of it.
  */
 function onlyRow({ rows, ...visit }: UserSession): Row | undefined {
   const selectable = selectableRows({ rows, ...visit });

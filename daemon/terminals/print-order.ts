@@ -1,12 +1,13 @@
 // What the print key of a touch screen would print, and what that costs at each printer. Pure.
+
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
-import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import {
   findAlternativePrinter,
+  needsChoosing,
   offerOf,
   priceOf,
   type Row,
@@ -30,7 +31,7 @@ export const isOrdering = (state: SignedInState): state is OrderingState =>
 export function rowsToPrint(state: OrderingState): readonly Row[] {
   const { rows } = state.visit;
   if ("job" in state) return rows.filter(({ job }) => job.id === state.job);
-  return rows.filter(({ chosen, job }) => chosen || (rows.length === 1 && !isSentTwice(job)));
+  return rows.filter(({ chosen, job }) => chosen || (rows.length === 1 && !needsChoosing(job)));
 }
 
 /** Lists the printers that these jobs would go to. Without any, it is that of the first job in the list. */

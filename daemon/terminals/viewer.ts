@@ -138,7 +138,7 @@ export function outlookTexts(viewer: Viewer, row: RowView): string[] {
     ...restSentences(viewer, row.rest).map(sanitizeText),
     ...offerSentences(viewer, row),
     ...(sentTwice ? [say(language, "refused.job-sent-twice")] : []),
-    ...(row.unverified ? [say(language, "sender.step.unsigned-mail")] : []),
+    ...(row.unverified ? [say(language, "job.unverified.why")] : []),
     ...(stopped
       ? [say(language, "screen.standing", { printer: name, reasons: reasonsText(viewer, stopped) })]
       : []),

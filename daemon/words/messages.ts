@@ -216,7 +216,10 @@ function expirySentence(
   title: string,
   zone: string | undefined,
 ): string {
-  if (facts["reassigned"]) return say(language, "message.reassigned", { title });
+  if (facts["reassigned"])
+    return facts["to"]
+      ? say(language, "message.reassigned.to", { title, name: String(facts["to"]) })
+      : say(language, "message.reassigned", { title });
   if (facts["boxLost"] !== undefined) return say(language, "message.box-lost", { title });
   if (isOwnReason(String(facts["reason"]))) return say(language, "message.deleted.plain", { title });
   if (facts["reason"] !== undefined)

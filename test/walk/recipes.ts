@@ -340,7 +340,6 @@ const settingChoices: Readonly<Record<string, readonly string[]>> = {
   "visits.group": ["pupils", "choir", ""],
   "visits.queue": ["school", "staff-room", ""],
   "visits.offered": ["true", "false"],
-  "people.strictSenders": ["true", "false"],
   "spool.holdHours": ["2 h", "40 d"],
   "spool.keepPrintedHours": ["0", "2 h"],
   "messages.lowCreditHundredths": ["0", "500"],

@@ -80,7 +80,7 @@ function toEntry(books: BooksFile, sums: Record<string, unknown>): ActivityEntry
     endedAt: (job ?? first).at,
     service: job?.service ?? "print",
     isNamed: (job?.login ?? first.login) !== "",
-    title: job?.title || first.title || "",
+    title: job?.confidential ? "" : job?.title || first.title || "",
     ...defined({
       job: first.job,
       user: (sums["user"] ?? undefined) as UserId | undefined,

@@ -32,8 +32,11 @@ const rolesByPermission = {
   /** Tills with their receipts, lines and closings. */
   "tills.see": ["cashier", "auditor", "director"],
   "jobs.see": ["operator", "department-head", "technician", "auditor", "director"],
-  /** Titles of documents and names of scans, wherever they appear. No route asks for it: titles are hidden. */
-  "titles.see": ["operator", "department-head", "auditor", "print-room"],
+  /**
+   * Titles of documents and names of scans, wherever they appear: the desk and the print room are asked for a document
+   * by its name. No route asks for it: titles are hidden.
+   */
+  "titles.see": ["operator", "print-room"],
   "jobs.release": ["operator"],
   /** Deleting, stopping, moving and reassigning jobs. */
   "jobs.change": ["operator"],

@@ -168,7 +168,7 @@ export interface Job {
   readonly fields?: JobFieldValues;
   /** Hash of the job's `job-password`. The job prints only after this PIN is entered. */
   readonly pin?: string;
-  /** Only the owner may release the job: no delegate, no operator, and no queue by itself. */
+  /** Only the owner may release the job: no delegate, no operator, and no queue by itself. Nobody else reads its title. */
   readonly confidential?: true;
   /** Print a cover sheet with the owner's name before the job. */
   readonly coverSheet?: true;
@@ -216,6 +216,17 @@ export const isOwnerOnly = ({ confidential, order }: Job): boolean =>
 /** Whether a job came in a mail that anybody could have sent in its owner's name. */
 export const isUnverifiedMail = ({ source, sender }: Pick<Job, "source" | "sender">): boolean =>
   source === "mail" && sender.strength === "named" && !sender.steps?.includes("assigned");
+
+/**
+ * Whether a job bears its owner's name only because somebody typed it: as a mail's sender, in a print dialog, or as
+ * the account of a computer on a network whose logins are not believed. Such a job is marked, and never printed along
+ * with others unless its owner has chosen it.
+ */
+export function hasOnlyTypedName(job: Job): boolean {
+  const { user, strength, steps = [] } = job.sender;
+  if (user === undefined || hasStrength(strength, "bound") || wasAssigned(job)) return false;
+  return isUnverifiedMail(job) || steps.includes("typed-user") || steps.includes("name-not-believed");
+}
 
 /** Returns the id of the first job of a multi-document submission, which all its documents share. */
 export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;

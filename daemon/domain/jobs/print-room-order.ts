@@ -172,7 +172,7 @@ export const isOpenOrder = ({ state }: Pick<PrintRoomOrder, "state">): boolean =
 /**
  * Says whether somebody may see an order's pages and fetch its file. No permission gives this, so that
  * administrators, API keys and the box's token, which have them all, open no document. Nor does whoever was
- * assigned the job, since an operator can assign another person's to themselves.
+ * assigned the job, since an operator can assign another person's to an account that they can open.
  */
 export function mayReadOrder(reader: User, order: PrintRoomOrder, owner: User, job: Job): boolean {
   if (!isOpenOrder(order)) return false;

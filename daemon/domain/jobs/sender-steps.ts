@@ -23,7 +23,6 @@ export const senderSteps = [
   "trusted-computer",
   "shared-network",
   "shared-noticed",
-  "open-page-only",
   "below-minimum",
   "claimed",
   "assigned",
@@ -31,6 +30,7 @@ export const senderSteps = [
   // Only earlier releases take these.
   "taught-in-doubt",
   "open-page",
+  "open-page-only",
   "recognised",
   "taken-back",
 ] as const;

@@ -66,5 +66,19 @@ export function resemblesPerson(
   return letters.length >= minResemblingLetters && forms.some((form) => form.startsWith(letters));
 }
 
+/** A login such as `eleve12` is given out, and not chosen by chance. */
+export const isNumbered = (named: string): boolean => /\d/.test(accountInName(named));
+
+/**
+ * Says whether a login is one that a stranger's computer would hardly have as its account: `amelie.brunel`, `abrunel`
+ * or `e20417`, but not `amelie`, `brunel` or `user1`.
+ */
+export function isDistinctiveLogin(named: string, { name }: Pick<User, "name">): boolean {
+  if (isGenericName(named)) return false;
+  const letters = wordsOf(accountInName(named)).join("");
+  const parts = wordsOf(name).filter((part) => part.length >= minResemblingLetters);
+  return isNumbered(named) || (!parts.includes(letters) && parts.some((part) => letters.includes(part)));
+}
+
 /** Returns the form in which two spellings of one user name are equal. */
 export const foldSentName = (named: string): string => named.normalize().toLowerCase();

@@ -1,4 +1,5 @@
 // Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
+
 import { defined } from "../defined.ts";
 import type { PrinterName, UserId } from "../ids.ts";
 import {
@@ -11,6 +12,7 @@ import {
   waivePrices,
 } from "../jobs/charges/price.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket, tallyOfCopy } from "../jobs/document.ts";
+import { withoutConfidentialTitle } from "../jobs/hidden-title.ts";
 import { type JobReport, type JobRow, tallyReportedSides } from "../money/ledger.ts";
 import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
 import { type GroupedPrinter, judgeByRows, type Rights, selectRightRows } from "./access-right.ts";
@@ -104,7 +106,9 @@ export function tryRule(
   const included = users && new Set<UserId | undefined>(users);
   const byName = new Map<PrinterName | undefined, TrialPrinter>(printers.map((each) => [each.name, each]));
   const findPrices = createPriceFinder(rights);
-  for (const row of rows) {
+  for (const stored of rows) {
+    // A rule that tests titles would otherwise reveal this one.
+    const row = withoutConfidentialTitle(stored);
     if (included && !included.has(row.user)) continue;
     const { report } = row;
     const printer = byName.get(row.printer);

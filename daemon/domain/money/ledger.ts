@@ -186,6 +186,8 @@ export interface JobRow extends RowBase {
   readonly strength: IdentityStrength;
   /** The document's title. Empty if nothing was printed or the job had no user. */
   readonly title: string;
+  /** Set if only its owner may read the title. Absent in rows of releases before level 7. */
+  readonly confidential?: true;
   /**
    * The activity code that the job was charged to, after validation. In rows written by older versions, it
    * can also be an unvalidated code that the client sent.

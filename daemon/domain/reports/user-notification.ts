@@ -29,6 +29,8 @@ export interface Message {
   readonly event: NoticeEvent;
   readonly notice: "info" | "confirm";
   readonly title?: string;
+  /** Set if it is about an ended job whose title only its owner may read. */
+  readonly confidential?: true;
   /** The held job that the message is about. The message is removed with the job. */
   readonly job?: JobId;
   /** Set if this message reported a lack of credit and the user has received credit since. */

@@ -1,12 +1,11 @@
 // Claims a new box for its first administrator.
 
-import { type Actor, actorOfUser, signatureOf } from "#domain/access/actor.ts";
+import { type Actor, actorOfUser } from "#domain/access/actor.ts";
 import { openNetworks } from "#domain/access/place-networks.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { changeSettings } from "#http/change-settings.ts";
 import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
 import { uuidv7 } from "#runtime/random.ts";
@@ -40,27 +39,15 @@ export async function claimBox(
   if (isRefusal(user)) return user;
   await context.setup.done();
   await context.firstRun.begin();
-  await stopPresumingSenders(context, request, actorOfUser("operator", user));
+  if (request.asksNetworks) await startWithoutLoginNetworks(context, actorOfUser("operator", user));
   return user;
 }
 
-/** Turns on strict senders, and makes a new place believe no bare user name. One that has a queue keeps its names. */
-async function stopPresumingSenders(
-  context: FirstRunContext,
-  { asksNetworks }: ClaimRequest,
-  by: Actor,
-): Promise<void> {
-  const { accounting, settings, config, log } = context;
-  const warnIfRefused = (outcome: object | undefined): void => {
-    if (isRefusal(outcome)) log.warn("a new place still presumes senders", { refused: outcome.refused });
-  };
-  const strict = "people.strictSenders";
-  if (settings.list().some(({ name, source }) => name === strict && source === "default"))
-    warnIfRefused(
-      await changeSettings(context, { values: { [strict]: "true" }, ...signatureOf(by) }, config.language),
-    );
-  if (!asksNetworks || accounting.query({ name: "queues" }).length > 0) return;
+/** Makes a new place believe a bare login on no network, until it names some. One that has a queue keeps its names. */
+async function startWithoutLoginNetworks({ accounting, log }: FirstRunContext, by: Actor): Promise<void> {
+  if (accounting.query({ name: "queues" }).length > 0) return;
   const networks = accounting.query({ name: "establishment" })?.networks ?? openNetworks;
   const description = { networks: { loginsElsewhere: false, ...networks } };
-  warnIfRefused(await accounting.execute({ name: "set-establishment", by, description }));
+  const outcome = await accounting.execute({ name: "set-establishment", by, description });
+  if (isRefusal(outcome)) log.warn("a new place still believes every login", { refused: outcome.refused });
 }

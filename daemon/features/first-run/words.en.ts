@@ -290,7 +290,7 @@ export const firstRun = {
   "first-run.test.not": "It didn't print: {why}",
   "first-run.networks.logins": "Where does everybody sign in with their own login?",
   "first-run.networks.logins.hint":
-    "In a computer room or offices, for example. Elsewhere, people add the printer from their page.",
+    "In a computer room or offices, for example. Documents from elsewhere are marked “unverified sender”.",
   "first-run.networks.logins.name": "Managed computers",
   "first-run.networks.shared": "Where do many devices share one address?",
   "first-run.networks.shared.hint":

@@ -306,7 +306,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.test.not": "L'impression a échoué : {why}",
   "first-run.networks.logins": "Où chacun ouvre-t-il l'ordinateur avec son identifiant ?",
   "first-run.networks.logins.hint":
-    "En salle informatique ou dans les bureaux, par exemple. Ailleurs, chacun ajoute l'imprimante depuis sa page.",
+    "En salle informatique ou dans les bureaux, par exemple. Les documents venus d'ailleurs sont marqués « expéditeur non vérifié ».",
   "first-run.networks.logins.name": "Ordinateurs gérés",
   "first-run.networks.shared": "Où plusieurs appareils ont-ils la même adresse ?",
   "first-run.networks.shared.hint":

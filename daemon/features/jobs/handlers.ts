@@ -52,7 +52,7 @@ import { buildPlainPrintingView } from "./plain-printing-view.ts";
 import { planRerouting } from "./rerouting/plan.ts";
 import { rerouteJobs } from "./rerouting/send.ts";
 import type { routes } from "./routes.ts";
-import { claimJob, claimWithinMs, listUnclaimedJobs } from "./senders/claims.ts";
+import { claimJob, listUnclaimedJobs, toClaimOffer } from "./senders/claims.ts";
 import { buildTaughtNamesView } from "./senders/views.ts";
 import type { JobsContext } from "./service.ts";
 import { uploadDocument } from "./upload-rules.ts";
@@ -364,18 +364,13 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   "GET /api/v1/me/unclaimed": (context, request) => {
     const { jobs, withheld } = listUnclaimedJobs(context, request);
     return {
-      jobs: jobs.map(({ id, createdAt, document }) => ({
-        id,
-        createdAt,
-        until: createdAt + claimWithinMs,
-        ...(document?.facts ? { impressions: document.facts.pages.length } : {}),
-      })),
+      jobs: jobs.map((job) => toClaimOffer(request, job)),
       ...defined({ withheld }),
     };
   },
 
-  "POST /api/v1/me/unclaimed/{job}": async (context, { me, params, by, browser, language }) => {
-    const claimed = await claimJob(context, { me, by, browser }, params.job);
+  "POST /api/v1/me/unclaimed/{job}": async (context, { params, body, language, ...claimant }) => {
+    const claimed = await claimJob(context, claimant, params.job, body.word);
     return isRefusal(claimed)
       ? claimed
       : buildMyJobView(context, claimed, language, context.printers.conditions());

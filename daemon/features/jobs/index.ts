@@ -1,6 +1,7 @@
 // Jobs: the listeners that receive them (IPP, LPD, raw TCP, mail), and the API to list, release and delete
 // them.
 
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { StartupCore } from "#core.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { Certificates } from "#features/network/index.ts";
@@ -59,11 +60,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     inherit: (ippSenders) => plainDevices.inherit(listInheritedDevices(core, ippSenders)),
   });
   core.shutdown.add("plain senders", () => plainSenders.close());
-  const computers: Computers = {
-    signedIn: signedInPeople,
-    isStrict: () => config.people.strictSenders,
-    hasSmallWindow: (user) => printing.windows.wasOpenHere(user),
-  };
+  const computers: Computers = { signedIn: signedInPeople };
   const listeners = await createJobListeners({ ...core, ...needs, plainSenders, computers });
   await listeners.open(listen, listening, tls);
   await listeners.openLegacy();
@@ -78,6 +75,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     plainSenders,
     plainDevices,
     signedIn: signedInPeople,
+    claimAttempts: new SignInAttempts(core),
     release: (request) => printing.releases.releaseOnce(request),
     progressOf: (job) => printing.releases.progressOf(job),
     stops: printing.stops,

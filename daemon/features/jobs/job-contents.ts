@@ -5,7 +5,7 @@ import type { Core } from "#core.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId, JobId, UserId } from "#domain/ids.ts";
-import { type Job, lockOf, printedFileOf } from "#domain/jobs/job.ts";
+import { type Job, lockOf, printedFileOf, wasAssigned } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -52,6 +52,7 @@ export function describePictures(
   context: JobsContext,
   job: Job,
 ): Pick<MyJobView, "picture" | "pagePictures"> {
+  if (wasAssigned(job)) return {};
   const { pictures, pagePictures } = context;
   const format = job.document?.facts && printedFileOf(job.document).format;
   const [hasFirst, hasAll] = findOtherBoxes(context, job)
@@ -76,6 +77,8 @@ export async function readJobPicture(
   request: PictureRequest,
   reader: ContentReader,
 ): Promise<Uint8Array | undefined> {
+  // The staff could otherwise read a document through any account that they can open, such as a visitor's.
+  if (wasAssigned(job)) return undefined;
   const others = findOtherBoxes(context, job);
   if (!others) return readOwnPicture(context, job, request, reader.signal);
   return new PersonalCalls(context, others)

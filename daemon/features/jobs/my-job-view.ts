@@ -4,7 +4,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { layoutOf } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
-import { hasStrength, type Job, mayDisown } from "#domain/jobs/job.ts";
+import { hasOnlyTypedName, hasStrength, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
 import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
 import { finishings } from "#domain/jobs/options/finishings.ts";
@@ -65,6 +65,7 @@ export function buildMyJobView(
     pages: formatPageRanges(job.ticket.pageRanges),
     ...defined({ pageSizes: nameUnusualSizes(job, job.ticket) }),
     ...(held && isSentTwice(job) ? { sentTwice: true as const } : {}),
+    ...(held && hasOnlyTypedName(job) ? { unverified: true as const } : {}),
     ...(held && job.holdUntil && !lock && printsAutomatically(context, job) ? { later: job.holdUntil } : {}),
     ...(held && lock ? { lock } : {}),
     ...(mayDisown(job) ? { mayDisown: true as const } : {}),

@@ -1,5 +1,6 @@
 // The dependencies that the job handlers need in addition to `Core`.
 
+import type { SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
@@ -72,6 +73,8 @@ export interface JobsService
   /** Creates a job from an uploaded document. The document is on disk when this resolves. */
   readonly upload: (upload: Upload) => Promise<Job | Refusal>;
   readonly signedIn: SignedInLookup;
+  /** Counts the wrong words with which people try to claim a job. */
+  readonly claimAttempts: Pick<SignInAttempts, "attempt">;
   readonly plainSenders: Pick<PlainSenders, "list" | "since">;
   readonly plainDevices: NetworkService["plainDevices"];
   /** The subscriptions of IPP clients to events. */

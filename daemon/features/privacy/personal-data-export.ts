@@ -2,6 +2,7 @@
 
 import type { Passkey } from "#domain/access/passkey.ts";
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { withHiddenTitle, withoutConfidentialTitle } from "#domain/jobs/hidden-title.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { CloudAccess } from "#domain/jobs/scans/cloud.ts";
 import type { ScanPreferences } from "#domain/jobs/scans/scan-preferences.ts";
@@ -113,6 +114,23 @@ export function* withoutTitles({ rows, waiting, scans, ...rest }: PersonData): L
       blank(scan, ["title", "name"]),
     ),
     rows: yield* mapInSteps(rows, (row) => blank(row)),
+  };
+}
+
+/** Hides the titles that only their owner may read. Messages and refund requests do not always say which those are. */
+export function* withoutConfidentialTitles({
+  rows,
+  waiting,
+  messages,
+  refunds,
+  ...rest
+}: PersonData): LongWork<PersonData> {
+  return {
+    ...rest,
+    messages: messages.map(withHiddenTitle),
+    refunds: refunds.map(withHiddenTitle),
+    waiting: yield* mapInSteps(waiting, withoutConfidentialTitle),
+    rows: yield* mapInSteps(rows, withoutConfidentialTitle),
   };
 }
 

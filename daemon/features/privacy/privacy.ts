@@ -1,8 +1,10 @@
 // The privacy operations behind the API: retention, exporting a user's data, and erasing a user.
+
 import type { Accounting } from "#accounting.ts";
 import type { LedgerReader } from "#books/index.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import type { UserId } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
 import type { Actor, AuditRow, Row } from "#domain/money/ledger.ts";
 import { daysAfter } from "#domain/people/personal-data-retention.ts";
 import type { User } from "#domain/people/user.ts";
@@ -16,7 +18,12 @@ import { encodeInSteps } from "#runtime/formats/long-json.ts";
 import type { ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Language } from "#words/index.ts";
 import { eraseUser, refundRequestsOf, saveErasedList } from "./erasing.ts";
-import { type PersonData, renderPersonalDataPage, withoutTitles } from "./personal-data-export.ts";
+import {
+  type PersonData,
+  renderPersonalDataPage,
+  withoutConfidentialTitles,
+  withoutTitles,
+} from "./personal-data-export.ts";
 
 export interface PrivacyParts {
   readonly data: string;
@@ -107,16 +114,23 @@ export class Privacy {
 
   /**
    * Exports a user's data for an operator. Refused for a user who has more rights. Titles of documents are
-   * left out unless the operator may read that user's titles.
+   * left out unless the operator may read that user's titles, and confidential ones always.
    */
   async exportFor(by: Actor, user: User, language: Language): Promise<Buffer | Refusal> {
     const refusalOf = (permission: Permission): Refusal | undefined =>
       this.#parts.accounting.query({ name: "operator-refusal", by, permission, user: user.id });
-    return refusalOf("people.change") ?? this.fileOf(user, language, refusalOf("titles.see") === undefined);
+    return (
+      refusalOf("people.change") ??
+      this.fileOf(user, language, refusalOf("titles.see") ? withoutTitles : withoutConfidentialTitles)
+    );
   }
 
   /** Exports all data about a user as an HTML page. */
-  async fileOf(user: User, language: Language, hasTitles = true): Promise<Buffer> {
+  async fileOf(
+    user: User,
+    language: Language,
+    hide?: (data: PersonData) => LongWork<PersonData>,
+  ): Promise<Buffer> {
     const { accounting, clock, currency, zone } = this.#parts;
     const { id } = user;
     const joined = this.#listJoined(user);
@@ -145,7 +159,7 @@ export class Privacy {
           ? [...new Map(rows.map((row) => [row.id, row])).values()].sort((a, b) => a.at - b.at)
           : rows,
     };
-    const page = renderPersonalDataPage(hasTitles ? data : await finishInTurns(withoutTitles(data)), {
+    const page = renderPersonalDataPage(hide ? await finishInTurns(hide(data)) : data, {
       language,
       currency,
       zone,

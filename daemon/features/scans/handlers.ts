@@ -65,11 +65,13 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
     })),
   }),
 
-  "PUT /api/v1/scans/{scan}/owner": async (context, { params, body }) => {
+  "PUT /api/v1/scans/{scan}/owner": async (context, { params, body, by }) => {
     const user = findUserByLogin(context, body.login);
     if (isRefusal(user)) return user;
     if (!isUserActive(user, context.clock.now())) return refuse("account-closed");
     if (!isScanVisible(context, params.scan)) return refuseUnknownScan(params.scan);
+    if (context.accounting.query({ name: "is-acting-for", by, user: user.id }))
+      return refuse("account-authorization-failed", { toOneself: 1 });
     const scan = await context.scans.assign(params.scan, user.id);
     return isRefusal(scan) ? scan : toScanView(scan);
   },

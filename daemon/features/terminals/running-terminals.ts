@@ -9,7 +9,7 @@ import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import type { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { drawTextScreen } from "#terminals/text/text-screen.ts";
 import { currentPage, drawTwoLinePages } from "#terminals/text/two-line-display.ts";
-import { withHiddenTitles } from "#terminals/untitled-screen.ts";
+import { withHiddenTitles, withoutConfidentialTitles } from "#terminals/untitled-screen.ts";
 import type { Terminals } from "./terminal-access.ts";
 
 export interface RunningTerminalsParts
@@ -51,7 +51,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
   screen(
     name: TerminalName,
     language: Parameters<Terminals["screen"]>[1],
-    hidesTitles = false,
+    hiddenTitles?: Parameters<Terminals["screen"]>[2],
   ): ReturnType<Terminals["screen"]> {
     const handle = this.handle(name);
     if (!handle) return undefined;
@@ -61,7 +61,12 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
       return record ? displayName(record) : printer;
     };
     const reader = { language, currency, zone, origin: origin(), printerName };
-    const screen = hidesTitles ? withHiddenTitles(handle.screen()) : handle.screen();
+    let screen = handle.screen();
+    if (hiddenTitles === "all") screen = withHiddenTitles(screen);
+    else if (hiddenTitles) {
+      const ended = accounting.query({ name: "ended-jobs" }).map(({ job }) => job);
+      screen = withoutConfidentialTitles(screen, [...accounting.query({ name: "jobs" }), ...ended]);
+    }
     return {
       state: screen.state,
       lines: drawTextScreen(screen, reader),

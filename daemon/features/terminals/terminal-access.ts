@@ -19,7 +19,11 @@ export interface Terminals {
   /** Returns the running session of a terminal, which is replaced when the terminal is changed. */
   handle(terminal: TerminalName): TerminalHandle | undefined;
   /** Renders a terminal's screen as text. Returns undefined if the terminal is not running. */
-  screen(terminal: TerminalName, language: Language, hidesTitles?: boolean): Screen | undefined;
+  screen(
+    terminal: TerminalName,
+    language: Language,
+    hiddenTitles?: "all" | "confidential",
+  ): Screen | undefined;
   /**
    * Returns the session's state as JSON data for a page to draw, or undefined if the terminal is not running.
    */

@@ -63,7 +63,7 @@ export function buildScreenView(
   terminal: TerminalName,
   language: Language,
 ): ScreenView | Refusal {
-  const screen = context.terminals.screen(terminal, language, context.hidesTitlesOf !== undefined);
+  const screen = context.terminals.screen(terminal, language, context.hidesTitlesOf ? "all" : "confidential");
   if (!screen) return refuseUnknownTerminal(terminal);
   return {
     terminal,

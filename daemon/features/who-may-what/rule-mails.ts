@@ -46,7 +46,6 @@ function buildRuleMails(core: Core, job: Job, { quote, printer }: Reservation): 
   const facts = {
     n: quote.impressions,
     name: owner ? owner.name : job.sender.named,
-    title: job.title,
     printer: printerDisplayName(core, printer),
     price: formatMoney(language, quote.total, currency),
   };

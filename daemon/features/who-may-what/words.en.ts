@@ -221,8 +221,8 @@ export const limits = {
   "rule.mail.to": "Mail address",
   "rule.mail.subject": "Print rule: {rule}",
   "rule.mail.text": {
-    one: "{name} is printing “{title}” at {printer}: {n} page[[, {price}]].",
-    other: "{name} is printing “{title}” at {printer}: {n} pages[[, {price}]].",
+    one: "{name} is printing at {printer}: {n} page[[, {price}]].",
+    other: "{name} is printing at {printer}: {n} pages[[, {price}]].",
   },
   "right.of": "What they may do",
   "right.by": "{right} · {group}",

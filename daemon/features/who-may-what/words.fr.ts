@@ -224,8 +224,8 @@ export const limits: Translation<typeof english> = {
   "rule.mail.to": "Adresse e-mail",
   "rule.mail.subject": "Règle d'impression : {rule}",
   "rule.mail.text": {
-    one: "{name} imprime « {title} » à {printer} : {n} page[[, {price}]].",
-    other: "{name} imprime « {title} » à {printer} : {n} pages[[, {price}]].",
+    one: "{name} imprime à {printer} : {n} page[[, {price}]].",
+    other: "{name} imprime à {printer} : {n} pages[[, {price}]].",
   },
   "right.of": "Ce que cette personne peut faire",
   "right.by": "{right} · {group}",

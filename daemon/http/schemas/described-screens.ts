@@ -229,6 +229,7 @@ const message = z.object({
   notice: z.enum(["info", "confirm"]),
   title: optionalString,
   job: optionalString,
+  confidential: optionalFlag.describe("Only its owner may read the title."),
   credited: optionalFlag.describe("The credit that was lacking has been added since."),
   printer: optionalString,
   impressions: optionalInt,

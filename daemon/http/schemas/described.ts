@@ -267,6 +267,7 @@ const jobRow = z.object({
   uncounted: optionalFlag.describe("The document could not be read, so `impressions` is a placeholder."),
   lockedPrint: optionalFlag.describe("The printer holds the job until a code is entered at its panel."),
   watermarked: optionalFlag,
+  confidential: optionalFlag.describe("Only its owner may read the title."),
   coverSheetAt: optionalString.describe("The box that printed a cover sheet, which the counts leave out."),
   charged: moneyOut,
   purse: purse.exactOptional(),

@@ -6,9 +6,14 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { identifySender } from "#printing/jobs/job-sender.ts";
-import { type Caller, type CallerLookup, mayCallerAccessJob } from "./caller-job-access.ts";
+import {
+  type Caller,
+  type CallerLookup,
+  mayCallerAccessJob,
+  mayCallerChangeJob,
+} from "./caller-job-access.ts";
 import type { PrintService } from "./print-service-interface.ts";
-import type { Call } from "./request-validation.ts";
+import type { Call, IppContext } from "./request-validation.ts";
 
 /** The sender of the job that a request submits. `payer` is the user whom the client asks to charge. */
 export function senderOfCall(
@@ -40,13 +45,17 @@ const submittingOperations: readonly number[] = [
   operations.cancelJob,
 ];
 
-/** Says whether the caller of a request may see and change a job. */
+/** Says whether the caller of a request may follow a job. */
 export const mayAccessJob = (call: Call, job: Job, service: CallerLookup): boolean =>
   mayCallerAccessJob(
     { ...callerOf(call), isSubmitting: submittingOperations.includes(call.message.code) },
     job,
     service,
   );
+
+/** Says whether such a caller may also cancel or change it. */
+export const mayChangeJob = (call: Call, job: Job, { service, clock }: IppContext): boolean =>
+  mayCallerChangeJob(callerOf(call), job, service, clock.now());
 
 /**
  * Says whether a job counts for `my-jobs`: the caller may access it, and it was sent under the caller's name.

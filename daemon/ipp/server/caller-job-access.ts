@@ -3,6 +3,7 @@
 import type { UserId } from "#domain/ids.ts";
 import { isUnowned, type Job } from "#domain/jobs/job.ts";
 import { phaseOf } from "#domain/jobs/job-phase.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import { readName, trustsNamesFrom } from "#printing/jobs/job-sender.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
@@ -22,13 +23,13 @@ export interface Caller {
 export type CallerLookup = Pick<PrintService, "box" | "query">;
 
 /**
- * Says whether a caller is allowed to see and change a job. Everyone else sees only its number and state. The
+ * Says whether a caller is allowed to follow a job. Everyone else sees only its number and state. The
  * owner is always allowed after authenticating. Otherwise the caller needs the evidence that the job came
  * with, because the next person at a shared computer has the same address.
  */
 export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLookup): boolean {
   const { sender } = job;
-  if (caller.user !== undefined && sender.user === caller.user)
+  if (isProvenOwner(caller, job))
     return (
       !isAddressOnHold(caller, service) ||
       (isFromCallersAddress(caller, job, service) && !sender.sharedAddress)
@@ -45,8 +46,26 @@ export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLook
   return (caller.user ?? readName(caller, service, { isTrusted }).user) === sender.user;
 }
 
-/** The title of a job without an owner is shown to no client, since the next person may send the same name. */
-export const titleForClients = (job: Job): string => (isUnowned(job) ? `#${job.number}` : job.title);
+/** Long enough to notice a mistake and cancel, and shorter than it takes to leave the computer to somebody else. */
+const changeByNameMs = minuteMs;
+
+/**
+ * Says whether a caller who may access a job may also cancel or change it. A mere user name does so only just after
+ * sending, or on a tracked queue, where nothing waits for its owner.
+ */
+export const mayCallerChangeJob = (caller: Caller, job: Job, service: CallerLookup, now: number): boolean =>
+  isProvenOwner(caller, job) ||
+  phaseOf(job) === "incoming" ||
+  now - job.createdAt < changeByNameMs ||
+  isAtTrustedComputer(caller, job, service) ||
+  service.query({ name: "queue", queue: job.queue })?.mode === "tracked";
+
+/** Only an owner who has authenticated reads the title, since the next person can send the same user name. */
+export const titleForCaller = (caller: Caller, job: Job): string =>
+  isProvenOwner(caller, job) ? job.title : `#${job.number}`;
+
+const isProvenOwner = ({ user }: Caller, { sender }: Job): boolean =>
+  user !== undefined && user === sender.user;
 
 function isAtTrustedComputer({ address }: Caller, job: Job, service: CallerLookup): boolean {
   const queue = service.query({ name: "queue", queue: job.queue });

@@ -22,8 +22,8 @@ import { collationKeywords, finishingNumbers, orientationNumber } from "#ipp-pro
 import { jobMediaCol, keywordOrName } from "#ipp-protocol/media.ts";
 import { type Attribute, type Group, tags } from "#ipp-protocol/message.ts";
 import { questionSentence } from "#words/messages.ts";
-import { mayAccessJob } from "./call-identity.ts";
-import { titleForClients } from "./caller-job-access.ts";
+import { callerOf, mayAccessJob } from "./call-identity.ts";
+import { titleForCaller } from "./caller-job-access.ts";
 import { type ClientJobState, stateForClient } from "./client-quirks.ts";
 import { holdKeywordOf } from "./job-template-reader.ts";
 import type { JobView } from "./print-service-interface.ts";
@@ -40,6 +40,8 @@ export interface JobSubject {
   /** The current time in seconds since 1970, the same scale as `printer-up-time`. */
   readonly now: number;
   readonly login: string | undefined;
+  /** As this caller may read it. */
+  readonly title: string;
   /** Says why the job waits, if it was expected to print. */
   readonly explainWait: () => string | undefined;
 }
@@ -92,7 +94,7 @@ const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-name",
     kind: "job-description",
-    build: ({ view }) => nameValue("job-name", truncateUtf8(titleForClients(view.job), 255)),
+    build: ({ title }) => nameValue("job-name", truncateUtf8(title, 255)),
   },
   {
     name: "job-originating-user-name",
@@ -292,6 +294,7 @@ export function buildJobGroup(
     base: baseUriOf(call),
     now: toSeconds(context.clock.now()),
     login,
+    title: titleForCaller(callerOf(call), view.job),
     explainWait: () => {
       const found = context.service.query({ name: "job-question", job: view.job.id });
       return found && questionSentence(call.language, found.refusal, context.currency);

@@ -4,10 +4,16 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { hasStrength, type Sender } from "#domain/jobs/job.ts";
 import type { SenderStep } from "#domain/jobs/sender-steps.ts";
-import { foldSentName, isDeviceName, isGenericName, resemblesPerson } from "#domain/jobs/taught-name.ts";
+import {
+  isDeviceName,
+  isDistinctiveLogin,
+  isGenericName,
+  isNumbered,
+  resemblesPerson,
+} from "#domain/jobs/taught-name.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Queue } from "#domain/printers/printing.ts";
-import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import { isListedAddress } from "#runtime/network/client-address.ts";
 
 type State = Pick<Accounting, "query">;
@@ -22,10 +28,6 @@ export interface SignedInLookup {
 /** What a box knows of the computers that print to it. */
 export interface Computers {
   readonly signedIn: SignedInLookup;
-  /** The setting `people.strictSenders`. */
-  isStrict(): boolean;
-  /** Says whether the user's open page may be only the small window, which stays open all day. */
-  hasSmallWindow?(user: UserId): boolean;
 }
 
 /**
@@ -33,9 +35,6 @@ export interface Computers {
  * is much longer, because a phone suspends the page while the user is in the app that they print from.
  */
 export const pagePresenceMs = 5 * minuteMs;
-
-/** Somebody who is seen at an address still counts as one of its users for this long. */
-export const workingDayMs = 8 * hourMs;
 
 interface Origin {
   /** The user name that came with the job. */
@@ -94,9 +93,6 @@ function weighClient(evidence: ClientEvidence, state: State): Finding {
   if (name.isVouchedFor && name.user)
     return { strength: "bound", user: name.user, steps: [...name.steps, "trusted-computer"] };
   const { shared } = state.query({ name: "sending-address", address });
-  const isNameless = name.steps.includes("no-name") || name.steps.includes("generic-name");
-  const presumed = isNameless && !isTrusted && !shared ? presumeSender(evidence, state) : undefined;
-  if (presumed) return { strength: "bound", user: presumed, steps: [...name.steps, "open-page-only"] };
   const strength = named === "" ? "none" : "named";
   const steps = shared ? [...name.steps, shared] : name.steps;
   if (name.user && hasStrength(strength, queue.leastStrength)) return { strength, user: name.user, steps };
@@ -133,7 +129,11 @@ export function readName({ named, address }: Origin, state: State, { isTrusted =
   if (isDeviceName(named)) return { steps: ["generic-name"] };
   if (match.mayBeAnothers) return readTaughtName(named, state) ?? { fits, steps: ["name-of-several"] };
   if (state.query({ name: "sending-address", address }).carriesLogins) return { ...found, isBare: true };
-  return readTaughtName(named, state) ?? { fits, steps: ["name-not-believed"] };
+  const taught = readTaughtName(named, state);
+  if (taught) return taught;
+  return isDistinctiveLogin(named, match.user)
+    ? { ...found, isBare: true, steps: [...found.steps, "name-not-believed"] }
+    : { fits, steps: ["name-not-believed"] };
 }
 
 /** A person typed this name, so it needs no network that carries logins. */
@@ -148,9 +148,6 @@ function readTaughtName(named: string, state: State): NameReading | undefined {
   return { user, fits: [user], isBare: !named.includes("\\"), steps: ["taught"] };
 }
 
-/** A login such as `eleve12` is given out, and not chosen by chance. */
-const isNumbered = (named: string): boolean => /\d/.test(named.replace(/^.*\\/, ""));
-
 /** `marie` does not lead to that login while another Marie has her page open at the same address. */
 function withoutNamesakes(name: NameReading, { named, address, computers }: ClientEvidence): NameReading {
   if (!name.isBare || isNumbered(named)) return name;
@@ -158,28 +155,6 @@ function withoutNamesakes(name: NameReading, { named, address, computers }: Clie
     .listOpenPages(address)
     .some((person) => person.id !== name.user && resemblesPerson(named, person));
   return hasNamesake ? { steps: ["name-of-several"] } : name;
-}
-
-/**
- * The one guess, which `people.strictSenders` turns off: a job without a personal name is from the person whose page
- * is open at its address, if nobody else and no other user name was seen there in a working day. A visitor is
- * always asked, because their page may have been left open at a public computer.
- */
-function presumeSender(
-  { named, address, queue, computers }: ClientEvidence,
-  state: State,
-): UserId | undefined {
-  if (computers.isStrict() || !hasStrength("bound", queue.leastStrength)) return undefined;
-  const { id: present, visit } = computers.signedIn.listOpenPages(address)[0] ?? {};
-  if (!present || visit !== undefined || computers.hasSmallWindow?.(present)) return undefined;
-  if (computers.signedIn.listSignedIn(address, workingDayMs).some((user) => user !== present))
-    return undefined;
-  const isAlone = state
-    .query({ name: "senders-at", address, withinMs: workingDayMs })
-    .every((other) =>
-      other.user ? other.user === present : foldSentName(other.named) === foldSentName(named),
-    );
-  return isAlone ? present : undefined;
 }
 
 /**

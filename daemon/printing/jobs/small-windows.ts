@@ -3,7 +3,6 @@
 import type { UserId } from "#domain/ids.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { PrintingParts } from "../printing-parts.ts";
-import { pagePresenceMs } from "./job-sender.ts";
 
 const peerPath = "small-window";
 /** A job waits this long for a box that does not answer, and then prints. */
@@ -14,8 +13,6 @@ type Parts = Pick<PrintingParts, "accounting" | "box" | "clock" | "others">;
 export class SmallWindows {
   readonly #parts: Parts;
   readonly #open = new Set<{ readonly user: UserId; readonly mayRelease: () => boolean }>();
-  /** When each user last closed a window, in ms of the monotonic clock. */
-  readonly #closedAt = new Map<UserId, number>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -28,16 +25,7 @@ export class SmallWindows {
   add(user: UserId, mayRelease: () => boolean): () => void {
     const window = { user, mayRelease };
     this.#open.add(window);
-    return () => {
-      this.#open.delete(window);
-      for (const other of this.#closedAt.keys()) if (!this.#closedLately(other)) this.#closedAt.delete(other);
-      this.#closedAt.set(user, this.#parts.clock.monotonic());
-    };
-  }
-
-  /** Says whether it may be only a small window that makes this user's page count as open at this box. */
-  wasOpenHere(user: UserId): boolean {
-    return this.#open.values().some((window) => window.user === user) || this.#closedLately(user);
+    return () => void this.#open.delete(window);
   }
 
   /** Says whether the user has a window open at this box, or at another one that answers. */
@@ -62,10 +50,5 @@ export class SmallWindows {
   /** No job waits for a window that could not release it. */
   #isOpenHere(user: UserId): boolean {
     return this.#open.values().some((window) => window.user === user && window.mayRelease());
-  }
-
-  #closedLately(user: UserId): boolean {
-    const at = this.#closedAt.get(user);
-    return at !== undefined && this.#parts.clock.monotonic() - at < pagePresenceMs;
   }
 }

@@ -38,6 +38,7 @@ export const securityProofs = [
   "api-key",
   "token",
   "job-pin",
+  "title-word",
   "voucher",
   "recovery-code",
   "setup-code",

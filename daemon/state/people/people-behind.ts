@@ -22,6 +22,11 @@ export function findActingKey(state: KeyReader, by: Actor): ApiKey | undefined {
   return name === undefined ? undefined : entryOf(state.get(keys.apiKeys), name);
 }
 
+/** Says whether an actor is this person, or an API key that they made. */
+export function isActingFor(state: KeyReader, by: Actor, user: UserId): boolean {
+  return findActingKey(state, by)?.makers?.includes(user) ?? findActingUser(state, by)?.id === user;
+}
+
 /**
  * Follows a key that does not record its makers back through the keys that made it, and returns the first
  * maker. That is a key if one of the chain was deleted.

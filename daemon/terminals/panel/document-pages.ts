@@ -57,7 +57,7 @@ export function listPage(screen: ScreenOf<"list">, viewer: PanelViewer): PanelPa
     ],
     viewer,
   );
-  const printable = rows.filter((row) => isPrintable(row) && !row.sentTwice);
+  const printable = rows.filter((row) => isPrintable(row) && !row.sentTwice && !row.unverified);
   const printAll = withPrice(
     say("scriptless.print-all"),
     totalOrOfferedText(viewer, sumPrices(printable), printable),
@@ -118,6 +118,7 @@ function describeDocument(row: RowView, order: OrderView | undefined, viewer: Pa
   const { say, language } = viewer;
   return [
     row.sentTwice && say("job.twice"),
+    row.unverified && say("job.unverified"),
     row.impressions && say("screen.pages", { n: row.impressions }),
     row.pageSizes,
     row.impressions && say(row.color ? "screen.color" : "screen.mono"),

@@ -306,7 +306,7 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
     ...restSentences(viewer, row.rest).flatMap((sentence) => sentencePages(sentence)),
     ...offerSentences(viewer, row).flatMap((sentence) => sentencePages(sentence)),
     ...(sentTwice ? sentencePages(say(language, "refused.job-sent-twice")) : []),
-    ...(row.unverified ? sentencePages(say(language, "sender.step.unsigned-mail")) : []),
+    ...(row.unverified ? sentencePages(say(language, "job.unverified.why")) : []),
     ...(stopped
       ? [[name, say(language, "pad.standing")] as const, ...sentencePages(reasonsText(viewer, stopped))]
       : []),
@@ -355,6 +355,9 @@ function rowPage(row: RowView, before: string, viewer: Viewer): TwoLines {
   if (row.away) return [`${before}${titleText(viewer, row.title)}`, shortAwayText(viewer, row.away)];
   if (row.lock) return [`${before}${titleText(viewer, row.title)}`, say(language, `lock.${row.lock}.short`)];
   if (row.sentTwice) return [`${before}${titleText(viewer, row.title)}`, say(language, "job.twice")];
+  // Outside the list, a page of its own gives the warning, and this one the price.
+  if (row.unverified && before !== "")
+    return [`${before}${titleText(viewer, row.title)}`, say(language, "pad.unverified")];
   const cost =
     row.price !== undefined
       ? priceOrOfferedText(viewer, row)

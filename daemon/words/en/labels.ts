@@ -93,6 +93,8 @@ export const labels = {
   "job.released-by": "Printed by {name}",
   "job.released-by-desk": "Printed by the front desk",
   "job.unverified": "unverified sender",
+  "job.unverified.why": "Anybody could have sent this in your name.",
+  "pad.unverified": "Is it yours?",
   "job.color-estimated": "The colour of these pages cannot be checked.[[ It is estimated for the price.]]",
   "job.color-estimated.short": "colour estimated",
   "job.reflow.pages": {

@@ -3,6 +3,8 @@
 
 export const problems = {
   "refused.account-authorization-failed": "You don't have permission to do this. Ask your administrator.",
+  "refused.account-authorization-failed.oneself":
+    "You can't give yourself access to a document. Ask a colleague.",
   "refused.account-authorization-failed.owner": "Its owner has chosen that nobody else can print it.",
   "refused.waiting-lists-full":
     "Too many lists are waiting for approval. Have them approved or declined first.",

@@ -50,10 +50,6 @@ export const settings = {
     label: "Recovery by USB stick",
     what: "Anyone who plugs a stick into a main box can take over an administrator's account.",
   },
-  "people.strictSenders": {
-    label: "Never presume who sent a job",
-    what: "A document without a name then waits until its sender presses “It's mine”.",
-  },
   "people.secondFactorForHeads": {
     label: "Two-step sign-in for heads of budgets",
     what: "Without it, they can print but not manage their budget.",

@@ -95,6 +95,8 @@ export const labels: Translation<typeof english> = {
   "job.released-by": "Imprimé par {name}",
   "job.released-by-desk": "Imprimé par l'accueil",
   "job.unverified": "expéditeur non vérifié",
+  "job.unverified.why": "N'importe qui a pu l'envoyer à votre nom.",
+  "pad.unverified": "Est-ce à vous ?",
   "job.color-estimated":
     "La couleur de ces pages ne peut pas être vérifiée.[[ Elle est estimée pour le prix.]]",
   "job.color-estimated.short": "couleur estimée",

@@ -5,6 +5,8 @@ import type { Translation } from "../shape.ts";
 
 export const problems: Translation<typeof english> = {
   "refused.account-authorization-failed": "Vous n'avez pas ce droit. Demandez-le à votre administrateur.",
+  "refused.account-authorization-failed.oneself":
+    "Vous ne pouvez pas vous attribuer un document. Demandez à un collègue.",
   "refused.account-authorization-failed.owner": "Son propriétaire a choisi d'être seul à pouvoir l'imprimer.",
   "refused.waiting-lists-full":
     "Trop de listes attendent une approbation. Faites-les d'abord approuver ou refuser.",

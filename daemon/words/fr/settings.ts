@@ -71,10 +71,6 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Récupération par clé USB",
     what: "Qui branche une clé sur un boîtier principal peut reprendre un compte d'administrateur.",
   },
-  "people.strictSenders": {
-    label: "Ne jamais présumer qui imprime",
-    what: "Un document sans nom attend alors que son auteur touche « C'est à moi ».",
-  },
   "people.secondFactorForHeads": {
     label: "Connexion en deux étapes pour les responsables de budget",
     what: "Sans cela, ils impriment mais ne gèrent pas leur budget.",

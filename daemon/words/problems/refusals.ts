@@ -34,6 +34,7 @@ export const refusalRules = {
     reason: "account-authorization-failed",
     more: {
       owner: ["ownerOnly"],
+      oneself: ["toOneself"],
       above: ["above"],
       voucher: ["voucher"],
       shared: ["shared"],
@@ -544,6 +545,7 @@ export const refusalRules = {
     },
   },
   "strength-too-low": { ...forbidden, reason: "account-info-needed" },
+  "title-word-needed": { ...unusable, more: { common: ["common"], wrong: ["wrong"] } },
   "test-page-not-printed": { ...conflict, more: { reason: ["name", "reason"] } },
   "receipt-counted": conflict,
   "till-closed": { ...conflict, more: { named: ["name"] } },

@@ -157,7 +157,6 @@ test("the box's health report lists a problem until it is fixed", async () => {
       "printer-never-asked attic",
       "printer-stopped hall",
       "printer-without-queue attic",
-      "senders-presumed",
       "printer-uncalibrated hall",
     ],
   );

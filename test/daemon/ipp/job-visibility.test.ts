@@ -1,11 +1,13 @@
 // Tests who may see and change an IPP job, how jobs are found, and which job state is reported while a job is
 // held.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, JobId } from "#domain/ids.ts";
 import { boolean, groupsOf, integer, keyword, numberOf, textOf, textsOf, uri } from "#ipp-protocol/build.ts";
 import { jobStates, operations, statuses } from "#ipp-protocol/codes.ts";
 import { tags } from "#ipp-protocol/message.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   attributeNames,
   type IppAnswer,
@@ -13,8 +15,26 @@ import {
   integerValue,
   jobIdOf,
   sendIpp,
+  startIppServer,
 } from "./ipp-client.ts";
 import { basic, print, startServer } from "./people-fixture.ts";
+
+test("a user name never gets a job's title, and changes the job only for a minute after sending", async (context) => {
+  const { service } = await startServer(context);
+  const clock = new ManualClock(Date.now());
+  const port = await startIppServer(service, { clock }, context);
+  const send = async () => jobIdOf(await sendIpp(port, print("/ipp/print/named")));
+  const [first, second] = [await send(), await send()];
+  const ask = (code: number, job: number) =>
+    sendIpp(port, { code, printer: "/ipp/print/named", operation: [integerValue("job-id", job)] });
+  assert.equal(textOf((await ask(operations.getJobAttributes, first)).jobs[0], "job-name"), `#${first}`);
+  assert.equal((await ask(operations.cancelJob, first)).status, statuses.ok);
+  clock.advance(61_000);
+  for (const code of [operations.cancelJob, operations.holdJob, operations.setJobAttributes])
+    assert.equal((await ask(code, second)).status, statuses.notAuthorized);
+  await sendIpp(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named" });
+  assert.equal(service.find(second)?.state, "pending-held");
+});
 
 test("other users see only a job's existence and state, and cannot change it", async (context) => {
   const { service, port, secure } = await startServer(context);

@@ -36,7 +36,7 @@ interface MemoryJob {
   document?: Uint8Array;
 }
 
-/** The service has no running clock; its timestamps start from a constant. */
+/** The service has no running clock; its timestamps start from the time at which it was made. */
 export class MemoryService implements PrintService {
   readonly box = "box" as BoxId;
   readonly reads: readonly DocumentFormat[] = [
@@ -53,7 +53,6 @@ export class MemoryService implements PrintService {
   /** Users who have a portal page open, by IP address. */
   readonly there = new Map<string, User>();
   readonly computers: Computers = {
-    isStrict: () => false,
     signedIn: {
       listOpenPages: (address) => [this.there.get(address) ?? []].flat(),
       listSignedIn: (address) => [this.there.get(address)?.id ?? []].flat(),
@@ -77,7 +76,7 @@ export class MemoryService implements PrintService {
   readonly faults: Error[] = [];
   incoming = 0;
   #number = 0;
-  #now = 1_800_000_000_000;
+  #now = Date.now();
 
   addUser(login: string, password = "secret"): User {
     const user: User = {

@@ -129,7 +129,7 @@ test("an IPP subscriber gets each event of their job once, under the most specif
       [3, id, jobStates.canceled],
     ],
   );
-  assert.equal(textOf(result.events[0], "notify-text"), "Minutes was received.");
+  assert.equal(textOf(result.events[0], "notify-text"), `#${id} was received.`);
   assert.ok((numberOf(result.operation, "notify-get-interval") ?? 0) > 0);
   assert.deepEqual(eventsOf(await pollEvents(here, all, {}, 3)), ["job-completed"], "from a number on");
   assert.deepEqual(eventsOf(await pollEvents(here, ends)), ["job-completed"]);

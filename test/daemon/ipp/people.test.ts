@@ -47,7 +47,7 @@ test("a job with weaker authentication than its queue requires is held without a
   });
 });
 
-test("at a place that is not strict, an open page gets a nameless job, and adds nothing to a name", async (context) => {
+test("an open page gets no nameless job, and adds nothing to a name", async (context) => {
   const { service, port } = await startServer(context);
   service.there.set("127.0.0.1", service.addUser("amelie"));
   service.addQueue("bound", { leastStrength: "bound" });
@@ -55,7 +55,7 @@ test("at a place that is not strict, an open page gets a nameless job, and adds 
     const job = service.jobs.get(jobIdOf(await sendIpp(port, print(`/ipp/print/${queue}`, { user }))))?.job;
     return [job?.sender.strength, job?.sender.user, job?.sender.named];
   };
-  assert.deepEqual(await sender("bound", "mobile"), ["bound", "user-amelie", "mobile"]);
+  assert.deepEqual(await sender("bound", "mobile"), ["named", undefined, "mobile"]);
   assert.deepEqual(await sender("named", "Amelie"), ["named", "user-amelie", "Amelie"]);
   assert.deepEqual(await sender("named", "bob"), ["named", "user-bob", "bob"]);
   assert.deepEqual(
@@ -116,7 +116,7 @@ test("a job from a trusted computer belongs to the user that it names, not to wh
   assert.deepEqual(await sender("guest"), ["named", undefined]);
   assert.deepEqual(await sender("bob"), ["bound", "user-bob"]);
   assert.deepEqual(await sender("amelie"), ["bound", "user-amelie"]);
-  assert.deepEqual(await sender(""), ["bound", "user-amelie"], "no name was given");
+  assert.deepEqual(await sender(""), ["none", undefined], "no name was given");
 });
 
 test("people who share a trusted computer neither see nor change each other's jobs", async (context) => {

@@ -25,10 +25,10 @@ const title = "Expulsion of Paul";
 const titled = { operation: [nameValue("job-name", title)] };
 const here = "127.0.0.1";
 
-function signIn(service: MemoryService, login: string, address = here): void {
+function signIn(service: MemoryService, login: string): void {
   const user = service.users.find((each) => each.login === login);
   assert.ok(user);
-  service.there.set(address, user);
+  service.there.set(here, user);
 }
 
 function jobOf(service: MemoryService, number: number): Job {
@@ -101,15 +101,7 @@ test("over TLS, changing an authenticated job needs the password, but reading it
   );
 });
 
-test("a job that an open page got cannot be read or changed by a print client", async (context) => {
-  const { service, port } = await startServer(context);
-  signIn(service, "ann");
-  const number = jobIdOf(await sendIpp(port, print(printer, { ...titled, user: "mobile" })));
-  assert.equal(jobOf(service, number).sender.strength, "bound");
-  await assertUntouchable(service, port, number);
-});
-
-test("a subscription tells a job's events to any sender, and its title only under its owner's name", async (context) => {
+test("a subscription tells a job's events to any sender, but no title under a mere name", async (context) => {
   const { service, port } = await startServer(context);
   const template = [keyword("notify-pull-method", "ippget"), keyword("notify-events", "job-state-changed")];
   const listen = async (user: string): Promise<readonly [number, boolean]> => {
@@ -129,7 +121,7 @@ test("a subscription tells a job's events to any sender, and its title only unde
     return [groupsOf(news, tags.eventNotification).length, JSON.stringify(news).includes(title)];
   };
   assert.deepEqual(await listen("mobile"), [1, false]);
-  assert.deepEqual(await listen("ann"), [1, true]);
+  assert.deepEqual(await listen("ann"), [1, false]);
 });
 
 test("an IPP client at the sender's address cannot access a job that was mailed, uploaded, reassigned or sent to another box", async (context) => {
@@ -148,13 +140,12 @@ test("behind a trusted proxy a job gets the forwarded client address, or none if
   const { service } = await startServer(context);
   const proxies = [here];
   const port = await startIppServer(service, { proxies: () => proxies }, context);
-  signIn(service, "ann", "10.0.0.7");
   const senderOf = async (request: Partial<IppRequest>): Promise<string> => {
     const { sender } = jobOf(service, jobIdOf(await sendIpp(port, print(printer, request))));
     return `${sender.strength} ${sender.address}`;
   };
   const headers = { "x-forwarded-for": "10.0.0.7" };
-  assert.equal(await senderOf({ headers, user: "mobile" }), "bound 10.0.0.7");
+  assert.equal(await senderOf({ headers, user: "mobile" }), "named 10.0.0.7");
   assert.equal(await senderOf({ headers, from: "127.0.0.2" }), "named 127.0.0.2");
   const number = jobIdOf(await sendIpp(port, { code: operations.createJob, printer, ...titled }));
   const operation = [integer("job-id", number), boolean("last-document", true)];

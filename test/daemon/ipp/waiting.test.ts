@@ -46,7 +46,7 @@ test("Get-Documents and Get-Document-Attributes hide a document's details from o
   const document = documentOf((await sendIpp(port, documentRequest)).message);
   assert.deepEqual(
     [textOf(document, "document-format"), textOf(document, "document-name")],
-    ["application/pdf", "Minutes"],
+    ["application/pdf", "#1"],
   );
   const strange = await sendIpp(port, { ...documentRequest, from: "127.0.0.9" });
   assert.deepEqual(attributeNames(documentOf(strange.message)), ["document-number", "document-state"]);

@@ -1,5 +1,5 @@
-// Tests that a terminal marks a document that was sent twice, and prints it only if the user selects it
-// explicitly.
+// Tests that a terminal marks a document that was sent twice or under a typed name, and prints it only if the user
+// selects it explicitly.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
@@ -11,16 +11,16 @@ import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import type { Language } from "#words/index.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./service-entries.ts";
+import { type NewJob, terminalName } from "./service-entries.ts";
 
-async function startSession(release: ReleaseMode) {
+async function startSession(release: ReleaseMode, mark: Partial<NewJob> = { sentTwice: true }) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
   service.price("hall", 500, 500);
   service.user({ login: "hugo", card: "H1", release });
   const first = service.job({ owner: "hugo", title: "essay", pages: "a" });
-  const again = service.job({ owner: "hugo", title: "essay", pages: "a", sentTwice: true });
+  const again = service.job({ owner: "hugo", title: "essay", pages: "a", ...mark });
   const printers = ["hall" as PrinterName];
   const terminal = createTerminal({
     terminal: { name: terminalName("hall"), printers },
@@ -77,6 +77,14 @@ test('"print all" skips a job marked as a duplicate, which can still be selected
   assert.deepEqual(asked(), [first.id], "the last one is looked at first");
   await press("#");
   assert.deepEqual(asked(), [first.id, again.id]);
+});
+
+test("a job that bears only a typed name is marked on the two lines, and 0 leaves it out", async () => {
+  const typed = { strength: "named", steps: ["typed-user"] } as const;
+  const { press, text, first, asked } = await startSession("manual", typed);
+  assert.match(text("en"), /unverified sender · €0\.05 .*\| .*essay Is it yours\?/);
+  await press("0##");
+  assert.deepEqual(asked(), [first.id]);
 });
 
 test("when a user sent the same document twice, automatic printing on a card tap prints only the first job", async () => {

@@ -1,9 +1,11 @@
 // Types and builders for the users, printers and jobs of the in-memory terminal service.
+
 import { defined } from "#domain/defined.ts";
 import type { BoxId, JobId, QueueName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
 import type { IdentityStrength, Job } from "#domain/jobs/job.ts";
+import type { SenderStep } from "#domain/jobs/sender-steps.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import type { ReleaseRequest } from "#printing/jobs/release.ts";
@@ -37,6 +39,7 @@ export interface NewJob {
   /** The only printers that accept the job. A refusal at any other printer names the first of these. */
   readonly only?: readonly string[];
   readonly sentTwice?: true;
+  readonly steps?: readonly SenderStep[];
   /** Password that protects the document. `pages` then describes the unlocked document. */
   readonly password?: string;
   /** PIN that was sent with the job. */
@@ -55,7 +58,7 @@ export interface PrintingNow {
 
 export function jobOf(
   number: number,
-  { owner, title, pages, strength = "proven", ticket, sentTwice, password, pin }: NewJob,
+  { owner, title, pages, strength = "proven", ticket, sentTwice, steps, password, pin }: NewJob,
 ): Job {
   const facts: PackedFacts = { pages, copiesInside: 1, engine: "test" };
   return {
@@ -65,7 +68,13 @@ export function jobOf(
     title,
     state: "pending-held",
     reasons: ["job-release-wait"],
-    sender: { strength, user: `u-${owner}` as UserId, named: owner, address: "192.0.2.1" },
+    sender: {
+      strength,
+      user: `u-${owner}` as UserId,
+      named: owner,
+      address: "192.0.2.1",
+      ...defined({ steps }),
+    },
     ticket: { ...plainTicket, ...ticket },
     document: {
       format: "application/pdf",

@@ -9,5 +9,5 @@ test("a text screen marks unverified mail in the list, and warns before it print
   const viewer = { language: "en", currency: "EUR" } as const;
   const row = buildRowView({ unverified: true });
   assert.match(costText(viewer, row), /^unverified sender · /);
-  assert.deepEqual(outlookTexts(viewer, row), [say("en", "sender.step.unsigned-mail")]);
+  assert.deepEqual(outlookTexts(viewer, row), [say("en", "job.unverified.why")]);
 });

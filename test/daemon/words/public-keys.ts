@@ -47,7 +47,7 @@ const forOperators = [
   /^timeline\.state\.all$/,
   /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
   /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
-  /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
+  /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(oneself|rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
   /^refused\.(coin-line-|coin-trial-|coins-not-ready|device-kind-|port-|terminal-elsewhere)/,
   /^refused\.(currency-fixed|voucher-owed|budget-in-use|charge-not-movable|accounts-not-set|not-a-fec|not-in-suspense|payment-(not-held|findings|test)|jobs-wait-here|shuts-you-out|still-in-use|too-large-to-store|right-is-never|already-claimed|slip-needs-mail|printer-not-calibrated|upgrade-under-way\.full)/,
   /^refused\.(cannot-join|card-taken\.patron|disk-not-offered|not-an-appliance|source-unread|takeover-)/,

@@ -1,6 +1,8 @@
 // Tests "It's mine" and "It's not mine" in the portal, and what the first run makes a new place believe.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { nameValue } from "#ipp-protocol/build.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
@@ -31,7 +33,6 @@ test("a person claims a phone's job, is offered to add the device, and gives bac
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
-  await box.client.call("PATCH /api/v1/settings", { body: { values: { "people.strictSenders": "true" } } });
   const { page, picture, assertAccessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
@@ -73,7 +74,39 @@ test("a person claims a phone's job, is offered to add the device, and gives bac
   );
 });
 
-test("a new place believes a login only from the network that its first run names", {
+test("whoever signs in after a document was sent names a word of it, and a typed name is left out of “all”", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await fetchJob(box, await send(box, "classroom", "Contrôle avec corrigé"));
+  const typed = [nameValue("job-accounting-user-id", "amelie")];
+  await printJob(box.ready.ipp, buildCalibrationPdf("Prank"), "karim", "Cent pages noires", typed);
+  const { page, picture, assertAccessible } = await openPortalAsAmelie(t, box, { size: "phone" });
+  await page
+    .getByRole("article", { name: "Cent pages noires" })
+    .getByText("expéditeur non vérifié")
+    .waitFor();
+  const claimWith = async (word: string): Promise<void> => {
+    await page.getByLabel("Un mot de son nom").fill(word);
+    await page.getByRole("button", { name: "C'est à moi" }).click();
+  };
+  await claimWith("devoir");
+  await page.getByText(say("fr", "refused.title-word-needed.wrong")).waitFor();
+  await picture("portal-claim-word");
+  await assertAccessible();
+  await claimWith("controle");
+  await page.getByRole("article", { name: "Contrôle avec corrigé" }).waitFor();
+  await page.getByLabel(say("fr", "portal.together.all", { n: 1 })).check();
+  const isChosen = (title: string) =>
+    page.getByLabel(say("fr", "portal.together.choose", { title })).isChecked();
+  assert.deepEqual(
+    [await isChosen("Contrôle avec corrigé"), await isChosen("Cent pages noires")],
+    [true, false],
+  );
+});
+
+test("a new place believes a first name as a login only from the network that its first run names", {
   skip,
   timeout,
 }, async (t) => {
@@ -101,6 +134,6 @@ test("a new place believes a login only from the network that its first run name
   await page.getByText("Ordinateurs gérés", { exact: true }).waitFor();
   assert.deepEqual([await whose("amelie"), await whose("mobile")], ["amelie", undefined]);
   await page.goto(new URL("/admin/establishment", box.ready.http).href);
-  await page.getByRole("button", { name: "Noms de session ignorés" }).waitFor();
+  await page.getByRole("button", { name: "Noms de session non vérifiés" }).waitFor();
   await picture("networks-with-logins", true);
 });

@@ -92,7 +92,7 @@ test("a teacher declines and approves colour jobs from her phone, and a direct q
   });
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: "martin" },
-    body: { roles: ["auditor"] },
+    body: { roles: ["operator"] },
   });
   await box.quoin("group", "set", "Profs");
   await box.quoin("group", "add", "Profs", "martin");

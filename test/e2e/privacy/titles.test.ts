@@ -9,7 +9,14 @@ import { cookieOf, type Endpoint, requestApi } from "#test/daemon/http/api-fixtu
 import { lesserCallers } from "#test/daemon/http/lesser-roles/callers.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { printJob, type TestBox } from "../support/box-process.ts";
-import { pressKeys, shareHall, waitForEndedJobs, waitForPricedJobs, waitForScreen } from "../support/hall.ts";
+import {
+  pressKeys,
+  shareHall,
+  startHall,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "../support/hall.ts";
 
 const secret = "Dismissal";
 const password = "a long enough secret";
@@ -109,19 +116,20 @@ test("only the documented roles and API keys can read job titles, on any route",
     const caller = key ? await openKey(box, key) : await signIn(box, `${roles}`, { roles });
     assert.deepEqual(await findTitledPaths(caller, paths), [], name);
   }
-  const seen = await findTitledPaths(await signIn(box, "audrey", { roles: ["auditor"] }), paths);
+  const seen = await findTitledPaths(await signIn(box, "ada", { roles: ["administrator"] }), paths);
   for (const path of [
     "jobs",
     "jobs?ended=true",
     "orders",
     "ledger/entries",
+    "ledger/rows",
     "users/amelie/timeline",
     "reports/statement/file?user=amelie&as=csv",
   ])
-    assert.ok(seen.includes(path), `the auditor reads the title at ${path}`);
+    assert.ok(seen.includes(path), `an administrator reads the title at ${path}`);
 });
 
-test("searching and sorting leak no job title to a technician, outside the department that they head", async () => {
+test("searching and sorting leak no job title to a technician, not even in the department that they head", async () => {
   const { box, jobs } = await (planted ??= plantTitles());
   const caller = await signIn(box, "theo", { roles: ["technician", "department-head"] });
   const list = async (query: string): Promise<string[]> =>
@@ -135,7 +143,46 @@ test("searching and sorting leak no job title to a technician, outside the depar
   assert.deepEqual(await look(), [[], [], [z, a]]);
   assert.deepEqual(await list("ended=true&printed=true&search=amelie"), [printed]);
   await mustRequest(socketOf(box), "PUT departments/maths", { manager: "theo" });
-  assert.deepEqual(await look(), [[z, a], [printed], [a, z]]);
+  assert.deepEqual(await look(), [[], [], [z, a]]);
+  assert.deepEqual(await findTitledPaths(caller, listPaths(jobs)), []);
+});
+
+test("a title under “Only I can print it” is its owner's alone, while it waits and afterwards", async (t) => {
+  const { box } = await startHall(t);
+  const amelie = await signIn(box, "amelie", { department: "maths" });
+  for (const title of ["printed", "ordered", "deleted", "waiting"])
+    await printJob(box.ready.ipp, Buffer.from(title), "amelie", `${secret} ${title}`, [], "text/plain");
+  const jobs = (await waitForPricedJobs(box, 4)).toSorted((a, b) => a.number - b.number).map(({ id }) => id);
+  for (const job of jobs) await mustRequest(amelie, `PATCH me/jobs/${job}`, { confidential: true });
+  const { price } = await mustRequest(socketOf(box), `GET jobs/${jobs[0]}`);
+  await mustRequest(amelie, `POST me/jobs/${jobs[0]}/release`, { printer: "hall", shown: price });
+  await waitForEndedJobs(box);
+  await mustRequest(amelie, "POST me/refund-requests", { job: jobs[0], reason: "smudged" });
+  const ada = await signIn(box, "ada", { roles: ["administrator"] });
+  await mustRequest(ada, "PUT print-room", { open: true, papers: [], bindings: [] });
+  await mustRequest(amelie, "POST me/orders", { job: jobs[1], copies: 2 });
+  await mustRequest(ada, `DELETE jobs/${jobs[2]}`);
+  await mustRequest(ada, "POST terminals/hall/card", { number: "C0FFEE" });
+  for (
+    let screen = "";
+    !/to print/.test(screen);
+    await pressKeys(box, /Message \d/.test(screen) ? "*" : "1")
+  ) {
+    screen = await waitForScreen(box, /to print|Message \d/);
+    assert.ok(!screen.includes(secret), screen);
+  }
+  for (const caller of [ada, await openKey(box, "administrator")])
+    assert.deepEqual(await findTitledPaths(caller, listPaths(jobs)), []);
+  for (const query of ["search=dismissal", "ended=true&search=dismissal"])
+    assert.deepEqual((await mustRequest(ada, `GET jobs?${query}`)).jobs, [], query);
+  const own = ["me/jobs", "me/history", "me/statement", "me/messages"];
+  assert.deepEqual(
+    await findTitledPaths(
+      amelie,
+      own.map((path) => `/api/v1/${path}`),
+    ),
+    own,
+  );
 });
 
 test("a cashier limited to one site sees a till's cash shortage in its history, but not the payments of users from elsewhere", async () => {

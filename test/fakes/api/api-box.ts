@@ -313,6 +313,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     recoverAccount: (request) => createAccountRecovery(deps)(request),
     secondFactors: new SecondFactors(signInParts),
     cardNumberAttempts: new SignInAttempts(signInParts),
+    claimAttempts: new SignInAttempts(signInParts),
     voucherAttempts: new SignInAttempts(signInParts),
     demandsTls: false,
     isHttpsReachable: true,

@@ -18,7 +18,7 @@ import { ScanBookings } from "#features/scans/scan-charging.ts";
 import { ScanEvidenceLog } from "#features/scans/scan-evidence.ts";
 import { type Scan, ScanStore } from "#features/scans/scan-store.ts";
 import { Scans } from "#features/scans/scans.ts";
-import { mayCallerAccessJob, titleForClients } from "#ipp/server/caller-job-access.ts";
+import { mayCallerAccessJob, titleForCaller } from "#ipp/server/caller-job-access.ts";
 import type { PrintService } from "#ipp/server/print-service-interface.ts";
 import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
 import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
@@ -118,7 +118,7 @@ export class DayBox implements AsyncDisposable {
       releases,
       arrivals: this.#arrivals,
       reads: ["application/pdf"],
-      computers: { signedIn: parts.signedIn, isStrict: () => parts.config.people.strictSenders },
+      computers: { signedIn: parts.signedIn },
       plainSenders: { record: () => undefined },
       pools: { release: unused },
       stops: { isPrinting: () => false, stop: unused },
@@ -178,8 +178,6 @@ export class DayBox implements AsyncDisposable {
       { name: "Wi-Fi", ranges: [namedNat], allows: "print", shared: true },
     ];
     await this.operate("PUT", "establishment", { networks: { named, elsewhere: "console" } });
-    // The first run turns this on too, but the parts of a box in memory do not follow its settings.
-    Object.assign(this.parts.config, { people: { ...this.parts.config.people, strictSenders: true } });
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -254,7 +252,7 @@ export class DayBox implements AsyncDisposable {
     const shown = this.waitingJobs().filter((job) =>
       mayCallerAccessJob({ named, address }, job, this.#service),
     );
-    return [...shown.map(titleForClients), this.#lpd.state("pull")].join();
+    return [...shown.map((job) => titleForCaller({ named, address }, job)), this.#lpd.state("pull")].join();
   }
 
   isWaiting(id: string): boolean {

@@ -15,17 +15,18 @@ const expectedEvents = [
     (place) => `job from ${place}`,
   ),
   ...["listed", "namesake", "first-name", "nickname", "generic", "common"].map((kind) => `job named ${kind}`),
-  ...["by-windows-name", "name-not-believed", "shared-network", "trusted-computer", "personal-address"].map(
+  ...["by-windows-name", "name-not-believed", "trusted-computer", "personal-address"].map(
     (step) => `job ${step}`,
   ),
   ...["claimed", "printed at once", "sent again"].map((end) => `job ${end}`),
   // Not every day has these.
-  ...(isSweep ? ["by-display-name", "taught", "claimed by a stranger", "given by the desk"] : []).map(
+  ...(isSweep ? ["by-display-name", "taught", "shared-network", "given by the desk"] : []).map(
     (event) => `job ${event}`,
   ),
   ...(isSweep ? ["shared", "busy", "late"] : []).map((reason) => `job withheld: ${reason}`),
-  ...["without a name", "from its maker", "to its maker", "to a colleague"].map((names) => `scan ${names}`),
-  ...["at once", "late", "under the next person", "claimed", "given by the desk"].map((end) => `scan ${end}`),
+  ...(isSweep ? ["scan from its maker", "scan claimed"] : []),
+  ...["without a name", "to its maker", "to a colleague"].map((names) => `scan ${names}`),
+  ...["at once", "late", "under the next person", "given by the desk"].map((end) => `scan ${end}`),
 ];
 
 /** Simulates the days, fails at a finding of the auditor, and returns how often each event happened. */
@@ -73,17 +74,6 @@ const defects: Readonly<Record<string, PlantedDefect>> = {
       box.operate("PUT", "establishment", {
         networks: { named: [], elsewhere: "console", loginsElsewhere: true },
       }),
-  },
-  "gives a nameless job to whoever has a page open": {
-    finding: /^owner: .* "/,
-    plant({ parts: { config, signedIn, accounting } }) {
-      const real = accounting.query;
-      const query: Accounting["query"] = (asked) =>
-        real("withinMs" in asked ? { ...asked, withinMs: 0 } : asked);
-      Object.assign(config.people, { strictSenders: false });
-      Object.assign(signedIn, { listSignedIn: () => [] });
-      Object.assign(accounting, { query });
-    },
   },
   "drops the domain from a name": {
     finding: /^owner: pmartin .* of paul\.martin/,

@@ -139,14 +139,14 @@ export class Page {
   async answerClaims(): Promise<string | undefined> {
     const { auditor, chance } = this.#day;
     const { jobs, withheld } = await this.#ask("GET", "me/unclaimed");
-    for (const { id } of jobs) {
+    for (const { id, needsWord } of jobs) {
       const job = auditor.documents.get(id) ?? assert.fail("a job that nobody sent");
-      const claim = () => this.#ask("POST", `me/unclaimed/${id}`);
+      const claim = () => this.#ask("POST", `me/unclaimed/${id}`, needsWord && { word: job.title });
       if (job.maker === this.#person && !auditor.replaced.has(id)) {
         await claim();
         auditor.note("job claimed", job.title);
         await this.offerDevice();
-      } else if (job.maker !== this.#person && chance.is(habits.claimsStrangersJob)) {
+      } else if (job.maker !== this.#person && chance.is(habits.claimsStrangersJob) && !needsWord) {
         await auditor.excuseClaim(this.#person, job, async () => {
           await claim();
           await this.#ask("DELETE", `me/jobs/${id}?notMine=true`);

@@ -68,10 +68,14 @@ class Closing {
         await this.send("PUT /orders/{order}/quote", { params: { order }, body: { answer: reason } });
     }
     for (const { id: job } of await this.list("GET /jobs", { unclaimed: true }))
-      await this.send("POST /jobs/{job}/assignment", {
-        params: { job },
-        body: { login: "administrator", reason },
-      });
+      await this.send(
+        "POST /jobs/{job}/assignment",
+        {
+          params: { job },
+          body: { login: "administrator", reason },
+        },
+        "deputy",
+      );
     for (const { id: job, state } of await this.list("GET /jobs"))
       await this.send(state.startsWith("processing") ? "POST /jobs/{job}/stop" : "DELETE /jobs/{job}", {
         params: { job },

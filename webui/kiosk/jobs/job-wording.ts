@@ -91,7 +91,7 @@ function buildJobWording(words: Words): JobWording {
       return [
         ...restSentences(words, row.rest),
         ...(sentTwice ? [say("refused.job-sent-twice")] : []),
-        ...(row.unverified ? [say("sender.step.unsigned-mail")] : []),
+        ...(row.unverified ? [say("job.unverified.why")] : []),
         ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),
         ...differenceSentences(language, printer, row),
         ...(row.colorEstimated ? [say("job.color-estimated")] : []),

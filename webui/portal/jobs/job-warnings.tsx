@@ -8,7 +8,7 @@ const waitReasons = ["copier-code-missing", "job-waited-too-long", "pool-stopped
 
 /**
  * Warnings about a job: its document is stored on an unreachable box, its printing is postponed, it was sent
- * twice or by an unverified mail, or it waits for a reason that its printers do not show.
+ * twice or under a typed name, or it waits for a reason that its printers do not show.
  */
 export function JobWarnings({ job }: { readonly job: MyJobView }) {
   const { say, away } = useWords();
@@ -27,8 +27,11 @@ export function JobWarnings({ job }: { readonly job: MyJobView }) {
         </div>
       )}
       {waitReasons.includes(job.question?.code ?? "") && <Text size="sm">{job.question?.sentence}</Text>}
-      {job.held && job.senderSteps?.at(-1) === "unsigned-mail" && (
-        <Text size="sm">{say("sender.step.unsigned-mail")}</Text>
+      {job.unverified && (
+        <div>
+          <StatusBadge tone="unknown">{say("job.unverified")}</StatusBadge>
+          <Text size="sm">{say("job.unverified.why")}</Text>
+        </div>
       )}
       {job.sentTwice && (
         <div>

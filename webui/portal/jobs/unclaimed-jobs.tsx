@@ -1,4 +1,5 @@
 // Asks about jobs that came from this device without a name, and then proposes to add the printer in one's own name.
+
 import { Button, Card, Group, Stack, Text } from "@mantine/core";
 import { useInterval } from "@mantine/hooks";
 import { IconClock } from "@tabler/icons-react";
@@ -6,6 +7,8 @@ import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -17,31 +20,47 @@ export function UnclaimedJobs() {
   const { say, language } = useWords();
   const { data, dataUpdatedAt, refetch } = useApi("GET /api/v1/me/unclaimed");
   const [declined, decline] = useDeclinedJobs();
-  const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", (job: string) => ({ params: { job } }));
   const offered = data?.jobs.filter(({ id }) => !declined.includes(id)) ?? [];
+  return offered.map(({ id, createdAt, until, impressions: n, needsWord = false }) => {
+    // This device's clock may be wrong, and the box's decides.
+    const now = Math.min(Math.max(dataUpdatedAt, createdAt + 1), until - 1);
+    const at = formatRecent(language, createdAt, now);
+    return (
+      <Question key={id} title={say("portal.from-here.question")}>
+        <Text>
+          {n === undefined ? say("portal.from-here.unread", { at }) : say("portal.from-here", { n, at })}
+        </Text>
+        <ClaimForm job={id} needsWord={needsWord} />
+        <Button variant="default" onClick={() => decline(id)}>
+          {say("portal.from-here.no")}
+        </Button>
+        <TimeLeft ms={until - now} refresh={refetch} />
+      </Question>
+    );
+  });
+}
+
+function ClaimForm({ job, needsWord }: { readonly job: string; readonly needsWord: boolean }) {
+  const { say } = useWords();
+  const form = useFields({ word: "" });
+  const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", { params: { job }, body: form.values });
   return (
-    <>
+    <Form action={claim} gap="xs">
+      {needsWord && (
+        <TextField
+          label={say("portal.from-here.word")}
+          description={say("portal.from-here.word.hint")}
+          {...form.bind("word")}
+          autoComplete="off"
+          isVerbatim
+          required
+          withAsterisk={false}
+          size="md"
+        />
+      )}
       <ProblemNotice error={claim.error} />
-      {offered.map(({ id, createdAt, until, impressions: n }) => {
-        // This device's clock may be wrong, and the box's decides.
-        const now = Math.min(Math.max(dataUpdatedAt, createdAt + 1), until - 1);
-        const at = formatRecent(language, createdAt, now);
-        return (
-          <Question key={id} title={say("portal.from-here.question")}>
-            <Text>
-              {n === undefined ? say("portal.from-here.unread", { at }) : say("portal.from-here", { n, at })}
-            </Text>
-            <Button size="lg" loading={claim.isPending} onClick={() => claim.mutate(id)}>
-              {say("portal.from-here.mine")}
-            </Button>
-            <Button variant="default" onClick={() => decline(id)}>
-              {say("portal.from-here.no")}
-            </Button>
-            <TimeLeft ms={until - now} refresh={refetch} />
-          </Question>
-        );
-      })}
-    </>
+      <SubmitButton size="lg">{say("portal.from-here.mine")}</SubmitButton>
+    </Form>
   );
 }
 

@@ -94,8 +94,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const [showsMore, setShowsMore] = useState(false);
   useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;
-  const mayWarn =
-    job.away ?? job.later ?? job.question ?? job.sentTwice ?? job.senderSteps?.includes("unsigned-mail");
+  const mayWarn = job.away ?? job.later ?? job.question ?? job.sentTwice ?? job.unverified;
   const isLost = job.problem === "document-lost";
   const title = sanitizeName(job.title) || say("portal.untitled");
   return (

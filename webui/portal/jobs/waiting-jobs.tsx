@@ -68,8 +68,8 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       ({ held, impressions, deleting, lock }) => held && impressions !== undefined && !deleting && !lock,
     ) ?? [];
   const selectedJobs = choosable.filter(({ id }) => selectedIds.has(id));
-  // "Select all" skips duplicates, so that nobody pays twice by accident.
-  const nonDuplicates = choosable.filter(({ sentTwice }) => !sentTwice);
+  // "Select all" skips these, so that nobody pays twice, or for a stranger's job, by accident.
+  const unmarked = choosable.filter(({ sentTwice, unverified }) => !sentTwice && !unverified);
   const choose = (id: string, isChosen: boolean): void => {
     const next = new Set(selectedIds);
     if (isChosen) next.add(id);
@@ -98,12 +98,12 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       {data && <PrinterChoice jobs={data.jobs} />}
       <JobSearch list={data} pages={pages} />
       {isEmpty && <EmptyJobList me={me} choice={picker} />}
-      {choosable.length > 1 && nonDuplicates.length > 0 && (
+      {choosable.length > 1 && unmarked.length > 0 && (
         <CheckboxField
-          label={say("portal.together.all", { n: nonDuplicates.length })}
-          value={nonDuplicates.every(({ id }) => selectedIds.has(id))}
-          indeterminate={selectedJobs.length > 0 && !nonDuplicates.every(({ id }) => selectedIds.has(id))}
-          change={(isOn) => setSelectedIds(new Set(isOn ? nonDuplicates.map(({ id }) => id) : []))}
+          label={say("portal.together.all", { n: unmarked.length })}
+          value={unmarked.every(({ id }) => selectedIds.has(id))}
+          indeterminate={selectedJobs.length > 0 && !unmarked.every(({ id }) => selectedIds.has(id))}
+          change={(isOn) => setSelectedIds(new Set(isOn ? unmarked.map(({ id }) => id) : []))}
           styles={{ body: { minHeight: 44, alignItems: "center" } }}
         />
       )}

@@ -283,12 +283,6 @@ export function* checkUnconfirmed(core: Core): Iterable<FindingFacts> {
   }
 }
 
-/** Proposes strict senders to a place that was not set up by the first run, once it takes jobs. */
-export function* checkPresumedSenders({ accounting, config }: Core): Iterable<FindingFacts> {
-  if (!config.people.strictSenders && accounting.query({ name: "queues" }).length > 0)
-    yield { level: "advice", code: "senders-presumed" };
-}
-
 export async function checkReviews({ books, clock }: Core): Promise<readonly FindingFacts[]> {
   const { total } = await books.endedJobs({ review: true, since: clock.now() - reviewWindowMs, limit: 1 });
   return total > 0 ? [{ level: "advice", code: "reviews", facts: { n: total } }] : [];

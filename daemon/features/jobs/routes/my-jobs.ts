@@ -119,6 +119,9 @@ export const myJobView = jobView
     sentTwice: optionalFlag.describe(
       "True if the same document was sent just before, so this job waits for the user to confirm the duplicate.",
     ),
+    unverified: optionalFlag.describe(
+      "True if anybody could have sent the job in its owner's name. “Select all” should leave it out.",
+    ),
     later: z
       .enum(holdPeriods)
       .exactOptional()
@@ -170,15 +173,23 @@ export const myJobRoutes = defineRoutes("me", {
   },
   "GET /api/v1/me/unclaimed": {
     summary: {
-      en: "Unclaimed jobs sent from this device, with their time and length but no title",
-      fr: "Les impressions non réclamées envoyées de cet appareil, avec leur heure et leur longueur, sans titre",
+      en: "Unclaimed jobs sent from this device, with their time but no title",
+      fr: "Les impressions non réclamées envoyées de cet appareil, avec leur heure, sans titre",
     },
     who: "person",
     permission: "account-or-visit",
     answer: z.object({
       jobs: z
         .array(
-          z.object({ id: z.string(), createdAt: time, until: time, impressions: z.int().exactOptional() }),
+          z.object({
+            id: z.string(),
+            createdAt: time,
+            until: time,
+            impressions: z.int().exactOptional(),
+            needsWord: optionalFlag.describe(
+              "True if the job did not arrive during this sign-in. Its claim then needs a `word`, and its length is not shown.",
+            ),
+          }),
         )
         .describe("Each can be claimed `until` ten minutes after it came."),
       withheld: z
@@ -198,6 +209,15 @@ export const myJobRoutes = defineRoutes("me", {
     permission: "account-or-visit",
     ...usualSafeguards,
     params,
+    body: z.strictObject({
+      word: z
+        .string()
+        .max(255)
+        .exactOptional()
+        .describe(
+          "A word of the job's title, if it `needsWord`. Five wrong ones in a quarter of an hour lock the claim.",
+        ),
+    }),
     answer: myJobView,
   },
   "GET /api/v1/me/quote": {

@@ -1,30 +1,39 @@
-// Decides which jobs without an owner a person may claim, and what a claim teaches.
+// Decides which jobs without an owner a person may claim, what proves a claim, and what it teaches.
+
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
+import { isSameComputer } from "#domain/access/network-address.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
 import { isAtSites, listSitesOfBox } from "#domain/boxes/cut-plan.ts";
 import { type Job, maySenderBe, type Sender } from "#domain/jobs/job.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { resemblesPerson } from "#domain/jobs/taught-name.ts";
+import { isFromTitle, listTellingWords } from "#domain/jobs/title-words.ts";
 import type { User } from "#domain/people/user.ts";
 import { namesComputer } from "#domain/people/windows-name.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
-import { minuteMs } from "#domain/time-units.ts";
-import { readName, workingDayMs } from "#printing/jobs/job-sender.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { readName } from "#printing/jobs/job-sender.ts";
 import { findLiveJob, type JobRef, unknownJob } from "../job-refs.ts";
 import type { JobsService } from "../service.ts";
 import { hasReachedVisitLimit } from "../upload-rules.ts";
 
-type ClaimContext = Core & Pick<JobsService, "signedIn" | "visits">;
+type ClaimContext = Core & Pick<JobsService, "signedIn" | "visits" | "claimAttempts">;
 
 /** A signed-in person's request. */
 interface Claimant {
   readonly me: User;
   readonly by: Actor;
+  readonly session: Pick<BrowserSession, "address" | "createdAt">;
   readonly browser: { readonly address: string };
 }
 
 /** After this time the computer, or its address, may have passed to somebody else. */
-export const claimWithinMs = 10 * minuteMs;
+const claimWithinMs = 10 * minuteMs;
+
+/** Somebody who is seen at an address still counts as one of its users for this long. */
+const workingDayMs = 8 * hourMs;
 
 type Withheld = "shared" | "late" | "name" | "busy";
 
@@ -52,20 +61,19 @@ function isAtThisSite({ accounting, box }: ClaimContext, { spoolBox }: Job): boo
   return there.length === 0 || there.some((site) => isAtSites(here, site));
 }
 
+/** The session must be this browser's own: one that somebody left open before closing the browser proves nothing. */
+const cameDuringSignIn = ({ me, session }: Claimant, { sender, createdAt }: Job): boolean =>
+  session.createdAt < createdAt &&
+  (isSameComputer(session.address, sender.address) || sender.boundUser === me.id);
+
 /**
  * Anybody can begin a visit, and nothing names them. So a visitor hears only of jobs that reached the visitors' queue
- * after their page was opened at that computer, never of what the person before them left.
+ * after their page was opened at that computer, and cannot guess at what the person before them left.
  */
-function mayLearnOf(context: ClaimContext, { me, browser: { address } }: Claimant, job: Job): boolean {
-  if (!isAtThisSite(context, job)) return false;
-  if (me.visit === undefined) return true;
-  return (
-    job.queue === context.visits.queue?.name &&
-    context.accounting
-      .query({ name: "sessions-at", address })
-      .some(({ user, createdAt }) => user === me.id && createdAt < job.createdAt)
-  );
-}
+const mayLearnOf = (context: ClaimContext, claimant: Claimant, job: Job): boolean =>
+  isAtThisSite(context, job) &&
+  (claimant.me.visit === undefined ||
+    (job.queue === context.visits.queue?.name && cameDuringSignIn(claimant, job)));
 
 const wasAloneFor = ({ signedIn }: ClaimContext, { me, browser }: Claimant, ms: number): boolean =>
   signedIn.listSignedIn(browser.address, ms).every((user) => user === me.id);
@@ -91,17 +99,48 @@ export function listUnclaimedJobs(
   return { jobs, withheld: hasSentAgain ? undefined : reasons.at(-1) };
 }
 
+/** Describes a job to somebody who may claim it. Whoever has yet to name a word learns only when it came. */
+export function toClaimOffer(claimant: Claimant, job: Job) {
+  const { id, createdAt, document } = job;
+  const offer = { id, createdAt, until: createdAt + claimWithinMs };
+  if (!cameDuringSignIn(claimant, job)) return { ...offer, needsWord: true as const };
+  return document?.facts ? { ...offer, impressions: document.facts.pages.length } : offer;
+}
+
+/** Wrong words count against the job too, so that a class cannot pool its guesses. */
+async function checkWord(
+  { claimAttempts }: ClaimContext,
+  { me, browser: { address } }: Claimant,
+  job: Job,
+  typed: string,
+): Promise<Refusal | undefined> {
+  if (typed.trim() === "") return refuse("title-word-needed");
+  if (listTellingWords(typed, job).length === 0) return refuse("title-word-needed", { common: 1 });
+  const outcome = await claimAttempts.attempt(
+    [countOf("job-secrets", me.id), countOf("job-secrets", job.id)],
+    { way: "web", proof: "title-word", user: me, address },
+    () => (isFromTitle(typed, job) ? job : undefined),
+  );
+  if (!isRefusal(outcome)) return undefined;
+  return outcome.refused === "sign-in-failed" ? refuse("title-word-needed", { wrong: 1 }) : outcome;
+}
+
 /** Makes the claimant the owner of a job. A job that is not offered to them is reported as unknown. */
 export async function claimJob(
   context: ClaimContext,
   claimant: Claimant,
   ref: JobRef,
+  word = "",
 ): Promise<Job | Refusal> {
   const job = findLiveJob(context, ref);
   if (!job || !mayLearnOf(context, claimant, job) || whyWithheld(context, claimant, job))
     return unknownJob(ref);
   const { me, by } = claimant;
   if (hasReachedVisitLimit(context, me)) return refuse("spool-quota-reached");
+  const unproven = cameDuringSignIn(claimant, job)
+    ? undefined
+    : await checkWord(context, claimant, job, word);
+  if (unproven) return unproven;
   const { named, address, steps } = job.sender;
   const sender: Sender = {
     strength: "bound",

@@ -56,6 +56,13 @@ export const senders = {
   "portal.from-here.mine": "It's mine",
   "portal.from-here.no": "No",
   "portal.from-here.left": "{minutes} min left to answer",
+  "refused.title-word-needed": "Type a word of the document's name, or print it again now.",
+  "refused.title-word-needed.common":
+    "That word is too common. Type another, or print the document again now.",
+  "refused.title-word-needed.wrong":
+    "That word isn't in its name. Type another, or print the document again now.",
+  "portal.from-here.word": "A word of its name",
+  "portal.from-here.word.hint": "For “Trip to Rome.pdf”, type “Rome”.",
   "portal.own-device": "Skip this question next time",
   "portal.own-device.hint": "Is this device yours? Add the printer to it in your name.",
   "portal.own-device.add": "Add to this device",
@@ -72,9 +79,6 @@ export const senders = {
   "portal.not-mine.done": "“{title}” has left your list.",
   "networks.noticed.shared": "Shared address",
   "networks.noticed.private": "One person's computer",
-  "doctor.senders-presumed": "A document without a name can go to whoever left their page open.",
-  "doctor.senders-presumed.remedy":
-    "Turn on “Never presume who sent a job”. People then confirm with one press.",
   "thing.taught-name": "recognised computer",
   "thing.noticed-address": "shared address",
   "cli.help.sender": "How the senders of jobs are recognised",

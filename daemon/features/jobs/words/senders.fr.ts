@@ -58,6 +58,13 @@ export const senders: Translation<typeof english> = {
   "portal.from-here.mine": "C'est à moi",
   "portal.from-here.no": "Non",
   "portal.from-here.left": "Encore {minutes} min pour répondre",
+  "refused.title-word-needed": "Tapez un mot du nom du document, ou réimprimez-le maintenant.",
+  "refused.title-word-needed.common":
+    "Ce mot est trop courant. Tapez-en un autre, ou réimprimez le document maintenant.",
+  "refused.title-word-needed.wrong":
+    "Ce mot n'est pas dans son nom. Tapez-en un autre, ou réimprimez le document maintenant.",
+  "portal.from-here.word": "Un mot de son nom",
+  "portal.from-here.word.hint": "Pour « Voyage à Rome.pdf », tapez « Rome ».",
   "portal.own-device": "Évitez cette question la prochaine fois",
   "portal.own-device.hint": "Cet appareil est le vôtre ? Ajoutez-y l'imprimante à votre nom.",
   "portal.own-device.add": "Ajouter à cet appareil",
@@ -74,9 +81,6 @@ export const senders: Translation<typeof english> = {
   "portal.not-mine.done": "« {title} » a quitté votre liste.",
   "networks.noticed.shared": "Adresse partagée",
   "networks.noticed.private": "Ordinateur d'une personne",
-  "doctor.senders-presumed": "Un document sans nom peut aller à qui a laissé sa page ouverte.",
-  "doctor.senders-presumed.remedy":
-    "Activez « Ne jamais présumer qui imprime ». Chacun confirme alors d'un geste.",
   "thing.taught-name": "ordinateur reconnu",
   "thing.noticed-address": "adresse partagée",
   "cli.help.sender": "Reconnaissance des expéditeurs",

@@ -44,7 +44,7 @@ export const reach = {
   "networks.logins": "Personal logins",
   "networks.logins.hint":
     "Everybody signs in to these computers with their own login. Their documents are then recognised, but still to be confirmed.",
-  "networks.logins.no": "User names ignored",
+  "networks.logins.no": "User names unverified",
   "networks.shared": "Shared addresses",
   "networks.shared.hint": "Many computers use one address (NAT), so it identifies nobody.",
   "door.wrong-network": "This isn't allowed from your network. Connect to another one.",

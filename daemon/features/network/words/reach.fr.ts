@@ -48,7 +48,7 @@ export const reach: Translation<typeof english> = {
   "networks.logins": "Identifiants personnels",
   "networks.logins.hint":
     "Chacun ouvre ces ordinateurs avec son identifiant. Ses documents sont alors reconnus, mais restent à confirmer.",
-  "networks.logins.no": "Noms de session ignorés",
+  "networks.logins.no": "Noms de session non vérifiés",
   "networks.shared": "Adresses partagées",
   "networks.shared.hint": "Plusieurs ordinateurs ont la même adresse (NAT) : elle n'identifie personne.",
   "door.wrong-network": "Ce n'est pas permis depuis votre réseau. Connectez-vous à un autre.",

@@ -35,6 +35,7 @@ export const messages = {
     other: "“{title}” expired, and {n} sheets of paper were saved. Send it again to print it.",
   },
   "message.expiring": "“{title}” will be deleted at {at}. Print it before.",
+  "message.reassigned.to": "The front desk gave “{title}” to {name}.",
   "message.reassigned": "The front desk gave “{title}” to somebody else.",
   "message.deleted.plain": "“{title}” was deleted by the front desk.",
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",

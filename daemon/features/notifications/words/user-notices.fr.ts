@@ -40,6 +40,7 @@ export const messages: Translation<typeof english> = {
     other: "« {title} » a expiré : {n} feuilles de papier économisées. Renvoyez-le pour l'imprimer.",
   },
   "message.expiring": "« {title} » sera supprimé à {at}. Imprimez-le avant.",
+  "message.reassigned.to": "L'accueil a attribué « {title} » à {name}.",
   "message.reassigned": "L'accueil a attribué « {title} » à une autre personne.",
   "message.deleted.plain": "« {title} » a été supprimé par l'accueil.",
   "message.deleted": "« {title} » a été supprimé par l'accueil : {reason}.",

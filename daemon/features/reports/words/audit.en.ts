@@ -264,6 +264,7 @@ export const audit = {
   "audit.proof.session": "signed-in browser",
   "audit.proof.api-key": "API key",
   "audit.proof.token": "technical access",
+  "audit.proof.title-word": "a word of a document's title",
   "audit.proof.job-pin": "a document's PIN",
   "audit.proof.voucher": "voucher",
   "audit.proof.recovery-code": "recovery code",

@@ -266,6 +266,7 @@ export const audit: Translation<typeof english> = {
   "audit.proof.session": "navigateur connecté",
   "audit.proof.api-key": "clé d'API",
   "audit.proof.token": "accès technique",
+  "audit.proof.title-word": "mot du titre d'un document",
   "audit.proof.job-pin": "code PIN d'un document",
   "audit.proof.voucher": "bon",
   "audit.proof.recovery-code": "code de récupération",

@@ -17,7 +17,7 @@ import {
 import { jobStates, printerStates } from "#ipp-protocol/codes.ts";
 import { type Attribute, type Group, tags } from "#ipp-protocol/message.ts";
 import { fill, type Key } from "#words/index.ts";
-import { titleForClients } from "../caller-job-access.ts";
+import { type Caller, titleForCaller } from "../caller-job-access.ts";
 import { stateForClient } from "../client-quirks.ts";
 import { truncateUtf8 } from "../responses.ts";
 import { queuePath } from "../target.ts";
@@ -26,21 +26,21 @@ import type { EventNotification, Subscription } from "./subscriptions.ts";
 
 /**
  * Builds the event notification group for a subscriber. `base` is `ipp://host:port` as this client reaches
- * the box. Unless `mayAccess` is true, a job is described by its number and state alone.
+ * the box. Without a `reader` who may access it, a job is described by its number and state alone.
  */
 export function buildNotificationGroup(
   subscription: Subscription,
   { sequence, event, queueEvent }: EventNotification,
   base: string,
   queue: Queue,
-  mayAccess: boolean,
+  reader: Caller | undefined,
 ): Group {
   const { language } = subscription;
   const { at, job, printerState } = queueEvent;
   // Report the most specific event name, even if the client subscribed to a general one.
   const [specificEvent = event] = queueEvent.events;
   const message = fill(language, `event.${specificEvent}` as Key, {
-    title: job === undefined ? "" : mayAccess ? titleForClients(job.job) : `#${job.job.number}`,
+    title: job === undefined ? "" : reader ? titleForCaller(reader, job.job) : `#${job.job.number}`,
     queue: queue.name,
   });
   return group(tags.eventNotification, [
@@ -62,7 +62,7 @@ export function buildNotificationGroup(
       printerState.reasons.length > 0 ? printerState.reasons : ["none"],
     ),
     boolean("printer-is-accepting-jobs", !queue.closed),
-    ...jobAttributes(queueEvent, queue, subscription.userAgent, mayAccess),
+    ...jobAttributes(queueEvent, queue, subscription.userAgent, reader !== undefined),
   ]);
 }
 

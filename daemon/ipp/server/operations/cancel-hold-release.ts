@@ -4,7 +4,7 @@ import { isEnded } from "#domain/jobs/job-phase.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { numbersOf, textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
-import { actorOfCall, isCallersJob } from "../call-identity.ts";
+import { actorOfCall, isCallersJob, mayChangeJob } from "../call-identity.ts";
 import { findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import { type Hold, holdKeywordOf, holdsOffered, toHoldFields } from "../job-template-reader.ts";
 import type { JobView } from "../print-service-interface.ts";
@@ -18,14 +18,20 @@ import {
   translated,
   unsupportedAttributeResponse,
 } from "../responses.ts";
-import { type AddressedJob, buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
+import {
+  type AddressedJob,
+  buildJobResponse,
+  findJobToChange,
+  findOwnedJob,
+  isAddressedJob,
+} from "./target-job.ts";
 
 const wrongStateResponse = (found: AddressedJob): IppResponse =>
   statusResponse(statuses.notPossible, translated("ipp.job.wrong-state", { state: found.state.state }));
 
 /** Cancel-Job: cancels a job that the caller may change and that has not ended. */
 export async function cancelJob(call: Call, context: IppContext): Promise<IppResponse> {
-  const found = findOwnedJob(call, context);
+  const found = findJobToChange(call, context);
   if (!isAddressedJob(found)) return found;
   if (isEnded(found.state.state)) return wrongStateResponse(found);
   const result = await context.service.cancel(found.view.job.id, actorOfCall(call));
@@ -43,7 +49,9 @@ export async function cancelMyJobs(call: Call, context: IppContext): Promise<Ipp
     .list({ ended: false })
     .filter(({ job }) => (call.box || job.queue === queue.name) && isCallersJob(call, job, context.service));
   const unfinished = live.filter(
-    (view) => !isEnded(jobStateForCall(call, view, findJobQueue(view, context)).state),
+    (view) =>
+      mayChangeJob(call, view.job, context) &&
+      !isEnded(jobStateForCall(call, view, findJobQueue(view, context)).state),
   );
   return cancelChosen(unfinished, call, context);
 }
@@ -82,7 +90,7 @@ async function cancelChosen(
 
 /** Hold-Job: holds a job until a time that its queue offers; without `job-hold-until`, indefinitely. */
 export async function holdJob(call: Call, context: IppContext): Promise<IppResponse> {
-  const found = findOwnedJob(call, context);
+  const found = findJobToChange(call, context);
   if (!isAddressedJob(found)) return found;
   const requestedHold = textOf(call.operation, "job-hold-until") ?? "indefinite";
   const hold = found.queue && holdsOffered(found.queue).find((each) => each === requestedHold);
@@ -99,7 +107,7 @@ export async function holdJob(call: Call, context: IppContext): Promise<IppRespo
 
 /**
  * Release-Job: lifts only a hold that the client itself set with `job-hold-until`. A job with the state
- * reason `job-release-wait` still waits for its owner to release it with a card.
+ * reason `job-release-wait` still waits for its owner to release it with a card, so the job's user name is enough.
  */
 export const releaseJob = (call: Call, context: IppContext): Promise<IppResponse> =>
   changeHold(call, context, "no-hold");

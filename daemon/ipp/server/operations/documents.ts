@@ -16,8 +16,8 @@ import {
 } from "#ipp-protocol/build.ts";
 import { documentStates, statuses } from "#ipp-protocol/codes.ts";
 import { type Group, tags } from "#ipp-protocol/message.ts";
-import { actorOfCall, mayAccessJob } from "../call-identity.ts";
-import { titleForClients } from "../caller-job-access.ts";
+import { actorOfCall, callerOf, mayAccessJob } from "../call-identity.ts";
+import { titleForCaller } from "../caller-job-access.ts";
 import { baseUriOf } from "../job-attributes.ts";
 import type { JobView } from "../print-service-interface.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
@@ -35,11 +35,13 @@ import {
   type AddressedJob,
   buildJobResponse,
   findAddressedJob,
-  findOwnedJob,
+  findJobToChange,
   isAddressedJob,
 } from "./target-job.ts";
 
 interface DocumentSubject {
+  /** As this caller may read it. */
+  readonly title: string;
   readonly job: JobView["job"];
   readonly document: NonNullable<JobView["job"]["document"]>;
   readonly state: JobState;
@@ -74,9 +76,7 @@ const privateAttributes: readonly AttributeDeclaration<DocumentSubject, "documen
   declareAttribute("document-printer-uri", ({ job, base }) =>
     uri("document-printer-uri", base + queuePath(job.queue)),
   ),
-  declareAttribute("document-name", ({ job }) =>
-    nameValue("document-name", truncateUtf8(titleForClients(job), 255)),
-  ),
+  declareAttribute("document-name", ({ title }) => nameValue("document-name", truncateUtf8(title, 255))),
   declareAttribute("document-format", ({ document }) => mime("document-format", document.format)),
   declareAttribute("k-octets", ({ document }) => integer("k-octets", Math.ceil(document.bytes / 1024))),
   declareAttribute(
@@ -96,7 +96,8 @@ function buildDocumentGroup(
   defaultNames: readonly string[],
 ): Group | undefined {
   if (job.document === undefined) return undefined;
-  const subject = { job, document: job.document, state: state.state, base: baseUriOf(call) };
+  const title = titleForCaller(callerOf(call), job);
+  const subject = { job, title, document: job.document, state: state.state, base: baseUriOf(call) };
   return group(
     tags.document,
     selectAttributes(
@@ -122,7 +123,7 @@ export function cancelDocument(call: Call, context: IppContext): IppResponse | P
  * changed.
  */
 export async function setDocumentAttributes(call: Call, context: IppContext): Promise<IppResponse> {
-  const found = findOwnedJob(call, context);
+  const found = findJobToChange(call, context);
   if (!isAddressedJob(found)) return found;
   const requested = groupOf(call.message, tags.document)?.attributes ?? [];
   const readOnly = requested.filter(({ name }) => name !== "document-name");

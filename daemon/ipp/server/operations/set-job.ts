@@ -18,7 +18,7 @@ import {
   truncateUtf8,
   unsupportedResponse,
 } from "../responses.ts";
-import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
+import { buildJobResponse, findJobToChange, isAddressedJob } from "./target-job.ts";
 
 /** For each IPP job attribute, the print settings to reset when a client deletes that attribute. */
 const ticketFieldsByAttribute: Readonly<Record<string, readonly (keyof Ticket)[]>> = {
@@ -52,7 +52,7 @@ function resetDeletedFields(ticket: Ticket, deleted: readonly Attribute[], defau
 }
 
 export async function setJobAttributes(call: Call, context: IppContext): Promise<IppResponse> {
-  const found = findOwnedJob(call, context);
+  const found = findJobToChange(call, context);
   if (!isAddressedJob(found)) return found;
   const { view, queue, state } = found;
   if (queue === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));

@@ -271,7 +271,7 @@ export function getNotifications(call: Call, context: IppContext): IppResponse {
           notice,
           baseUriOf(call),
           queue,
-          mayAccess,
+          mayAccess ? callerOf(call) : undefined,
         );
       });
   });

@@ -1,12 +1,12 @@
 // Finds the job that a request refers to, and checks whether the caller may change it.
 import type { Job } from "#domain/jobs/job.ts";
-import { shownStateOf } from "#domain/jobs/job-phase.ts";
+import { isEnded, shownStateOf } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { group } from "#ipp-protocol/build.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { type Attribute, tags } from "#ipp-protocol/message.ts";
-import { mayAccessJob } from "../call-identity.ts";
+import { mayAccessJob, mayChangeJob } from "../call-identity.ts";
 import type { ClientJobState } from "../client-quirks.ts";
 import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import { isHiddenFrom } from "../outside-access.ts";
@@ -46,7 +46,7 @@ const continueOperations: ReadonlySet<number> = new Set([
   operations.closeJob,
 ]);
 
-/** Finds the request's job, and refuses unless the caller may change it. */
+/** Finds the request's job, and refuses unless the caller may follow it. */
 export function findOwnedJob(call: Call, context: IppContext): AddressedJob | IppResponse {
   const found = findAddressedJob(call, context);
   if (!isAddressedJob(found) || mayAccessJob(call, found.view.job, context.service)) return found;
@@ -60,6 +60,14 @@ export function findOwnedJob(call: Call, context: IppContext): AddressedJob | Ip
   }
   const sentence = mayBeOwner ? "ipp.job.needs-proof" : "ipp.job.not-yours";
   return statusResponse(statuses.notAuthorized, translated(sentence));
+}
+
+/** Finds the request's job, and refuses unless the caller may change it. An ended job is left to the operation. */
+export function findJobToChange(call: Call, context: IppContext): AddressedJob | IppResponse {
+  const found = findOwnedJob(call, context);
+  return !isAddressedJob(found) || isEnded(found.state.state) || mayChangeJob(call, found.view.job, context)
+    ? found
+    : statusResponse(statuses.notAuthorized, translated("ipp.job.needs-proof"));
 }
 
 /**

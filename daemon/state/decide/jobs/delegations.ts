@@ -17,7 +17,7 @@ import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isTrustedToRelease, isTrustedWithAdminRight } from "#state/access/trusted-credentials.ts";
 import { judgeStoredRight } from "#state/limits/rights.ts";
 import { groupsOf } from "#state/people/groups.ts";
-import { findActingUser } from "#state/people/people-behind.ts";
+import { findActingUser, isActingFor } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { TimedReader, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -50,6 +50,7 @@ function setDelegation(command: Command<"set-delegation">, view: View): Delegati
   if (!to || !isUserActive(to, view.at)) return notFound("user", command.to);
   if (!mayDelegate(command, from)) return refuse("account-authorization-failed");
   if (from.id === to.id) return badInput("login", "self");
+  if (isActingFor(view, command.by, to.id)) return refuse("account-authorization-failed", { toOneself: 1 });
   if (!isTrustedToRelease(view, to, from))
     return refuse("account-authorization-failed", { untrusted: to.login });
   const { endsAt } = command;

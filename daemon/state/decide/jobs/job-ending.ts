@@ -1,10 +1,12 @@
 // Ends a job: deletes its record from the state and writes one permanent ledger row.
+
 import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "#domain/ids.ts";
 import { type PriceLine, quoteDocument, type Suggestion } from "#domain/jobs/charges/price.ts";
 import { plainTicket, type SizeClass } from "#domain/jobs/document.ts";
 import type { DriverOption } from "#domain/jobs/driver-file.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import { defaultDeletionReason, hasStrength, type Job } from "#domain/jobs/job.ts";
 import { isLatePages } from "#domain/jobs/job-parts.ts";
 import { countSides } from "#domain/jobs/options/output-order.ts";
@@ -19,6 +21,7 @@ import { isPool } from "#domain/printers/pool.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
@@ -109,6 +112,7 @@ export const toJobOfRow = (
     spoolBox,
     queue,
     title,
+    confidential,
     named,
     strength,
     user,
@@ -116,7 +120,16 @@ export const toJobOfRow = (
     at,
   }: Pick<
     JobRow,
-    "number" | "spoolBox" | "queue" | "title" | "named" | "strength" | "user" | "fields" | "at"
+    | "number"
+    | "spoolBox"
+    | "queue"
+    | "title"
+    | "confidential"
+    | "named"
+    | "strength"
+    | "user"
+    | "fields"
+    | "at"
   >,
 ): Job => ({
   id,
@@ -125,7 +138,7 @@ export const toJobOfRow = (
   queue,
   title,
   sender: { strength, named, address: "", ...defined({ user }) },
-  ...defined({ fields }),
+  ...defined({ fields, confidential }),
   state: "processing",
   reasons: [],
   ticket: plainTicket,
@@ -155,7 +168,8 @@ export function appendJobRow(view: View, ending: Ending): void {
     strength: job.sender.strength,
     // A document's title is stored only for the owner's job history. It is therefore dropped if the job has no owner,
     // belongs to a visitor, or neither printed nor cost anything.
-    title: hasTitle ? job.title : "",
+    title: "",
+    ...(hasTitle && toLastingTitle(view, job)),
     ended,
     by,
     impressions: 0,
@@ -172,6 +186,12 @@ export function appendJobRow(view: View, ending: Ending): void {
     ...toLinesField(ending),
     report: { ...defined({ department }), ...buildJobReport(view, owner, ending) },
   });
+}
+
+/** The title for what outlasts the job. A box of the previous release would show a confidential one to the staff. */
+function toLastingTitle(view: View, { title, confidential }: Job): Pick<JobRow, "title" | "confidential"> {
+  if (!confidential) return { title };
+  return isEveryBoxUpdated(view) ? { title, confidential } : { title: hiddenTitle };
 }
 
 function toLinesField({ lines = [], printed }: Ending): Pick<JobRow, "lines"> {
@@ -248,7 +268,8 @@ function describeUnseenChanges({ by, lost, resized, missed }: Ending): Message["
  */
 function notifyJobEnd(view: View, owner: User, ending: Ending): void {
   const { job, ended, by, reason, printed, attribution } = ending;
-  const { id, title } = job;
+  const { id } = job;
+  const titled = toLastingTitle(view, job);
   const end = printed && findPrintEnd(printed);
   const why = end?.causes.length ? { causes: joinCauses(end.causes) } : undefined;
   if (printed && printed.impressions > 0) {
@@ -271,7 +292,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     if (end?.outcome === "printed")
       notify(view, owner, "printed", {
         id: `${id} printed`,
-        title,
+        ...titled,
         ...at,
         impressions,
         amount,
@@ -280,7 +301,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     else
       notify(view, owner, "refunded", {
         id: stopMessageId(id),
-        title,
+        ...titled,
         ...(wasChosen ? at : {}),
         impressions,
         amount,
@@ -290,7 +311,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
   } else if (printed && (printed.restJob !== undefined || printed.evidence?.stoppedBy?.kind !== "user")) {
     notifyUserAlways(view, owner, "refunded", {
       id: stopMessageId(id),
-      title,
+      ...titled,
       impressions: 0,
       ...toFactsField({ ...toRestFact(printed), ...why }),
     });
@@ -298,15 +319,15 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
     notifyUser(view, owner, "expired", {
       id: `${id} expired`,
-      title,
+      ...titled,
       ...(sheets ? { facts: { sheets } } : {}),
     });
   } else if (isLostWithSpoolBox(view, ending))
-    notifyUserAlways(view, owner, "expired", { id: `${id} lost`, title, facts: { boxLost: 1 } });
+    notifyUserAlways(view, owner, "expired", { id: `${id} lost`, ...titled, facts: { boxLost: 1 } });
   else if (ended === "canceled" && by.kind === "operator" && !isUser(by, owner))
     notifyUserAlways(view, owner, "expired", {
       id: `${id} deleted`,
-      title,
+      ...titled,
       facts: { reason: reason ?? defaultDeletionReason },
     });
 }

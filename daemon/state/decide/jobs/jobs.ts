@@ -1,4 +1,5 @@
 // Decides commands on held jobs: accept, describe, change, claim, assign, move and cancel.
+
 import { isUser, mayUndo } from "#domain/access/actor.ts";
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
@@ -34,6 +35,7 @@ import {
   findPurseOutsideActivities,
   type NamedAccount,
 } from "#state/money/purse-choice.ts";
+import { isActingFor } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import {
@@ -218,6 +220,8 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
   if (!job) return notFound;
   const mayChange = command.by.kind === "operator" ? isHeld(job) : rulesOf(job).mayChange;
   if (!mayChange) return refuseInPhase(view, job);
+  // A word of the title proves a claim, so nobody may choose the title of a job that waits for one.
+  if (isUnowned(job) && job.document && (command.title ?? job.title) !== job.title) return notPossible;
   const problem = command.ticket && validateTicket(command.ticket);
   if (problem) return problem;
   const fieldRefusal = command.fields && checkJobFieldValues(view.get(keys.jobFields) ?? [], command.fields);
@@ -312,7 +316,7 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
 }
 
 /**
- * Reassigns a held job to a user. It is priced and authorised again at release, and never prints
+ * Reassigns a held job to somebody other than who asks. It is priced and authorised again at release, and never prints
  * automatically because the new owner did not send it.
  */
 function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
@@ -322,6 +326,8 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   if (command.reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const before = job.sender.user;
   if (before === command.user) return job;
+  if (isActingFor(view, command.by, command.user))
+    return refuse("account-authorization-failed", { toOneself: 1 });
   const ownerOnly = refuseIfOwnerOnly(job);
   if (ownerOnly) return ownerOnly;
   const former = ownerOfJob(view, job);
@@ -342,14 +348,17 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
     command.reason,
     former?.login,
   );
-  if (former && !("refused" in assigned) && !isUser(command.by, former)) notifyFormerOwner(view, former, job);
+  if (former && !("refused" in assigned) && !isUser(command.by, former))
+    notifyFormerOwner(view, former, assigned);
   return assigned;
 }
 
 /** The message stays until it is read. */
-function notifyFormerOwner(view: View, former: User, { id, title }: Job): void {
+function notifyFormerOwner(view: View, former: User, job: Job): void {
   if (former.closed) return;
-  const message = { id: `${id} reassigned`, title, facts: { reassigned: 1 } };
+  const { name, login } = ownerOfJob(view, job) ?? {};
+  const facts = { reassigned: 1, to: name || login || "" };
+  const message = { id: `${job.id} reassigned`, title: job.title, facts };
   notifyUserAlways(view, { ...former, notices: { expired: "confirm" } }, "expired", message);
 }
 

@@ -3,6 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
 import { quoteDocument } from "#domain/jobs/charges/price.ts";
+import { withoutConfidentialTitle } from "#domain/jobs/hidden-title.ts";
 import { isHeld, type Job, toHeldJob } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
@@ -151,7 +152,7 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
     id,
     user,
     job: job.id,
-    title: job.title,
+    title: withoutConfidentialTitle(job).title,
     state: "asked",
     at: view.at,
     changedAt: view.at,

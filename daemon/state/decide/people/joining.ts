@@ -14,7 +14,7 @@ import { isUserActive, type PersonSource, type User } from "#domain/people/user.
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { userFields } from "#state/fields/people.ts";
-import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
+import { isActingFor } from "#state/people/people-behind.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { maxCards } from "../access/credentials.ts";
@@ -104,8 +104,7 @@ function checkMayJoin(view: View, { by }: Pick<CommandHeader, "by">, person: Use
 
 /** Nobody takes another person's documents, addresses and login for themselves, also not through their API key. */
 function checkNotOwnAccount(view: View, { by }: Pick<CommandHeader, "by">, into: User): Refusal | undefined {
-  const acting = findActingKey(view, by)?.makers ?? [findActingUser(view, by)?.id];
-  return acting.some((id) => id === into.id) ? refuse("cannot-join", { own: into.login }) : undefined;
+  return isActingFor(view, by, into.id) ? refuse("cannot-join", { own: into.login }) : undefined;
 }
 
 /** An operator's word that two accounts are one person must not open such a document to the other account. */

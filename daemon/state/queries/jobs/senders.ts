@@ -1,4 +1,5 @@
 // Queries about taught names, and about what a network address says of a sender.
+import type { Actor } from "#domain/access/actor.ts";
 import { unknownAddress } from "#domain/access/network-address.ts";
 import { carriesLogins, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
 import { type BrowserSession, isSessionExpired } from "#domain/access/session-lifetime.ts";
@@ -7,6 +8,7 @@ import type { UserId } from "#domain/ids.ts";
 import type { Sender } from "#domain/jobs/job.ts";
 import { foldSentName, resemblesPerson, type TaughtName } from "#domain/jobs/taught-name.ts";
 import { isUserActive } from "#domain/people/user.ts";
+import { isActingFor } from "#state/people/people-behind.ts";
 import { deriveFrom } from "#state/storage/kept-records.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -26,6 +28,8 @@ export interface SenderQueries {
   "taught-name-owner": { input: { named: string }; answer: UserId | "disputed" | undefined };
   /** Whether a computer's user name can mean nobody else once this user has claimed it. */
   "is-own-name": { input: { user: UserId; named: string }; answer: boolean };
+  /** Whether an actor is this user or their API key, and so may not give them a document. */
+  "is-acting-for": { input: { by: Actor; user: UserId }; answer: boolean };
   "sending-address": { input: { address: string }; answer: SendingAddress };
   /** The senders of the waiting and the last ended jobs that came from an address this recently. */
   "senders-at": { input: { address: string; withinMs: number }; answer: readonly Sender[] };
@@ -57,6 +61,10 @@ export const senderQueries: QueryTable<SenderQueries> = {
       return person !== undefined && isOwnName(state, named, person);
     },
     scope: ifUserInScope(false),
+  },
+  "is-acting-for": {
+    answer: (state, { by, user }) => isActingFor(state, by, user),
+    scope: { whole: "It only compares the caller with a user who is in scope." },
   },
   "sending-address": { answer: describeSendingAddress, scope: "unscoped" },
   "senders-at": {

@@ -41,7 +41,7 @@ function setUp(
     accounting,
     reads: [],
     plainSenders: { record: () => undefined },
-    computers: { signedIn: { listOpenPages: () => [], listSignedIn: () => [] }, isStrict: () => true },
+    computers: { signedIn: { listOpenPages: () => [], listSignedIn: () => [] } },
     box: "box-1" as BoxId,
     arrivals,
     pools: { release: () => assert.fail("no queue is a pool") },

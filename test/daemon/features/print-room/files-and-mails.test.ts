@@ -53,7 +53,7 @@ test("only the print room and the owner get an order's file, while it is open, a
   ]);
 });
 
-test("an operator who takes another's job can order it, but only the rest of the print room gets its file", async () => {
+test("an operator who is given another's job can order it, but only the rest of the print room gets its file", async () => {
   await using it = await startFurnishedApi();
   await signInBrowser(it, "ben");
   const olga = await signInBrowser(it, "olga", ["operator", "print-room"]);
@@ -63,7 +63,7 @@ test("an operator who takes another's job can order it, but only the rest of the
     "Exam",
     it.box.deps.accounting.query({ name: "user-by-login", login: "ben" })?.id,
   ).id;
-  await must(olga, `POST /jobs/${job}/assignment`, { login: "olga", reason: "mine" });
+  await must(it.socket, `POST /jobs/${job}/assignment`, { login: "olga", reason: "mine" });
   const { id } = await must(olga, "POST /me/orders", { job, copies: 1 });
   for (const path of [`me/orders/${id}/file`, `orders/${id}/file`])
     assert.equal((await ask(olga, `GET /${path}`)).status, 403, path);

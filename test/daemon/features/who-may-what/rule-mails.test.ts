@@ -53,7 +53,8 @@ test("the office gets one mail for each print that matches a notification rule",
   reserve("Thesis of Ann");
   const { text } = await server.mail();
   assert.match(text, /^Subject: .*Long_/m);
-  assert.match(text, /Ann imprime .*Thesis of Ann/);
+  assert.match(text, /Ann imprime .*2 pages/);
+  assert.doesNotMatch(text, /Thesis/);
   assert.deepEqual([server.mails.length, send.mock.callCount()], [1, 1]);
   world.must({ name: "begin-print", by, reservation: later.reservation });
   announce(later.job);

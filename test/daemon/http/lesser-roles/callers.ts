@@ -25,7 +25,7 @@ const powersByRole = {
   operator: ["refunds", "cards", "titles"],
   cashier: ["gives", "refunds"],
   technician: ["printers"],
-  auditor: ["titles"],
+  auditor: [],
 } as const;
 
 const powersByKey: Readonly<Record<Exclude<KeyScope, "administrator">, readonly Power[]>> = {
@@ -43,7 +43,7 @@ const maths = { departments: ["maths"] };
 
 export const lesserCallers: readonly LesserCaller[] = [
   { name: "a person without a role", powers: [], isLimited: false, roles: [] },
-  { name: "the head of maths", powers: ["titles"], isLimited: true, roles: ["department-head"] },
+  { name: "the head of maths", powers: [], isLimited: true, roles: ["department-head"] },
   ...[north, maths].map(
     (scope): LesserCaller => ({
       name: `the administrator of ${Object.values(scope)}`,

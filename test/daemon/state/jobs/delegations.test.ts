@@ -102,6 +102,19 @@ test("a job that only its owner may print is refused to the desk, which cannot g
   assert.equal(refusalOf(release(world, job, { by: { kind: "operator", name: "amelie" } })), "done");
 });
 
+test("the staff give nobody's job to themselves, and do not make themselves a delegate", () => {
+  const world = createOffice();
+  world.must({ name: "change-user", by: operator, user: odile, change: { roles: ["administrator"] } });
+  const by = { kind: "operator", name: "odile", user: odile } as const;
+  const refusal = { refused: "account-authorization-failed", with: { toOneself: 1 } };
+  assert.deepEqual(
+    world.execute({ name: "assign-job", by, job: "j1" as JobId, user: odile, reason: "mine" }),
+    refusal,
+  );
+  const endsAt = world.now + hourMs;
+  assert.deepEqual(world.execute({ name: "set-delegation", by, user: amelie, to: odile, endsAt }), refusal);
+});
+
 test("a queue does not print by itself a private job, or a mail whose sender is unverified", () => {
   const direct = acceptTestJob(createSchool(money(50_000), "direct"), {
     ...jobOf("j1", buildDocumentFacts(1), "proven"),

@@ -155,7 +155,7 @@ test("the unauthenticated sender of a direct-print job is told that the job is r
   world.must({ name: "assign-job", by: operator, job, user: bob, reason: "his" });
   assert.deepEqual(
     messagesOf(world).map((each) => [each.notice, messageSentence("en", each, "EUR", "Essay")]),
-    [["confirm", "The front desk gave “Essay” to somebody else."]],
+    [["confirm", "The front desk gave “Essay” to Bob."]],
   );
 });
 

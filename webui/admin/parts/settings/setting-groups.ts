@@ -62,7 +62,7 @@ const groups = {
     at: "/admin/sign-in",
     isOnPage: true,
     names: [
-      ...under("people", "secondFactor secondFactorForHeads recoveryByStick domains strictSenders"),
+      ...under("people", "secondFactor secondFactorForHeads recoveryByStick domains"),
       ...under("registration", "open domains group"),
     ],
   },

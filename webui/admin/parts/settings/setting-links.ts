@@ -18,7 +18,6 @@ export const settingLinks = {
   "doctor.proxy-silent": settingUrl("network.reverseProxies"),
   "doctor.second-factor-roles": settingUrl("people.secondFactor"),
   "doctor.second-factor-heads": settingUrl("people.secondFactorForHeads"),
-  "doctor.senders-presumed": settingUrl("people.strictSenders"),
   "doctor.certificate-outside": settingUrl("names"),
   "refused.slip-needs-mail": mail,
   "refused.mail-failed": mail,

@@ -16,6 +16,51 @@ test("an open page is offered a job without a name, and gets it only by a press"
   }
 });
 
+test("whoever signs in after a job came learns only its time, and has to name a word of its title", async () => {
+  const site = new Site();
+  const job = site.send("classroom");
+  const page = site.signIn("karim");
+  assert.deepEqual(Object.keys(page.offer(job)), ["id", "createdAt", "until", "needsWord"]);
+  assert.equal(await page.refusalOf(job), "title-word-needed");
+  for (const word of ["pdf", "Microsoft Word", "the", "on", "2026", "document", "classroom", "main", "."])
+    assert.equal(await page.refusalOf(job, word), "title-word-needed common", word);
+  for (const word of ["rom", "exam", "exam essay rome"])
+    assert.equal(await page.refusalOf(job, word), "title-word-needed wrong", word);
+  assert.equal(site.whose(job), "nobody");
+  assert.deepEqual([await page.claim(job, " the ÉSSAY on Rome"), site.whose(job)], [true, "karim bound"]);
+});
+
+test("a sign-in that was left open does not spare a new one the word", async () => {
+  const site = new Site();
+  site.signIn("karim");
+  const job = site.send("classroom");
+  assert.equal(await site.signIn("karim").refusalOf(job), "title-word-needed");
+});
+
+test("five wrong words lock a person's claims, also those that are tried at once", async () => {
+  const site = new Site();
+  const [job, other] = [site.send("classroom"), site.send("classroom")];
+  const page = site.signIn("karim");
+  const outcomes = await Promise.all([..."abcdefg"].map((letter) => page.refusalOf(job, `guess${letter}`)));
+  assert.equal(outcomes.filter((outcome) => outcome === "title-word-needed wrong").length, 5);
+  assert.deepEqual(
+    [await page.refusalOf(job, "rome"), await page.refusalOf(other, "rome")],
+    ["locked until", "locked until"],
+  );
+});
+
+test("nobody renames a job that waits for a claim", () => {
+  const site = new Site();
+  const { id: job } = site.send("classroom");
+  const outcome = site.box.world.execute({
+    name: "change-job",
+    by: { kind: "user", name: "classroom" },
+    job,
+    title: "Banana",
+  });
+  assert.deepEqual(outcome, { refused: "job-not-possible" });
+});
+
 test("a job is claimed only from its own address, and for ten minutes", async () => {
   const site = new Site();
   const job = site.send("mobile");
@@ -72,7 +117,7 @@ test("a job under a login that its queue does not believe is offered to that per
   const stranger = site.signIn("karim");
   assert.deepEqual([stranger.look(), await stranger.claim(hers)], ["name", false]);
   const again = site.send("odile", "10.0.0.10", { leastStrength: "bound" });
-  assert.ok(await site.signIn("odile", "10.0.0.10").claim(again));
+  assert.ok(await site.signIn("odile", "10.0.0.10").claim(again, "rome"));
 });
 
 test("an address that an earlier release marked withholds claims, until it is corrected or lapses", () => {
@@ -98,7 +143,7 @@ test("only its owner disowns a job, which then waits for its sender, and an uplo
   assert.equal(await site.signIn("karim", "10.0.0.10").disown(job), false);
   const colin = site.signIn("marie", "10.0.0.11");
   assert.deepEqual([await colin.disown(job), site.whose(job)], [true, "nobody"]);
-  assert.ok(await site.signIn("mvidal").claim(job));
+  assert.ok(await site.signIn("mvidal").claim(job, "rome"));
   assert.equal(await colin.disown(site.box.hold("Upload", job.sender.user, { source: "portal" })), false);
 });
 
@@ -118,8 +163,8 @@ test("a visitor claims what the computer sent after their page was opened, and n
   assert.deepEqual([next.look(), await next.claim(unclaimed)], [0, false]);
 });
 
-test("a visitor gets no job by a guess, and claims none of another queue", async () => {
-  const site = new Site({ strictSenders: false });
+test("a visitor claims no job of another queue", async () => {
+  const site = new Site();
   const visit = await site.beginVisit();
   const job = site.send("mobile");
   assert.deepEqual([site.whose(job), visit.look()], ["nobody", 1]);

@@ -1,10 +1,9 @@
-// Tests which user names lead to a person, and the one guess that a place can leave on.
+// Tests which user names lead to a person, and what a print client may do under a mere name.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "#domain/ids.ts";
-import type { Job } from "#domain/jobs/job.ts";
-import { hourMs, minuteMs } from "#domain/time-units.ts";
-import { titleForClients } from "#ipp/server/caller-job-access.ts";
+import { hasOnlyTypedName, type Job } from "#domain/jobs/job.ts";
+import { titleForCaller } from "#ipp/server/caller-job-access.ts";
 import { by, pc, Site } from "./site.ts";
 
 const away = "10.9.0.1";
@@ -54,50 +53,43 @@ test("a bare login leads to nobody while a namesake has her page open at its add
   assert.equal(site.whose(site.send("marie")), "marie named");
 });
 
-test("an open page does not make a login more certain", () => {
-  for (const strictSenders of [true, false]) {
-    const site = new Site({ strictSenders });
-    site.signIn("karim");
-    assert.equal(site.whose(site.send("karim")), "karim named");
+test("an open page gives no job an owner, and makes no login more certain", () => {
+  const site = new Site();
+  site.signIn("karim");
+  assert.deepEqual(
+    ["karim", "mobile", ""].map((named) => site.whose(site.send(named))),
+    ["karim named", "nobody", "nobody"],
+  );
+});
+
+test("where no logins are believed, one that no stranger would have leads to its person, marked as typed", () => {
+  const site = new Site();
+  for (const [login, name] of [
+    ["noe.garcin", "Noé Garcin"],
+    ["e20417", "Léa Roux"],
+    ["user1", "Tom Roy"],
+    ["marie", "Marie Colin"],
+  ] as const)
+    site.add(login, name);
+  site.describeNetwork({ logins: true }, { loginsElsewhere: false });
+  const describe = (job: Job) => [site.whose(job), hasOnlyTypedName(job)];
+  for (const login of ["abrunel", "noe.garcin", "e20417"]) {
+    assert.deepEqual(describe(site.send(login, away)), [`${login} named`, true]);
+    assert.deepEqual(describe(site.send(login)), [`${login} named`, false]);
   }
+  for (const login of ["marie", "user1"])
+    assert.deepEqual(describe(site.send(login, away)), ["nobody", false]);
 });
 
-test("unless the place is strict, a nameless job goes to the only person seen at its address", () => {
-  const site = new Site({ strictSenders: false });
-  const page = site.signIn("abrunel");
-  for (const named of ["", "mobile"]) assert.equal(site.whose(site.send(named)), "abrunel bound");
-  assert.equal(site.whose(site.send("mobile", pc, { leastStrength: "proven" })), "nobody");
-  site.wait(5 * minuteMs);
-  assert.equal(site.whose(site.send("mobile")), "nobody", "the page was closed");
-  page.signOut();
-  assert.equal(site.whose(site.send("mobile")), "nobody");
-});
-
-test("any trace of another person in eight hours ends that guess", () => {
-  const traces: readonly ((site: Site) => unknown)[] = [
-    (site) => site.signIn("karim").signOut(),
-    (site) => site.send("karim"),
-    (site) => site.send("LAPTOP-7\\zoe"),
-  ];
-  for (const leaveTrace of traces) {
-    const site = new Site({ strictSenders: false });
-    leaveTrace(site);
-    site.wait(7 * hourMs);
-    site.signIn("abrunel");
-    assert.equal(site.whose(site.send("mobile")), "nobody");
-    site.wait(hourMs);
-    site.signIn("abrunel");
-    assert.equal(site.whose(site.send("mobile")), "abrunel bound");
-  }
-});
-
-test("a print client reaches a job under its owner's name, or else under the name that it bears, without its title", () => {
-  const site = new Site({ strictSenders: false });
+test("a print client follows a job under its owner's name, or else under the name that it bears, without its title", () => {
+  const site = new Site();
   const [hers, nobodys] = [site.send("odile"), site.send("mobile")];
   const whoReaches = (job: Job) =>
     ["odile", "karim", "mobile", ""].filter((named) => site.mayAccess(job, { named }));
   assert.deepEqual([whoReaches(hers), whoReaches(nobodys)], [["odile"], ["mobile"]]);
-  assert.deepEqual([hers, nobodys].map(titleForClients), ["Essay", `#${nobodys.number}`]);
+  const caller = { address: pc, named: "odile" };
+  assert.equal(titleForCaller(caller, hers), `#${hers.number}`);
+  assert.equal(titleForCaller({ ...caller, user: "odile" as UserId }, hers), hers.title);
 });
 
 test("the next person at a common account can neither see nor cancel a job that was claimed", async () => {

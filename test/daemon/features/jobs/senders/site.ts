@@ -6,7 +6,7 @@ import type { Job } from "#domain/jobs/job.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { claimJob, listUnclaimedJobs } from "#features/jobs/senders/claims.ts";
+import { claimJob, listUnclaimedJobs, toClaimOffer } from "#features/jobs/senders/claims.ts";
 import { SignedInPeople } from "#features/sign-in/signed-in-addresses.ts";
 import { type Caller, mayCallerAccessJob } from "#ipp/server/caller-job-access.ts";
 import { identifySender } from "#printing/jobs/job-sender.ts";
@@ -24,11 +24,9 @@ export class Site {
   readonly clock = new ManualClock();
   readonly box = fakeBox(this.clock);
   readonly accounting = this.box.deps.accounting;
-  readonly #isStrict: boolean;
   #signedIn = new SignedInPeople(this.box.deps);
 
-  constructor({ strictSenders = true } = {}) {
-    this.#isStrict = strictSenders;
+  constructor() {
     this.add("abrunel", "Amélie Brunel");
     for (const login of ["karim", "odile"]) this.add(login, login);
   }
@@ -59,9 +57,9 @@ export class Site {
   send(named: string, address = pc, settings: Partial<Queue> = {}): Job {
     this.wait(10);
     const queue = { ...pullQueue, ...settings };
-    const computers = { signedIn: this.#signedIn, isStrict: () => this.#isStrict };
+    const computers = { signedIn: this.#signedIn };
     const sender = identifySender({ way: "client", named, address, queue, computers }, this.accounting);
-    return this.box.hold("Essay", undefined, { sender });
+    return this.box.hold("Microsoft Word - The Essay on Rome 2026.pdf", undefined, { sender });
   }
 
   /** A job's present owner and strength, or "nobody". */
@@ -70,7 +68,7 @@ export class Site {
     return sender.user ? `${sender.user} ${sender.strength}` : "nobody";
   }
 
-  /** Says whether a print client at the usual address may see and change a job. */
+  /** Says whether a print client at the usual address may follow a job. */
   mayAccess(job: Job, caller: Omit<Caller, "address">): boolean {
     const service = { box: this.box.deps.box, query: this.accounting.query };
     return mayCallerAccessJob({ address: pc, ...caller }, this.#read(job), service);
@@ -98,8 +96,8 @@ export class Site {
   }
 
   #openPage(me: User, hash: string, address: string) {
-    const session = { id: hash, user: me.id };
-    const claimant = { me, browser: { address }, by: { kind: "user", name: me.login } as const };
+    const session = { id: hash, user: me.id, address, createdAt: this.clock.now() };
+    const claimant = { me, session, browser: { address }, by: { kind: "user", name: me.login } as const };
     const header = { by: claimant.by, hash };
     const request = () => {
       this.wait(10);
@@ -113,7 +111,14 @@ export class Site {
         const { jobs, withheld } = listUnclaimedJobs(request(), claimant);
         return jobs.length === 0 && withheld ? withheld : jobs.length;
       },
-      claim: async ({ id }: Job): Promise<boolean> => !isRefusal(await claimJob(request(), claimant, { id })),
+      offer: (job: Job) => toClaimOffer(claimant, job),
+      claim: async ({ id }: Job, word?: string): Promise<boolean> =>
+        !isRefusal(await claimJob(request(), claimant, { id }, word)),
+      /** The refusal of a claim, with its facts. */
+      refusalOf: async ({ id }: Job, word?: string): Promise<string> => {
+        const outcome = await claimJob(request(), claimant, { id }, word);
+        return isRefusal(outcome) ? [outcome.refused, ...Object.keys(outcome.with ?? {})].join(" ") : "none";
+      },
       disown: async ({ id: job }: Job): Promise<boolean> =>
         !isRefusal(
           await request().accounting.execute({ name: "disown-job", by: claimant.by, job, user: me.id }),
@@ -129,7 +134,7 @@ export class Site {
   async sendAndClaim(login: string, named: string, address = pc): Promise<Job> {
     const job = this.send(named, address);
     const page = this.signIn(login, address);
-    assert.ok(await page.claim(job));
+    assert.ok(await page.claim(job, "rome"));
     page.signOut();
     return job;
   }
