@@ -22,6 +22,10 @@ import { type NonsenseKind, sendMalformedResponse } from "./printers/printer-non
 export { countPages, type FakePrinterOptions } from "./printers/printer-answers.ts";
 export type { PaperEntry, Quirks } from "./printers/printer-engine.ts";
 
+/** Adds a comment to a PDF, which its sides show as their `mark`. A printer is told no title. */
+export const markPdf = (pdf: Uint8Array, mark: string): Buffer =>
+  Buffer.concat([pdf, Buffer.from(`\n%mark: ${mark}\n`)]);
+
 export interface FakePrinter {
   readonly uri: string;
   readonly port: number;
@@ -237,6 +241,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
       }
       case operations.cancelJob:
         if (job === undefined) return buildReply(message, statuses.notFound);
+        if (job.user !== user) return buildReply(message, statuses.notAuthorized);
         if (isOver(job)) return buildReply(message, statuses.notPossible);
         engine.cancel(job);
         return buildReply(message, statuses.ok);
@@ -248,6 +253,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
   const take = (job: FakeJob, document: Buffer): void => {
     documents.push(document);
     job.bytes = document.length;
+    job.mark = /\n%mark: (.*)\n$/.exec(document.subarray(-200).toString())?.[1];
     job.pages = options.pages ?? countPages(document);
     job.maxCopies = maxCopiesMade(options, document);
     if (options.waitsForPin) job.reasons = ["job-password-wait"];

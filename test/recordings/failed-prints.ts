@@ -86,7 +86,7 @@ function listCuts({ steps, order }: Print): ({ readonly bytes: number; readonly 
 
 /** The document is as long as the site's, and halts where that did: loopback would swallow what a printer does not. */
 function buildOrder(print: Print, clock: Clock): PrintOrder {
-  const { format, bytes, hasPlainNames, ticket, expected, original } = print.order;
+  const { format, bytes, ticket, expected, original } = print.order;
   const cuts = listCuts(print);
   function* fill(length: number): Generator<Uint8Array> {
     for (let left = length; left > 0; left -= 1 << 20)
@@ -95,8 +95,6 @@ function buildOrder(print: Print, clock: Clock): PrintOrder {
   const { copies, sides, color, numberUp, ...papers } = ticket;
   return {
     reference: "replayed" as ReservationId,
-    title: hasPlainNames ? "Essay" : "Rédaction",
-    user: "amelie",
     format,
     bytes,
     ticket: { copies, sides, color, numberUp, ...defined(papers) },

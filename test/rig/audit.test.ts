@@ -56,7 +56,7 @@ class SampleRun {
     charge,
     end,
   ];
-  paper = [1, 2].map((impression) => ({ job: 1, name: "f00d act-3-of-rig", impression }));
+  paper = [1, 2].map((impression) => ({ job: 1, mark: "act-3-of-rig", impression }));
   boxes: {
     name: string;
     isObserver?: boolean;
@@ -329,15 +329,15 @@ const violationCases: Readonly<
     says: /should end once; it ended 1 times and still waits/,
   },
   "a document is printed twice": {
-    make: (sample) => void sample.paper.push({ job: 2, name: "f00d act-3-of-rig", impression: 1 }),
+    make: (sample) => void sample.paper.push({ job: 2, mark: "act-3-of-rig", impression: 1 }),
     says: /was released 1 times; the printer printed it 2 times/,
   },
   "more came out than was paid": {
-    make: (sample) => void sample.paper.push({ job: 1, name: "f00d act-3-of-rig", impression: 3 }),
+    make: (sample) => void sample.paper.push({ job: 1, mark: "act-3-of-rig", impression: 3 }),
     says: /3 sides of document act-3-of-rig came out and 1500 should be paid; 1000 was/,
   },
   "pages were printed that nobody sent": {
-    make: (sample) => void sample.paper.push({ job: 3, name: "f00d act-77-of-rig", impression: 1 }),
+    make: (sample) => void sample.paper.push({ job: 3, mark: "act-77-of-rig", impression: 1 }),
     says: /1 sides of act-77-of-rig came out; nobody sent it/,
   },
   "nothing is ever printed": {

@@ -30,7 +30,7 @@ export interface Movement extends HistoryAct {
   }[];
 }
 
-/** A document sent to a box. The submission's id is also the document's title in the log of printed paper. */
+/** A document sent to a box. The submission's id is also the document's title, and its mark in the log of printed paper. */
 export interface Submission extends HistoryAct {
   readonly kind: "submission";
   readonly id: string;

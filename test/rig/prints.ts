@@ -31,7 +31,7 @@ export function* printViolations(
   );
   const waiting = new Set(found.boxes[0]?.jobs.map(({ title }) => title));
   const idOfBox = new Map(found.boxes.map(({ name, id }) => [name, id]));
-  const sides = bySubmission(found.paper);
+  const sides = Map.groupBy(found.paper, ({ mark }) => mark);
   for (const submission of history.submissions) {
     const { id, boxes, number } = submission;
     const [box = ""] = boxes;
@@ -61,14 +61,6 @@ export function* printViolations(
 
 const toJobKey = ({ box, number }: { readonly box: string; readonly number: number }): string =>
   `${box} ${number}`;
-
-/**
- * Groups the log of printed paper by submission id. The id is searched for within the printer's job name,
- * because that name has a prefix.
- */
-function bySubmission(paper: readonly PaperEntry[]): Map<string, PaperEntry[]> {
-  return Map.groupBy(paper, ({ name }) => /act-\d+-of-rig/.exec(name)?.[0] ?? name);
-}
 
 function* keptOnce(
   { id, outcome, boxes }: Submission,

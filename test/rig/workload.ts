@@ -4,6 +4,7 @@ import { cutOffMs } from "#cluster/peers/forward.ts";
 import { defined } from "#domain/defined.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { PrintRefused, printJob } from "#test/e2e/support/box-process.ts";
+import { markPdf } from "#test/fakes/printer.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { Chance } from "#test/sim/random.ts";
 import { combineOutcomes, type History, type Movement } from "./history.ts";
@@ -247,7 +248,12 @@ export class Workload {
     };
     this.#sentTo.set(submission.id, name);
     try {
-      const number = await printJob(ipp, this.#documents[pages - 1] as Uint8Array, login, submission.id);
+      const number = await printJob(
+        ipp,
+        markPdf(this.#documents[pages - 1] as Uint8Array, submission.id),
+        login,
+        submission.id,
+      );
       noteIntake(this.#history, name, "documents");
       this.#history.submissions.push({
         ...submission,

@@ -62,7 +62,11 @@ export class SimBox {
     const step = this.#whileAlive(at);
     this.#disk = disk;
     this.#clock = clock;
-    const device = printer.device(this.life, async (name) => void (await step(name)));
+    const device = printer.device(
+      this.life,
+      async (name) => void (await step(name)),
+      (reference) => disk.spool.get(firstPartOf(reference.split(".")[0] as JobId))?.job.title ?? "",
+    );
     const soil: BugContext = { disk, clock, sendAgain: createResend(device, disk) };
     const bend = <T>(applyBug: ((part: T, soil: BugContext) => T) | undefined, part: T): T =>
       applyBug?.(part, soil) ?? part;
@@ -191,14 +195,11 @@ const createResend =
   (device: PrinterDevice, { spool }: Disk): RecoveryDeps["recall"] =>
   ({ id, job, quote }) => {
     const expected = { impressions: quote.impressions, copies: 1, duplex: false };
-    const title = spool.get(job)?.job.title ?? "";
     const document = async function* () {
       yield* spool.get(job)?.content ?? [];
     };
     const order = {
       reference: id,
-      title,
-      user: "",
       format: "application/pdf",
       ticket: plainTicket,
       bytes: 0,

@@ -20,7 +20,7 @@ export type Sheet = readonly number[];
 
 export interface PrinterJob {
   readonly reference: ReservationId;
-  /** The job's title, by which a user recognises the paper. */
+  /** The title by which a user recognises the paper. The box does not send it. */
   readonly title: string;
   readonly wanted: number;
   readonly ticket: Ticket;
@@ -95,7 +95,11 @@ export class SimPrinter {
    * Returns the printer driver that the box uses from its start until its next crash. `step` is called at
    * each exchange with the printer.
    */
-  device(life: BoxLifetime, step: (name: StepName) => Promise<void>): PrinterDevice {
+  device(
+    life: BoxLifetime,
+    step: (name: StepName) => Promise<void>,
+    titleOf: (reference: ReservationId) => string = () => "",
+  ): PrinterDevice {
     return {
       capabilities: async () => {
         throw new Error("not asked in the simulator");
@@ -108,7 +112,7 @@ export class SimPrinter {
         await step("printer-create");
         this.#reach();
         const handle = String(this.jobs.size + 1);
-        this.#receive(handle, order);
+        this.#receive(handle, order, titleOf(order.reference));
         await following.started(handle);
         await step("printer-first-byte");
         for await (const { length } of order.document()) {
@@ -138,10 +142,10 @@ export class SimPrinter {
     if (!this.online) throw new Fault("printer-failed", "no answer", { retry: "later" });
   }
 
-  #receive(handle: string, order: PrintOrder): void {
+  #receive(handle: string, order: PrintOrder, title: string): void {
     const jamAt =
       !this.sound && this.#chance.is(0.25) ? this.#chance.below(order.expected.impressions + 1) : undefined;
-    const { reference, title, expected } = order;
+    const { reference, expected } = order;
     const job: PrinterJob = {
       reference,
       title,

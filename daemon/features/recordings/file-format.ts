@@ -92,8 +92,6 @@ export const failedPrint = z.object({
   order: z.object({
     format: z.string(),
     bytes: z.int(),
-    /** Whether the title and the user's name were short, and of ASCII letters and digits. */
-    hasPlainNames: z.boolean(),
     ticket: z.object({
       copies: z.int(),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),

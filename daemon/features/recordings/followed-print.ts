@@ -7,7 +7,6 @@ import {
 import type { Printer } from "#domain/printers/printing.ts";
 import { isSuccess, operations } from "#ipp-protocol/codes.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
-import { hasPlainNames } from "#printing/printers/drivers/ipp/ipp-sending.ts";
 import type { IppExchange, LineExchange, WatchedPrint } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -101,7 +100,6 @@ function describeOrder(order: PrintOrder, filter: TextFilter): FailedPrint["orde
   return {
     format,
     bytes,
-    hasPlainNames: hasPlainNames(order),
     ticket: {
       ...{ copies, sides, color, numberUp },
       media: keep("media", ticket.media),

@@ -99,8 +99,6 @@ function buildTestPageOrder(
   ]);
   return {
     reference,
-    title: "Quoin test page",
-    user: "quoin",
     format: "application/pdf",
     bytes: bytes.length,
     ticket,

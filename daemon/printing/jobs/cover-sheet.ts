@@ -86,8 +86,6 @@ export function createCoverSheets({
       const printing = withPdfSupport(device, printer).print(
         {
           reference: `cover.${id}` as ReservationId,
-          title: "Quoin",
-          user: "quoin",
           format: "application/pdf",
           bytes: bytes.length,
           ticket: { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 },

@@ -94,6 +94,7 @@ function buildOriginalOptions(
   return {
     headerCopies: driver?.copiesInDocument ? 1 : (original?.own.copies ?? 1),
     isLocked: isLockedPrint(reservation),
+    keepsSender: isLockedPrint(reservation) || driver?.options?.includes("user-code") === true,
     locksByStoring: /\b(?:Brother|Dell)\b/i.test(`${original?.driver} ${makeModel}`),
     gray: gray === true,
     pjl: [...pjlCodeCommands(code), ...(gray ? grayCommands : [])],

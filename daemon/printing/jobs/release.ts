@@ -23,7 +23,6 @@ import { isFault } from "#runtime/faults.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
-import { withoutDomain } from "../printers/drivers/printer-text.ts";
 import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { ApprovalRequest } from "./approval-request.ts";
 import { batchReferenceOf, printBatches } from "./batches.ts";
@@ -409,14 +408,10 @@ export class Releases {
     firstBatch: Evidence | undefined,
   ): Parameters<Deliver>[0] {
     const { ticket } = reservation;
-    const { user, named } = job.sender;
-    const owner = user && this.#deps.accounting.query({ name: "user", id: user });
     const file = job.document && printedFileOf(job.document);
     return {
       reference: batchReferenceOf(reservation.id, firstBatch),
       ...defined({ firstBatch }),
-      title: job.title,
-      user: owner?.login ?? withoutDomain(named),
       format: file?.format ?? "application/octet-stream",
       ticket,
       bytes: file?.bytes ?? 0,

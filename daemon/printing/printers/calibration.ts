@@ -169,8 +169,6 @@ function composeBlackSheet(language: Language): TestPages {
 
 const buildOrder = ({ bytes, pageCount, ticket }: TestPages, reference: ReservationId): PrintOrder => ({
   reference,
-  title,
-  user: "quoin",
   format: pdf,
   bytes: bytes.length,
   ticket,

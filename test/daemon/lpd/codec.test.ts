@@ -46,8 +46,8 @@ test("an LPD control file yields the user, the title and the number of copies", 
     ["dfA1", { user: "Zoé", title: "Mémoire", copies: 1 }],
   ]);
   assert.deepEqual(control("Hpc\nPann\nNlost\n"), []);
-  const own = buildControlFile({ number: "007", title: "Report", user: "ann", copies: 3 });
-  assert.deepEqual(control(own), [["dfA007quoin", { user: "ann", title: "Report", copies: 3 }]]);
+  const own = buildControlFile({ number: "007", token: "Q1", copies: 3 });
+  assert.deepEqual(control(own), [["dfA007quoin", { user: "quoin", title: "Q1", copies: 3 }]]);
 });
 
 test("arbitrary bytes never crash the LPD parser", () => {

@@ -96,8 +96,8 @@ test("an unattended jam is canceled after two minutes and charged one side, and 
     [49_500, 0, 47_000],
   );
   assert.deepEqual(
-    printer.paper.map(({ user }) => user),
-    ["amelie", "bruno", "bruno", "bruno"],
+    printer.paper.map(({ job }) => printer.documents[job - 1]?.includes("(His ")),
+    [false, true, true, true],
   );
 });
 

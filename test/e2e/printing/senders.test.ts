@@ -408,6 +408,6 @@ test("jobs whose sender's name has a domain prefix, a mail suffix or capitals al
     once: "to-the-hall",
     body: { printer: "hall" },
   });
-  await waitForEndedJobs(box);
-  assert.equal(printer.paper[0]?.user, "amelie");
+  const [ended] = await waitForEndedJobs(box);
+  assert.deepEqual([ended?.ended, printer.documents.length], ["completed", 1]);
 });

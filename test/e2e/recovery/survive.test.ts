@@ -239,8 +239,8 @@ test("a corrupted held document is reported to its owner and not charged, and ot
     [["Sound", 3, 3000]],
   );
   assert.deepEqual(
-    new Set(printer.paper.map(({ name }) => /Sound/.test(name))),
-    new Set([true]),
+    printer.documents.map((document) => document.includes("Sound")),
+    [true],
     "only the sound one came out",
   );
   await untilEqual("nothing to be reserved", async () => (await fetchUser(box)).reserved, 0);

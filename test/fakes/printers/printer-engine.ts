@@ -10,6 +10,8 @@ export interface PaperEntry {
   readonly job: number;
   readonly name: string;
   readonly user: string;
+  /** What `markPdf` wrote into the document, by which a test recognises the paper. */
+  readonly mark: string;
   readonly impression: number;
   readonly copy: number;
   /** Pages of the document on this side. */
@@ -39,6 +41,7 @@ export interface FakeJob {
   state: JobState;
   reasons: string[];
   bytes: number;
+  mark?: string | undefined;
   pages: number;
   /** Maximum number of copies that are really printed. */
   maxCopies?: number;
@@ -206,6 +209,7 @@ export function createEngine(options: {
         job: job.id,
         name: job.name,
         user: job.user,
+        mark: job.mark ?? "",
         impression: job.out,
         copy: copyAt + 1,
         pages: pages.slice(side * job.ticket.numberUp, (side + 1) * job.ticket.numberUp),

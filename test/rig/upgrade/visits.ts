@@ -1,7 +1,9 @@
 // Workload for the upgrade soak: every second, a user sends a document to one box and prints one at another.
 // Users skip a restarting box; any problem at a running box is a failure.
+
 import { systemClock } from "#runtime/clock.ts";
 import { PrintRefused, printJob } from "#test/e2e/support/box-process.ts";
+import { markPdf } from "#test/fakes/printer.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import type { History } from "../history.ts";
 import type { Site } from "../site.ts";
@@ -137,7 +139,7 @@ export class VisitWorkload {
         endedAt: beganAt,
       };
       try {
-        await printJob(ipp, this.#document, login, title);
+        await printJob(ipp, markPdf(this.#document, title), login, title);
         // Record the job by its title, not by its job number. The job can be printed at a different box,
         // where the same number might belong to another job.
         this.#history.submissions.push({ ...submission, outcome: "done", endedAt: systemClock.monotonic() });
@@ -208,5 +210,5 @@ export class VisitWorkload {
   }
 
   readonly #isPrinted = (title: string): boolean =>
-    this.#site.printer.paper.some(({ name }) => name.includes(title));
+    this.#site.printer.paper.some(({ mark }) => mark === title);
 }

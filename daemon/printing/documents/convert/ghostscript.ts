@@ -4,6 +4,7 @@
 import type { ConversionSpec, TargetFormat } from "#domain/jobs/conversion-plan.ts";
 import { backTransform, isRaster, uprightTransform } from "#domain/printers/raster.ts";
 import { buildLayoutProgram } from "./n-up.ts";
+import { clearPropertiesProgram } from "./pdf-properties.ts";
 
 /** The line that Ghostscript is made to print on stderr after each side, so that the sides can be counted. */
 export const sideDoneMarker = "quoin: side";
@@ -254,6 +255,7 @@ function finalArguments(conversion: ConversionSpec, document: string): readonly 
     ...maxWidthArguments(conversion),
     "-f",
     ...Array.from({ length: copies }, () => document),
+    ...(target === "application/pdf" ? ["-c", clearPropertiesProgram] : []),
   ];
 }
 

@@ -10,6 +10,7 @@ import {
 import type { HeldDocument } from "../inspect/held-document.ts";
 import type { Converter } from "./converter-interface.ts";
 import { runConverter } from "./converter-program.ts";
+import { clearPropertiesProgram } from "./pdf-properties.ts";
 
 /**
  * The exit code that signals a document without pages. It must be -1 (255), because Ghostscript turns every
@@ -34,6 +35,7 @@ const ghostscriptArguments = (run: readonly string[]): readonly string[] => [
   "-c",
   "currentpagedevice /PageCount get 0 eq { null -1 .quit } if",
   reportRequests,
+  clearPropertiesProgram,
 ];
 
 /**

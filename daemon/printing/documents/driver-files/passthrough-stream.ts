@@ -1,6 +1,7 @@
-// Streams a driver's file to its printer byte for byte, except that unsafe commands are removed and the box's
-// own commands are added.
+// Streams a driver's file to its printer byte for byte, except that unsafe commands and names are removed and
+// the box's own commands are added.
 import { type DriverCommand, isPjlCommand } from "#domain/printers/queue-driver.ts";
+import { replaceJobNames } from "./job-names.ts";
 import {
   copiesRequestedBy,
   type HeaderCommand,
@@ -26,6 +27,8 @@ export interface OriginalOptions {
    * other printers, that setting stores the job for reprints.
    */
   readonly locksByStoring: boolean;
+  /** The printer needs the sender's name: for the accounting code in the file, or to list a PIN-protected print. */
+  readonly keepsSender: boolean;
   readonly gray: boolean;
   /** The commands that the queue learned from the driver's PPD. */
   readonly commands?: readonly DriverCommand[];
@@ -82,7 +85,9 @@ class OriginalWriter {
       return flushed;
     if (piece.kind === "exit") this.#isInPjl = true;
     const texts = parseHeaderCommands(piece).map(
-      (command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#filterCommand(command),
+      (command) =>
+        (command.verb === "ENTER" ? this.#endPjl() : "") +
+        replaceJobNames(this.#filterCommand(command), "command", this.#options.keepsSender),
     );
     return flushed + texts.join("");
   }
@@ -130,7 +135,7 @@ class OriginalWriter {
    * Inserts the box's lines after the leading comments, because some printers read those as the job ticket.
    */
   #postScript(lines: string): string {
-    const text = disarmPostScript(lines);
+    const text = replaceJobNames(disarmPostScript(lines), "postScript", this.#options.keepsSender);
     const firstCode = this.#isPostScriptDue ? text.search(/^(?![\x04\t\v\f \xa0]*(?:%|$))/m) : -1;
     if (firstCode < 0) return text;
     this.#isPostScriptDue = false;

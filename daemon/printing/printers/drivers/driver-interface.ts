@@ -39,15 +39,13 @@ export interface PrinterStatus {
   readonly snmp?: PrinterTrouble;
 }
 
+/** What a printer is told of a print. It has no title and no owner, because printers list their jobs to anybody. */
 export interface PrintOrder {
   /**
-   * Identifies this attempt. It also goes into the device's job name, so that the job can be found after a
+   * Identifies this attempt. Its hash is the job's name at the device, so that the job can be found after a
    * crash.
    */
   readonly reference: ReservationId;
-  readonly title: string;
-  /** Shown on the device as the job's owner. */
-  readonly user: string;
   /** The document's MIME type, spelled as the printer lists it. */
   readonly format: string;
   readonly ticket: Ticket;

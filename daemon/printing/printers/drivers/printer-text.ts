@@ -1,4 +1,7 @@
-// Sanitises text from printers for stores, logs and screens, and text from users for printers. Pure.
+// Sanitises text from printers for stores, logs and screens. Pure.
+
+/** Printers know the box by this name, as the owner of all its jobs. */
+export const boxUserName = "quoin";
 
 /** Puts text on one line, replacing invisible and direction-changing characters with spaces. */
 export const toPrintableLine = (text: string): string => text.replace(/[\p{C}\p{Z}]+/gu, " ").trim();
@@ -11,20 +14,3 @@ export function truncateToBytes(text: string, octets: number): string {
   while (end > 0 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   return new TextDecoder().decode(bytes.subarray(0, end));
 }
-
-/**
- * Strips the Windows domain or host from a sender's name, because a name like `SCHOOL\amelie` halts some
- * Kyoceras and their queue.
- */
-export const withoutDomain = (name: string): string =>
-  (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(toPrintableLine(name)) ?? [])[1] ?? "";
-
-/**
- * Reduces text to the characters that every printer accepts: accents are dropped, and anything but ASCII
- * letters, digits and spaces becomes `_`.
- */
-export const toPlainAscii = (text: string): string =>
-  text
-    .normalize("NFKD")
-    .replace(/\p{M}+/gu, "")
-    .replace(/[^A-Za-z0-9 ]+/g, "_");

@@ -60,12 +60,7 @@ async function openRaw(port: number, clock: Clock): Promise<PrinterDevice> {
   return device;
 }
 
-const usualHabits: readonly HabitName[] = [
-  "rejects-pdf-as-aborted",
-  "wants-password",
-  "cancels-midway",
-  "refuses-accented-title",
-];
+const usualHabits: readonly HabitName[] = ["rejects-pdf-as-aborted", "wants-password", "cancels-midway"];
 
 for (const name of isSweep ? habitNames : usualHabits)
   test(`a print at a printer with ${name} is replayed to the same end`, {

@@ -185,5 +185,5 @@ test("copies within the printer's limit are sent as one job", async (t) => {
   const { printer, device } = await setUp(t);
   const following = createRecordingWatcher();
   await device.print(buildPrintOrder(12, { ticket: { copies: 4 } }), following);
-  assert.deepEqual([printer.jobs.length, following.handles], [1, ["1:ann"]]);
+  assert.deepEqual([printer.jobs.length, following.handles], [1, ["1:quoin"]]);
 });

@@ -12,6 +12,7 @@ import { furnishBox, printJob, type TestBox } from "#test/e2e/support/box-proces
 import { until } from "#test/e2e/support/boxes.ts";
 import { fetchHeldJobs, fetchUser } from "#test/e2e/support/hall.ts";
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
+import { markPdf } from "#test/fakes/printer.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site } from "#test/rig/site.ts";
@@ -66,7 +67,12 @@ let documentCount = 0;
 async function sendJob(site: Site, at: number, login: string, sides: number): Promise<SentJob> {
   const title = `${login} at box${at + 1} (${++documentCount})`;
   const box = site.running(at);
-  await printJob(box.ready.ipp, await pagesPdf(Array.from({ length: sides }, () => ({}))), login, title);
+  await printJob(
+    box.ready.ipp,
+    markPdf(await pagesPdf(Array.from({ length: sides }, () => ({}))), title),
+    login,
+    title,
+  );
   const { id } = await until(
     async () => (await fetchHeldJobs(box)).find((job) => job.title === title && job.price !== undefined),
     `${title} has a price`,
@@ -83,7 +89,7 @@ const releaseJob = (site: Site, { at, id }: SentJob, once = `release-${id}`): Pr
   }, "an answer to a release");
 
 const countSides = ({ printer }: Site, title: string | RegExp): number =>
-  printer.paper.filter(({ name }) => (typeof title === "string" ? name.includes(title) : title.test(name)))
+  printer.paper.filter(({ mark }) => (typeof title === "string" ? mark.includes(title) : title.test(mark)))
     .length;
 
 async function waitUntilIdle(site: Site): Promise<void> {

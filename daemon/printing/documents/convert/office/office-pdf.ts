@@ -10,6 +10,7 @@ import { type Sandbox, scratchFolder } from "#runtime/sandbox.ts";
 import type { OfficeLayout, PdfLimits } from "../converter-interface.ts";
 import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
+import { blankProperties } from "../pdf-properties.ts";
 import {
   detectOfficeProtection,
   diagnoseOfficeFailure,
@@ -91,6 +92,7 @@ export async function convertOfficeToPdf(
     output.close();
     const pdf = readFileSync(`${source}.pdf`);
     onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) });
+    blankProperties(pdf);
     return [pdf];
   } catch (error) {
     // LibreOffice exits with 0 even when it converted nothing.

@@ -1,7 +1,7 @@
 // Asks an IPP printer what it can do, in general and in each format that the box may send.
 import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
-import { groupOf } from "#ipp-protocol/build.ts";
+import { groupOf, textsOf } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { tags } from "#ipp-protocol/message.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
@@ -42,14 +42,14 @@ export async function fetchAnnounced(
   client: IppPrinterClient,
   signal: AbortSignal,
 ): Promise<AnnouncedCapabilities> {
-  const announced = readAnnouncedCapabilities(
-    await client.send(buildCapabilitiesRequest(client.requester("quoin")), signal),
-    client.clock.now(),
-  );
+  const response = await client.send(buildCapabilitiesRequest(client.requester()), signal);
+  const announced = readAnnouncedCapabilities(response, client.clock.now());
   const listed = announced.dialect.operations;
   const prints = listed.length === 0 ? announced.formats.length > 0 : listed.includes(operations.printJob);
   if (!prints && !createsJobs(announced))
     throw printerFault("what answers there does not say that it prints", "never", "printer-not-there");
+  if (textsOf(groupOf(response, tags.printer), "uri-security-supported").includes("tls"))
+    await client.tryEncryption(signal);
   return announced;
 }
 
@@ -64,7 +64,7 @@ async function withOmittedRasters(
     (formats.includes("image/pwg-raster") || formats.includes("image/urf")) && !raster && !urfDpi;
   if (!isOmitted) return general;
   try {
-    const all = await client.send(buildFullRequest(client.requester("quoin")), signal);
+    const all = await client.send(buildFullRequest(client.requester()), signal);
     return { ...general, ...readRasters(groupOf(all, tags.printer)) };
   } catch (error) {
     if (isFault(error, "printer-failed")) return general;
@@ -91,7 +91,7 @@ export async function narrowByFormats(
   let announced = general;
   for (const format of formats) {
     try {
-      const response = await client.send(buildFormatRequest(client.requester("quoin"), format), signal);
+      const response = await client.send(buildFormatRequest(client.requester(), format), signal);
       announced = withFormatSupport(announced, format, readFormatSupport(groupOf(response, tags.printer)));
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;

@@ -8,8 +8,10 @@ import type { Message } from "#ipp-protocol/message.ts";
 import { findWatchedPrint } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
+import { isLoopback } from "#runtime/network/client-address.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import type { PrinterStatus } from "../driver-interface.ts";
+import { boxUserName } from "../printer-text.ts";
 import type { CertificateTrust } from "./certificate-pinning.ts";
 import { buildStatusRequest, type Requester, readStatus } from "./ipp-messages.ts";
 import { PrinterRefusal } from "./ipp-refusal.ts";
@@ -26,6 +28,9 @@ export interface IppDeps {
 
 type CallOptions = Pick<IppCallOptions, "document" | "documentBytes" | "taken" | "answerTimeoutMs">;
 
+/** The printer has just answered, and a search waits 4 s for it in all. */
+const tlsTrialMs = 3_000;
+
 /** Sends requests to one IPP printer, checking its certificate and its address. */
 export class IppPrinterClient {
   readonly uri: string;
@@ -33,6 +38,7 @@ export class IppPrinterClient {
   readonly habits: KnownHabits;
   readonly #line: Omit<IppCallOptions, "signal">;
   readonly #version: IppVersion;
+  #hasFailedAtTls = false;
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -47,7 +53,7 @@ export class IppPrinterClient {
     };
   }
 
-  requester(user: string): Requester {
+  requester(user = boxUserName): Requester {
     return { uri: this.uri, user };
   }
 
@@ -58,7 +64,7 @@ export class IppPrinterClient {
   async send(message: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
     const asksAboutPrinter = message.code === operations.getPrinterAttributes;
     if (!this.#version.isNegotiated && !asksAboutPrinter)
-      await this.#negotiate(buildStatusRequest(this.requester("quoin")), signal).catch(rethrowIfUnreachable);
+      await this.#negotiate(buildStatusRequest(this.requester()), signal).catch(rethrowIfUnreachable);
     const negotiates = !this.#version.isNegotiated && asksAboutPrinter;
     const response = negotiates
       ? await this.#negotiate(message, signal)
@@ -86,12 +92,34 @@ export class IppPrinterClient {
     }
   }
 
+  /**
+   * Encrypts from now on if the printer, whose address does not ask for it, answers over TLS at the same port.
+   * Nothing leaves the box on loopback.
+   */
+  async tryEncryption(signal: AbortSignal): Promise<void> {
+    const { protocol, hostname } = new URL(this.uri);
+    const isLocal = hostname === "localhost" || isLoopback(hostname.replace(/^\[|\]$/g, ""));
+    if (protocol !== "ipp:" || isLocal || this.#hasFailedAtTls || this.habits.has("needs-tls")) return;
+    const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
+    const trial = {
+      ...this.#line,
+      habits: createPassingHabits(["needs-tls"]),
+      signal: AbortSignal.any([signal, this.clock.timeout(tlsTrialMs)]),
+    };
+    try {
+      if (describesPrinter(await sendIppRequest(this.uri, request, trial))) this.habits.learn("needs-tls");
+    } catch (error) {
+      if (!isFault(error, "printer-failed")) throw error;
+    }
+    this.#hasFailedAtTls = !this.habits.has("needs-tls") && !signal.aborted;
+  }
+
   #negotiate(request: Message, signal: AbortSignal): Promise<Message> {
     return this.#version.negotiate((version) => this.#call({ ...request, version }, signal));
   }
 
   async status(signal: AbortSignal): Promise<PrinterStatus> {
-    const status = readStatus(await this.send(buildStatusRequest(this.requester("quoin")), signal));
+    const status = readStatus(await this.send(buildStatusRequest(this.requester()), signal));
     if (status === undefined)
       throw printerFault("the printer does not tell its state", "later", "printer-garbled");
     return status;

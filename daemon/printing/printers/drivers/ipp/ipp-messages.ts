@@ -52,15 +52,12 @@ import { optionAttributes, readLoadedTrays, readOptions, readSizeRanges } from "
 import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
 
 /**
- * Builds the token that goes into a job's name at the printer: 64 bits of the hash of `reference`, the id of
+ * Builds the token that is a job's name at the printer: 64 bits of the hash of `reference`, the id of
  * the print attempt. The token is used to find the job after a crash, and to detect that the printer reused a
- * job id. It comes first in the name, so that it survives if the printer truncates the name.
+ * job id.
  */
 export const jobTokenOf = (reference: ReservationId): string =>
   `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
-
-/** RFC 8011 §5.1.4: a name has at most 255 octets. */
-const maxNameBytes = 255;
 
 const marginAttributes = ["bottom", "left", "right", "top"].map((edge) => `media-${edge}-margin-supported`);
 /** An inch, in hundredths of a mm. A wider margin is taken for a mistake of the printer. */
@@ -120,6 +117,7 @@ const capabilityAttributes: readonly [string, ...string[]] = [
   "color-supported",
   "printer-make-and-model",
   "printer-uuid",
+  "uri-security-supported",
   "printer-serial-number",
   "printer-device-id",
   "printer-is-accepting-jobs",
@@ -184,10 +182,9 @@ export function buildJobRequest(
   requester: Requester,
   { order, token, announced }: NewJob,
 ): Message {
-  const name = truncateToBytes(`${token} ${toPrintableLine(order.title)}`, maxNameBytes);
   const format = operation === operations.createJob ? [] : [mime("document-format", order.format)];
   return buildRequest(operation, requester, {
-    operation: [...format, nameValue("job-name", name)],
+    operation: [...format, nameValue("job-name", token)],
     template: [
       ...orderAttributes(order, announced).map((attribute) => toDialect(attribute, announced.dialect)),
       ...ippCodeAttributes(order.accountingCode),

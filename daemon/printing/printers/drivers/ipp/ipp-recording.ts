@@ -18,7 +18,7 @@ const attributesOf = (response: Message): readonly Attribute[] =>
 
 /** Throws Fault printer-failed only if the first question fails. */
 export async function recordIppAnswers(client: IppPrinterClient, signal: AbortSignal): Promise<RawAnswers> {
-  const requester = client.requester("quoin");
+  const requester = client.requester();
   const general = await client.send(buildCapabilitiesRequest(requester), signal);
   const outcome: { trouble?: string } = {};
   const ask = (request: Message): Promise<readonly Attribute[]> =>

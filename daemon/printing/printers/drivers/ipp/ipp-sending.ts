@@ -2,13 +2,12 @@
 // the document is sent. A job that the printer refuses for the way in which it was asked is sent again in another
 // way, which then becomes one of the printer's habits.
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
-import type { Habit } from "#domain/printers/printer-habits.ts";
 import { HttpRefusal } from "#ipp-protocol/client.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { Message } from "#ipp-protocol/message.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrintOrder } from "../driver-interface.ts";
-import { toPlainAscii, truncateToBytes } from "../printer-text.ts";
+import { boxUserName } from "../printer-text.ts";
 import { createsJobs } from "./ipp-capabilities.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
 import { type JobHandle, tokenOf, writeHandle } from "./ipp-handle.ts";
@@ -23,8 +22,8 @@ import { isRefusedWith, PrinterRefusal } from "./ipp-refusal.ts";
 import { RemoteJob } from "./ipp-remote-job.ts";
 import { transfer } from "./ipp-transfer.ts";
 
-/** The habits that change how a job is asked for. */
-type Manner = readonly Extract<Habit, "plain-names" | "no-send-document">[];
+/** How a job is asked for: by Create-Job if the printer lists that, or else by Print-Job. */
+type Manner = "as-announced" | "no-send-document";
 
 /** Each way of asking is tried once, and each demand of HTTP or for an older version is met once. */
 const maxTries = 8;
@@ -54,19 +53,14 @@ export class JobSender {
   async send(order: PrintOrder, announced: AnnouncedCapabilities, watcher: JobWatcher): Promise<Evidence> {
     const { habits } = this.#client;
     if (this.#leftBehind && (await this.#leftBehind.clear())) this.#leftBehind = undefined;
-    let manner: Manner = (["plain-names", "no-send-document"] as const).filter((habit) => habits.has(habit));
+    let manner: Manner = habits.has("no-send-document") ? "no-send-document" : "as-announced";
     for (let tries = 1; ; tries++) {
       try {
-        const evidence = await this.#sendOnce({
-          order: withNames(order, manner),
-          announced,
-          watcher,
-          manner,
-        });
-        if (evidence.final === "completed") for (const habit of manner) habits.learn(habit);
+        const evidence = await this.#sendOnce({ order, announced, watcher, manner });
+        if (evidence.final === "completed" && manner === "no-send-document") habits.learn(manner);
         return evidence;
       } catch (error) {
-        const next = tries < maxTries && !watcher.signal.aborted && chooseNextManner(error, manner, order);
+        const next = tries < maxTries && !watcher.signal.aborted && chooseNextManner(error, manner);
         if (!next) throw error;
         manner = next;
       }
@@ -75,15 +69,15 @@ export class JobSender {
 
   async #sendOnce(sending: Sending): Promise<Evidence> {
     const { order, announced, watcher, manner } = sending;
-    const handle: JobHandle = { user: order.user, earlierJobs: this.#jobCounts.get(order.reference) ?? 0 };
+    const handle: JobHandle = { user: boxUserName, earlierJobs: this.#jobCounts.get(order.reference) ?? 0 };
     const token = tokenOf(order.reference, handle);
-    const job = new RemoteJob(this.#client, order.user, token);
+    const job = new RemoteJob(this.#client, handle.user, token);
     job.mayBeSetAside = announced.passesOn === true;
     const ignored = new IgnoredOptions(order, announced, this.#client.habits);
     const request = (operation: number): Message =>
-      buildJobRequest(operation, this.#client.requester(order.user), { order, token, announced });
+      buildJobRequest(operation, this.#client.requester(), { order, token, announced });
     try {
-      const isInTwoSteps = createsJobs(announced) && !manner.includes("no-send-document");
+      const isInTwoSteps = createsJobs(announced) && manner === "as-announced";
       const answer = isInTwoSteps
         ? await this.#create(job, request(operations.createJob), watcher)
         : await this.#validate(request(operations.validateJob), sending);
@@ -93,7 +87,7 @@ export class JobSender {
       const message =
         job.id === undefined
           ? request(operations.printJob)
-          : buildSendDocument(this.#client.requester(order.user), job.id, order);
+          : buildSendDocument(this.#client.requester(), job.id, order);
       const onAnswer = (response: Message): void => ignored.note(response);
       return ignored.addTo(await transfer(this.#client, { job, order, watcher, message, onAnswer }));
     } catch (error) {
@@ -136,25 +130,6 @@ export class JobSender {
   }
 }
 
-/** A name has at most 255 bytes (RFC 8011 §5.1.4). Some printers take no more than 63, with the job's token. */
-function withNames(order: PrintOrder, manner: Manner): PrintOrder {
-  if (!manner.includes("plain-names")) return { ...order, user: truncateToBytes(order.user, 255) || "quoin" };
-  const user = toPlainAscii(order.user).trim().slice(0, 63) || "quoin";
-  return { ...order, user, title: toPlainAscii(order.title).slice(0, 45) };
-}
-
-export function hasPlainNames(order: PrintOrder): boolean {
-  const { user, title } = withNames(order, ["plain-names"]);
-  return user === order.user && title === order.title;
-}
-
-const refusalsOfNames: readonly number[] = [
-  statuses.badRequest,
-  statuses.internalError,
-  statuses.requestValueTooLong,
-  statuses.attributesOrValuesNotSupported,
-];
-
 const refusalsOfSendDocument: readonly number[] = [
   statuses.badRequest,
   statuses.notFound,
@@ -164,7 +139,7 @@ const refusalsOfSendDocument: readonly number[] = [
 ];
 
 /** Returns how to ask again after a refusal, or undefined if asking otherwise would not help. */
-function chooseNextManner(error: unknown, manner: Manner, order: PrintOrder): Manner | undefined {
+function chooseNextManner(error: unknown, manner: Manner): Manner | undefined {
   if (error instanceof HttpRefusal) return error.isMended ? manner : undefined;
   if (!(error instanceof PrinterRefusal)) return undefined;
   const { status, operation } = error;
@@ -173,8 +148,5 @@ function chooseNextManner(error: unknown, manner: Manner, order: PrintOrder): Ma
     operation === operations.sendDocument
       ? refusalsOfSendDocument.includes(status)
       : operation === operations.createJob && isRefusedWith(error, statuses.operationNotSupported);
-  if (lacksTwoSteps) return [...manner, "no-send-document"];
-  if (operation === operations.sendDocument) return undefined;
-  const hasOtherNames = !manner.includes("plain-names") && !hasPlainNames(withNames(order, manner));
-  return hasOtherNames && refusalsOfNames.includes(status) ? [...manner, "plain-names"] : undefined;
+  return lacksTwoSteps ? "no-send-document" : undefined;
 }

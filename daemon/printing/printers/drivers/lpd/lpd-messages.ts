@@ -1,21 +1,11 @@
-// Builds the messages sent to an LPD print server (RFC 1179). Pure. A line break ends a field, so line breaks
-// are removed from names.
-import { truncateToBytes } from "../printer-text.ts";
-
-const toAsciiField = (text: string, maxBytes: number): string =>
-  truncateToBytes(
-    text
-      .normalize("NFKD")
-      .replace(/[^\x20-\x7e]+/g, " ")
-      .trim(),
-    maxBytes,
-  );
+// Builds the messages sent to an LPD print server (RFC 1179). Pure.
+import { boxUserName } from "../printer-text.ts";
 
 export interface LpdJob {
   /** The job number, as three digits (RFC 1179 §6). */
   readonly number: string;
-  readonly title: string;
-  readonly user: string;
+  /** The job's name. */
+  readonly token: string;
   readonly copies: number;
 }
 
@@ -25,11 +15,10 @@ const host = "quoin";
  * Builds a job's control file, within the limits of RFC 1179 §7. Copies are requested by listing the data
  * file once per copy, as every spooler since BSD expects.
  */
-export function buildControlFile({ number, title, user, copies }: LpdJob): string {
+export function buildControlFile({ number, token, copies }: LpdJob): string {
   const file = dataFileName(number);
-  const name = toAsciiField(title, 99) || "document";
   const print = `l${file}\n`.repeat(copies);
-  return `H${host}\nP${toAsciiField(user, 31).replace(/ /g, "_") || host}\nJ${name}\n${print}U${file}\nN${name}\n`;
+  return `H${host}\nP${boxUserName}\nJ${token}\n${print}U${file}\nN${token}\n`;
 }
 
 /** Name of a job's data file. */

@@ -145,7 +145,7 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
     job.original = order.original;
     const copies = pjl ? 1 : order.ticket.copies;
     const number = String(Number.parseInt(token.slice(1, 9), 16) % 1_000).padStart(3, "0");
-    const fault = await transfer(client, job, order, { ...order, number, copies }, frame, {
+    const fault = await transfer(client, job, order, { token, number, copies }, frame, {
       ...watcher,
       clock,
     });

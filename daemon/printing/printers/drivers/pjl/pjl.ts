@@ -1,10 +1,10 @@
 // Builds commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
-// Names from users are sanitised, because a quote or line break in one could inject a command.
 
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { AccountingCode } from "#domain/printers/accounting-code.ts";
 import { pjlCodeCommands } from "../accounting-code.ts";
 import type { PrintOrder } from "../driver-interface.ts";
+import { boxUserName } from "../printer-text.ts";
 import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { usualGrayCommand } from "./pjl-color.ts";
 import { buildOptionCommands } from "./pjl-options.ts";
@@ -12,18 +12,6 @@ import { toPjlPaper } from "./pjl-paper.ts";
 
 /** Universal Exit Language: ends whatever the printer was interpreting and returns it to PJL. */
 export const uel = "\x1b%-12345X";
-
-/** Only the first 80 characters of a job name are significant (PJL manual). */
-const maxTextLength = 80;
-
-/** Quotes text in ASCII that every printer can show: accents are dropped, and other scripts become spaces. */
-export const quotePjlText = (text: string): string => {
-  const plain = text.normalize("NFKD").replace(/\p{M}/gu, "").replace(/["`]/g, "'");
-  return `"${plain
-    .replace(/[^\x20-\x7e]+/g, " ")
-    .trim()
-    .slice(0, maxTextLength)}"`;
-};
 
 const wrapCommands = (...lines: readonly string[]): string =>
   `${uel}@PJL\r\n${lines.map((line) => `@PJL ${line}\r\n`).join("")}`;
@@ -51,9 +39,8 @@ const statusCommands = [
 /** Builds the commands that turn on unsolicited status, job and page messages. */
 export const buildStatusSubscription = (): string => `${wrapCommands(...statusCommands)}${uel}`;
 
-export interface PjlJob
-  extends Pick<PrintOrder, "title" | "user" | "ticket" | "prefersBlack" | "format" | "accountingCode"> {
-  /** The token at the start of the job's name, which identifies the messages about this job. */
+export interface PjlJob extends Pick<PrintOrder, "ticket" | "prefersBlack" | "format" | "accountingCode"> {
+  /** The job's name, which identifies the messages about this job. */
   readonly token: string;
 }
 
@@ -62,7 +49,7 @@ export interface PjlJob
  * the printer's defaults.
  */
 export function buildJobHeader(
-  { token, title, user, ticket, format, accountingCode, prefersBlack }: PjlJob,
+  { token, ticket, format, accountingCode, prefersBlack }: PjlJob,
   abilities: PjlAbilities,
 ): string {
   const { capabilities, languages, binding, options } = abilities;
@@ -71,8 +58,8 @@ export function buildJobHeader(
   const twoSided = ticket.sides !== "one-sided";
   const lines: readonly (string | false | undefined)[] = [
     ...statusCommands,
-    `JOB NAME=${quotePjlText(`${token} ${title}`)}`,
-    `SET USERNAME=${quotePjlText(user)}`,
+    `JOB NAME="${token}"`,
+    `SET USERNAME="${boxUserName}"`,
     ...pjlCodeCommands(accountingCode),
     ...copyCommands(ticket, abilities),
     capabilities.duplex && `SET DUPLEX=${twoSided ? "ON" : "OFF"}`,
@@ -111,21 +98,16 @@ function copyCommands(
  */
 export const buildOuterJobHeader = ({
   token,
-  title,
   accountingCode,
-}: Pick<PjlJob, "token" | "title" | "accountingCode">): string =>
-  wrapCommands(
-    ...statusCommands,
-    `JOB NAME=${quotePjlText(`${token} ${title}`)}`,
-    ...pjlCodeCommands(accountingCode),
-  );
+}: Pick<PjlJob, "token" | "accountingCode">): string =>
+  wrapCommands(...statusCommands, `JOB NAME="${token}"`, ...pjlCodeCommands(accountingCode));
 
 /**
  * Builds the commands that end a job. They follow the document, or replace the unsent part of a canceled
  * document. `padding` adds that many spaces.
  */
 export const buildJobTrailer = (token: string, padding = 0): string =>
-  `${wrapCommands(`EOJ ${" ".repeat(padding)}NAME=${quotePjlText(token)}`)}${uel}`;
+  `${wrapCommands(`EOJ ${" ".repeat(padding)}NAME="${token}"`)}${uel}`;
 
 /**
  * Builds the commands for a printer that does not answer PJL but still needs its accounting code; undefined
@@ -136,5 +118,5 @@ export function buildAccountingHeader(
   accountingCode: AccountingCode | undefined,
 ): string | undefined {
   const code = pjlCodeCommands(accountingCode);
-  return code.length === 0 ? undefined : wrapCommands(`JOB NAME=${quotePjlText(token)}`, ...code);
+  return code.length === 0 ? undefined : wrapCommands(`JOB NAME="${token}"`, ...code);
 }

@@ -148,6 +148,7 @@ const plain: OriginalOptions = {
   headerCopies: 1,
   isLocked: false,
   locksByStoring: false,
+  keepsSender: false,
   gray: false,
   pjl: [],
   postScript: "",
@@ -207,6 +208,31 @@ test("only commands that reconfigure the printer, store the job or add unpaid pa
   assert.equal(await original(inPjl("") + exit + pjl("DEFAULT PAPER=A3")), inPjl("") + exit);
 });
 
+test("a driver's file loses its title and its sender's names, but not those on its pages", async () => {
+  const named = (title: string, sender: string): string =>
+    inPjl(
+      pjl(
+        `JOB NAME = "${title}" DISPLAY = "${title}"`,
+        `SET USERNAME = "${sender}"`,
+        `SET JOBNAME="${title}"`,
+        `SET JOBID="${title}"`,
+        `SET HOSTLOGINNAME="${sender}"`,
+        `SET JOBATTR="JobAcct1=${sender}"`,
+        `COMMENT "Username: ${sender}; App Filename: ${title}; 1-5-2027"`,
+        `COMMENT OID_ATT_JOB_NAME "${title}";`,
+        `XCPT <job-name syntax="name">${title}</job-name>`,
+        `XCPT <requesting-user-name syntax="name">${sender}</requesting-user-name>`,
+        'SET MEDIATYPE="Letterhead"',
+      ),
+      `%!PS\n%%Title: ${title}\n%%For: ${sender}\n%%OID_ATT_JOB_OWNER "${sender}";\n` +
+        `<< /JobName (${title}) /UserName (${sender}) >> pop\n` +
+        `(${sender}) usrcode (202701052030) {setuserinfo} stopped\n(Title: Appeal; Username: ann;) show\n${page}`,
+    );
+  const file = named("Appeal (2) é.docx", "ann");
+  assert.equal(await original(file, {}, 7), named("quoin", "quoin"));
+  assert.equal(await original(file, { keepsSender: true }), named("quoin", "ann"));
+});
+
 test("a driver's PIN-locked job keeps its PIN, but HOLD=STORE becomes HOLD=ON unless the printer locks only stored jobs", async () => {
   const held = (mode: string): string =>
     inPjl(pjl(`SET HOLD=${mode}`, "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
@@ -232,7 +258,7 @@ test("to force greyscale on a driver's output, the box inserts its PJL and PostS
   });
   assert.match(
     sent,
-    /DATAMODE=GRAYSCALE\n@PJL SET RENDERMODE=GRAYSCALE\r\n@PJL ENTER.*%%Title: x\n[^\n]*\/DeviceGray[^\n]*\n72 500/s,
+    /DATAMODE=GRAYSCALE\n@PJL SET RENDERMODE=GRAYSCALE\r\n@PJL ENTER.*%%Title: quoin\n[^\n]*\/DeviceGray[^\n]*\n72 500/s,
   );
 });
 

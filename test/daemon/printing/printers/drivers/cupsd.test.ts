@@ -40,13 +40,13 @@ test("a job sent to CUPS arrives and is found by id and name, but CUPS's page co
     verified: false,
     none: false,
   });
-  for (const handle of [following.handles[0], ":ann"])
+  for (const handle of [following.handles[0], ":quoin"])
     assert.equal((await device.recall(order.reference, handle, createRecordingWatcher())).final, "completed");
   assert.equal(
     (
       await device.recall(
         buildPrintOrder(1, { reference: "never.sent" }).reference,
-        ":ann",
+        ":quoin",
         createRecordingWatcher(),
       )
     ).final,

@@ -16,17 +16,13 @@ export function buildPrintOrder(
     reference?: string;
     ticket?: Partial<Ticket>;
     chunks?: number;
-    title?: string;
     format?: PrintOrder["format"];
-    user?: string;
   } = {},
 ): TestOrder {
   const ticket = { ...plainTicket, ...more.ticket };
   const chunk = Buffer.alloc(64 * 1024, "%");
   const order: TestOrder = {
     reference: (more.reference ?? "0197-job.0197-box.1.1") as ReservationId,
-    title: more.title ?? "Annual report",
-    user: more.user ?? "ann",
     format: more.format ?? "application/pdf",
     ticket,
     bytes: chunk.length * (more.chunks ?? 1),

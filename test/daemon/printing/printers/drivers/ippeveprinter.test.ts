@@ -57,13 +57,13 @@ test("a job on ippeveprinter is charged by the page count that it reports", { sk
 
   const recalled = await device.recall(order.reference, following.handles[0], createRecordingWatcher());
   assert.deepEqual([recalled.final, recalled.impressions], ["completed", 6]);
-  const byName = await device.recall(order.reference, ":ann", createRecordingWatcher());
+  const byName = await device.recall(order.reference, ":quoin", createRecordingWatcher());
   assert.deepEqual([byName.final, byName.impressions], ["completed", 6]);
   assert.equal(
     (
       await device.recall(
         buildPrintOrder(1, { reference: "never.sent" }).reference,
-        ":ann",
+        ":quoin",
         createRecordingWatcher(),
       )
     ).final,

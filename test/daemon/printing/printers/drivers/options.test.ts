@@ -84,10 +84,9 @@ function pjlPrinter(text: string): PjlAbilities {
 
 const settings = (options: Partial<Ticket>, printer: PjlAbilities): string[] =>
   [
-    ...buildJobHeader(
-      { token: "Q1", title: "", user: "ann", format, ticket: { ...plainTicket, ...options } },
-      printer,
-    ).matchAll(/SET (?!USERNAME)(\S+)/g),
+    ...buildJobHeader({ token: "Q1", format, ticket: { ...plainTicket, ...options } }, printer).matchAll(
+      /SET (?!USERNAME)(\S+)/g,
+    ),
   ].map(([, setting = ""]) => setting);
 
 test("a PJL printer's options are read from its variables and requested by the same names", () => {

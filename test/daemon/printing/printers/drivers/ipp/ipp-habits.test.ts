@@ -111,27 +111,10 @@ for (const [how, say] of Object.entries(temporaryRefusals)) {
   });
 }
 
-test("a job refused for non-ASCII names is retried once with plain names", async (t) => {
-  for (const status of [statuses.badRequest, statuses.internalError]) {
-    const { printer, device } = await start(t);
-    printer.refuse(operations.createJob, status, 1);
-    const following = createRecordingWatcher();
-    await device.print(buildPrintOrder(1, { user: "amélie", title: "Été : n° 1" }), following);
-    assert.match(printer.jobs[0]?.name ?? "", /^Q[0-9a-f]{16} Ete _ n_ 1$/);
-    assert.deepEqual(
-      [printer.jobs[0]?.user, following.handles, printer.paper.length],
-      ["amelie", ["1:amelie"], 1],
-    );
-  }
-});
-
-test("if the printer still refuses a job after a retry with ASCII-only names, the job is reported as refused", async (t) => {
+test("a job that the printer refuses as a bad request is not asked for again", async (t) => {
   const { printer, device } = await start(t);
   printer.refuse(operations.createJob, statuses.badRequest, 1);
-  await assert.rejects(
-    device.print(buildPrintOrder(1, { title: "Report" }), createRecordingWatcher()),
-    /0x0400/,
-  );
+  await assert.rejects(device.print(buildPrintOrder(1), createRecordingWatcher()), /0x0400/);
   assert.equal(printer.asked.filter((each) => each === operations.createJob).length, 1);
 });
 

@@ -78,9 +78,9 @@ test("after a restart, a job whose id the printer never returned is found there 
     buildPrintOrder(1, { reference: "another.job.1.1" }),
     createRecordingWatcher(),
   );
-  const order = buildPrintOrder(2, { user: "bob:with:colons" });
+  const order = buildPrintOrder(2);
   const handle = await sendAndDie(printer, order, () => printer.paper.length === 4);
-  assert.equal(handle, ":bob:with:colons");
+  assert.equal(handle, ":quoin");
   const evidence = await deviceOf(printer).recall(order.reference, handle, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", 2]);
 });
@@ -118,7 +118,7 @@ test("after a printer's power cycle, another job with the same id is not mistake
     buildPrintOrder(2, { reference: "somebody.else.1.1" }),
     createRecordingWatcher(),
   );
-  assert.equal(handle, "1:ann");
+  assert.equal(handle, "1:quoin");
   assert.deepEqual(
     printer.jobs.map(({ id }) => id),
     [1],
@@ -131,7 +131,7 @@ test("recovering a job from an unreachable printer fails, so that it is retried"
   const printer = await start(t);
   printer.vanish();
   await assert.rejects(
-    deviceOf(printer).recall("a.b.1.1" as ReservationId, "1:ann", createRecordingWatcher()),
+    deviceOf(printer).recall("a.b.1.1" as ReservationId, "1:quoin", createRecordingWatcher()),
     (error) => isFault(error, "printer-failed") && error.retry === "later",
   );
 });

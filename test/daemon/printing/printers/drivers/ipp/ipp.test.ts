@@ -42,7 +42,7 @@ test("the IPP driver creates the job on the printer and saves its id before it s
     },
   });
   assert.equal(pulledWhenStarted, 0);
-  assert.deepEqual(following.handles, ["1:ann"]);
+  assert.deepEqual(following.handles, ["1:quoin"]);
   assert.ok(beforeTheDocument(printer).includes(operations.createJob));
   assert.equal(printer.asked.filter((each) => each === operations.sendDocument).length, 1);
   assert.deepEqual(evidence, {
@@ -113,20 +113,12 @@ test("a job that needs an option its IPP printer lacks fails with the option's n
   assert.deepEqual([order.pulled, following.handles.length, printer.jobs.length], [0, 0, 0]);
 });
 
-test("the job name sent to a printer is a tracking token plus the sanitised, truncated title", async (t) => {
-  const { printer, device } = await start(t, { pages: 1 });
-  await device.print(buildPrintOrder(1, { title: `a\u0000b\n${"é".repeat(300)}` }), createRecordingWatcher());
-  const name = printer.jobs[0]?.name ?? "";
-  assert.match(name, /^Q[0-9a-f]{16} a b é+$/);
-  assert.ok(Buffer.byteLength(name) <= 255 && Buffer.byteLength(name) > 250);
-});
-
 test("a printer without Create-Job gets the document once by Print-Job, and the job completes with its page count", async (t) => {
   const { printer, device } = await start(t, { pages: 2, createsJobs: false });
   const order = buildPrintOrder(2);
   const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
-  assert.deepEqual(following.handles, [":ann"]);
+  assert.deepEqual(following.handles, [":quoin"]);
   assert.deepEqual([evidence.final, evidence.impressions, printer.documents.length], ["completed", 2, 1]);
 });
 

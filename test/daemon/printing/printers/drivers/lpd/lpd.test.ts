@@ -21,7 +21,7 @@ const deviceOf = async ({ port }: { port: number }, pjlPort?: number, times = 20
     pjlPort: pjlPort ?? (await freePort()),
   });
 
-test("an LPD server gets the document unchanged, with its copy count and a sanitised name", async (t) => {
+test("an LPD server gets the document unchanged, with its copy count and the box's own names", async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const device = await deviceOf(server);
@@ -29,8 +29,6 @@ test("an LPD server gets the document unchanged, with its copy count and a sanit
   assert.deepEqual([able.formats, able.duplex, able.askedAt], [["application/pdf"], false, 0]);
   const order = buildPrintOrder(2, {
     ticket: { copies: 2 },
-    title: "Plan\nldfA999evil\nU/etc/passwd",
-    user: "ann lee",
     chunks: 3,
   });
   const evidence = await device.print(order, createRecordingWatcher());
@@ -43,7 +41,7 @@ test("an LPD server gets the document unchanged, with its copy count and a sanit
   const [job] = server.jobs;
   assert.deepEqual([job?.queue, job?.document.length], ["lp", order.bytes]);
   const [host, user, title, ...print] = job?.control.split("\n") ?? [];
-  assert.deepEqual([host, user, title], ["Hquoin", "Pann_lee", "JPlan ldfA999evil U/etc/passwd"]);
+  assert.match(`${host} ${user} ${title}`, /^Hquoin Pquoin JQ[0-9a-f]{16}$/);
   assert.deepEqual([print[0], print[1], print.length], [print[0], print[0], 5]);
   if (process.getuid?.() === 0) assert.ok(server.callers.every((port) => port >= 721 && port <= 731));
 });

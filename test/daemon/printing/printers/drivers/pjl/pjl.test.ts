@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stripDriverCommands } from "#printing/documents/driver-files/strip-job-commands.ts";
-import { quotePjlText, uel } from "#printing/printers/drivers/pjl/pjl.ts";
+import { uel } from "#printing/printers/drivers/pjl/pjl.ts";
 import { readPjlAbilities } from "#printing/printers/drivers/pjl/pjl-capabilities.ts";
 import {
   applyPjlMessage,
@@ -160,11 +160,6 @@ test("mutated PJL responses are parsed or skipped", () => {
       assert.ok(copies >= 1 && copies <= 999 && formats.length <= 10, `seed ${seed}`);
     }
   }
-});
-
-test("quoted PJL strings contain only plain text", () => {
-  assert.equal(quotePjlText('É "x"\r\n@PJL\u0000\u001b%-12345X\u202e漢'), `"E 'x' @PJL %-12345X"`);
-  assert.ok(quotePjlText("y".repeat(500)).length <= 82);
 });
 
 async function encodeForPrinter(document: Buffer, pieceBytes: number): Promise<string> {

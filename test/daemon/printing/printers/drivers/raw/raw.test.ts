@@ -78,16 +78,6 @@ test("a raw TCP job is recorded before sending, and prints with its copies, dupl
     assert.ok(printer.commands.includes(command), command);
 });
 
-test("user names and titles cannot inject PJL commands", async (t) => {
-  const { printer, device } = await start(t, { pages: 1 });
-  const title = 'Plan"\r\n@PJL SET QTY=99\r\n@PJL RDYMSG DISPLAY="é\u0000\u001b%-12345X';
-  await device.print(buildPrintOrder(1, { title, user: 'ann"\n@PJL INITIALIZE' }), createRecordingWatcher());
-  const [job = ""] = printer.commands.filter((command) => command.startsWith("JOB"));
-  assert.match(job, /^JOB NAME="Q[0-9a-f]{16} Plan' @PJL SET QTY=99 @PJL RDYMSG DISPLAY='e %-12345X"$/);
-  assert.ok(printer.commands.includes(`SET USERNAME="ann' @PJL INITIALIZE"`));
-  assert.equal(printer.paper.length, 1);
-});
-
 const counting: readonly [name: string, options: PjlPrinterOptions, impressions: number][] = [
   ["of one copy", { counts: "copy" }, 3],
   ["always as 0, but sends page events,", { counts: "zero" }, 6],
