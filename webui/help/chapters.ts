@@ -46,6 +46,7 @@ export const manualParts = [
       "integrations",
       "log",
       "what-to-do",
+      "limits",
     ],
   },
   {
