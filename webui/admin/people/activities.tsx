@@ -2,7 +2,7 @@
 import { Button, Group, Progress } from "@mantine/core";
 import { IconPlus, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { useCallback, useMemo } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "#features/people/routes/units.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
@@ -12,10 +12,11 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
-import { maxLengthOf } from "#shared/limits.ts";
+import { maxLengthOf, toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
 import { collatorOf, useTableView } from "#shared/tables/table-view.ts";
+import { createActivityFilter, describeActivity, type SearchedActivity } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
@@ -55,6 +56,13 @@ export function ActivitiesPage() {
     () => buildColumns(words, month, report && rows?.[0]?.amount),
     [words, month, report, rows],
   );
+  const search = useCallback(
+    (typed: string) => {
+      const matches = createActivityFilter(data?.units.map(toSearched) ?? [], toSearch(typed));
+      return (row: Row) => matches(toSearched(row));
+    },
+    [data],
+  );
   const isSearching = useTableView().filter.trim() !== "";
   const sumUp = (found: readonly Row[]) => ({
     code: say("activities.total"),
@@ -89,6 +97,7 @@ export function ActivitiesPage() {
         rows={rows}
         error={error}
         keyOf={({ name }) => name}
+        search={search}
         empty={{ title: say("units.none.activity"), hint: say("import.activities.hint") }}
         tools={
           report &&
@@ -109,9 +118,14 @@ export function ActivitiesPage() {
   );
 }
 
+const toSearched = (row: Omit<Row, "pages" | "amount">): SearchedActivity => ({
+  ...describeActivity(row),
+  notes: [row.manager?.name, row.comment],
+});
+
 const maxNamedClients = 3;
 
-/** A search for one client also finds those with a like name, whose rows may be out of sight. */
+/** A part of a name can find several clients, whose rows may be out of sight. */
 function describeClients({ say }: Words, found: readonly Row[]): string | undefined {
   const clients = [...new Set(found.map(({ client }) => client ?? say("activities.no-client")))];
   if (clients.length > maxNamedClients) return say("activities.clients", { n: clients.length });

@@ -42,6 +42,8 @@ export interface TableProps<Row> {
   /** Why the rows could not be loaded. Rows that were loaded earlier stay in view. */
   readonly error?: unknown;
   readonly keyOf: (row: Row) => string;
+  /** Returns the test for a search, if that is not simply for words in any column. */
+  readonly search?: (typed: string) => (row: Row) => boolean;
   /** Says whether a row needs attention: such rows come first on a phone. */
   readonly isUrgent?: (row: Row) => boolean;
   readonly empty: HintedKey | { readonly title: string; readonly hint: ReactNode };
@@ -70,7 +72,7 @@ const pageSize = 200;
 /** Table with its toolbar. It filters and sorts the rows itself unless `partial` is set. */
 export function DataTable<Row>(props: TableProps<Row>) {
   const pageTitle = use(PageTitleContext);
-  const { name = pageTitle, rows, error, keyOf, isUrgent, empty, selection, partial } = props;
+  const { name = pageTitle, rows, error, keyOf, isUrgent, empty, selection, partial, search } = props;
   const columns = useResponsiveColumns(props.columns);
   const { say, language } = useWords();
   const view = useTableView();
@@ -80,8 +82,8 @@ export function DataTable<Row>(props: TableProps<Row>) {
     [columns, rows, view.hidden],
   );
   const found = useMemo(
-    () => (partial ? rows : filterAndSort(rows, columns, view, language)),
-    [partial, rows, columns, view, language],
+    () => (partial ? rows : filterAndSort(rows, columns, view, language, search)),
+    [partial, rows, columns, view, language, search],
   );
   const showMore = partial
     ? partial.more
@@ -225,12 +227,15 @@ function filterAndSort<Row>(
   columns: readonly FullColumn<Row>[],
   { filter, sort }: TableView,
   language: Parameters<typeof collatorOf>[0],
+  search: TableProps<Row>["search"],
 ): readonly Row[] | undefined {
   const words = foldForSearch(filter)
     .split(" ")
     .filter((word) => word !== "");
+  const isFound = search?.(filter);
   const matching = rows?.filter((row) => {
     if (words.length === 0) return true;
+    if (isFound) return isFound(row);
     const line = foldForSearch(columns.map(({ text }) => text(row)).join(" "));
     return containsAllWords(line, words);
   });

@@ -63,7 +63,9 @@ const fileQuery = z.strictObject({
     .string()
     .max(100)
     .exactOptional()
-    .describe("Keeps the activities whose code, name and client contain all these words."),
+    .describe(
+      "Keeps the closest matches: the client of this name, or else whole words, or else parts of words.",
+    ),
   of: z
     .enum(["statements", "jobs"])
     .default("statements")

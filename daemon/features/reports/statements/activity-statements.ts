@@ -5,6 +5,7 @@ import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import { lastDayOfMonth } from "#domain/money/closed-month.ts";
 import { money, smallestCoin } from "#domain/money/money.ts";
 import { type ActivityDescription, describeActivity } from "#domain/people/activity.ts";
+import { createActivityFilter, type SearchedActivity } from "#domain/people/activity-search.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type ActivityEntry,
@@ -15,7 +16,6 @@ import {
   sumItems,
   sumOwnMoney,
 } from "#domain/reports/activity-statement.ts";
-import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt } from "#runtime/days.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -38,7 +38,7 @@ export interface StatementReading {
   readonly from: number;
   readonly to: number;
   readonly activity?: string;
-  /** Words that an activity's code, title and client must contain. */
+  /** Keeps the activities that the console's list shows for this search. */
   readonly search?: string;
   readonly language: Language;
 }
@@ -77,23 +77,30 @@ export function findActivity({ accounting }: Core, name: string): ActivityDescri
   return unit?.namesErased && unit.code === undefined ? { ...described, code: described.title } : described;
 }
 
+function findSearched(core: Core, search: string): (name: string) => boolean {
+  const all = new Map<string, SearchedActivity>(
+    core.accounting.query({ name: "units", kind: "activity" }).map(({ unit }) => {
+      const manager = unit.manager && core.accounting.query({ name: "user", id: unit.manager });
+      return [unit.name, { ...findActivity(core, unit.name), notes: [manager?.name, unit.comment] }];
+    }),
+  );
+  const matches = createActivityFilter([...all.values()], search);
+  return (name) => matches(all.get(name) ?? findActivity(core, name));
+}
+
 /** Yields a month's entries by activity and date. All pages cover the ledger up to the same row. */
 export async function* readEntries(
   core: Core,
   { from, to, activity, search = "" }: StatementReading,
 ): AsyncGenerator<ActivityEntry> {
-  const words = splitSearchWords(search);
-  const isFound = (name: string): boolean => {
-    const { code, title, client = "" } = findActivity(core, name);
-    return containsAllWords(foldForSearch(`${code} ${title} ${client}`), words);
-  };
+  const isFound = search === "" ? undefined : findSearched(core, search);
   const query = { from, to, only: defined({ activity }), maxLines: entriesPerRead };
   let upTo: number | undefined;
   for (let skip = 0; ; skip += entriesPerRead) {
     const page = await core.books.activityEntries({ ...query, skip, ...defined({ upTo }) });
     upTo = page.upTo;
     for (const [i, entry] of page.entries.entries()) {
-      if (words.length === 0 || isFound(entry.activity))
+      if (!isFound || isFound(entry.activity))
         yield { ...entry, items: entry.items.map((item) => withShownSize(item, entry)) };
       if ((i + 1) % entriesPerTurn === 0) await yieldToEventLoop();
     }

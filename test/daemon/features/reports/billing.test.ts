@@ -124,6 +124,10 @@ test("a file of statements or jobs holds only the activities that its search fin
   assert.deepEqual(await readCodes("of=statements"), ["2417", "gym"]);
   assert.deepEqual(await readCodes("of=statements&search=habitat+LANE"), ["2417"]);
   assert.deepEqual(await readCodes("of=jobs&search=gym"), ["gym"]);
+  await must(it.socket, "PUT /activities/mill", { client: "Martin" });
+  await must(it.socket, "PUT /activities/gym", { client: "Martinez" });
+  assert.deepEqual(await readCodes("of=statements&search=martin"), ["2417"]);
+  assert.deepEqual(await readCodes("of=jobs&search=martin"), ["2417"]);
 });
 
 test("a move says that its payer stays, or repays a person for whom the establishment now pays", async () => {
