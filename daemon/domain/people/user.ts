@@ -237,6 +237,8 @@ export interface User extends PersonProfile {
    * When the user was closed, in ms since 1970. Absent in old records until the retention task fills it in.
    */
   readonly closedAt?: number;
+  /** Set if the account was closed by undoing the import that added it. Such a person has not left. */
+  readonly wasUndone?: true;
   /** Set on a closed account that was joined to another, which gets whatever still reaches this one. */
   readonly joinedTo?: UserId;
   /** The accounts that were joined to this one. The ledger's rows about them are this person's too. */

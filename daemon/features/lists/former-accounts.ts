@@ -1,13 +1,14 @@
-// Finds the people whom a list would add although they had an account that is closed. An old list of cards would
-// otherwise let a leaver in again unnoticed.
+// Skips the rows of a list that would give a new account to somebody whose account is closed. An old list would
+// otherwise let a leaver in again.
 import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
 import { normalizeEmail } from "#domain/people/login.ts";
 import { toComparableName } from "#domain/people/person-names.ts";
 import type { User } from "#domain/people/user.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
 import { addTo, maxCandidates, sharesWord } from "./person-matching.ts";
-import { listUsersInScope } from "./row-identities.ts";
-import type { PersonRow } from "./user-import-plan.ts";
+import { type IdentityChoices, listUsersInScope, type RowToCheck } from "./row-identities.ts";
+import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 
 export interface FormerAccount {
   readonly row: number;
@@ -15,27 +16,81 @@ export interface FormerAccount {
   readonly name: string;
 }
 
-type Person = Pick<PersonRow, "login" | "name" | "email">;
+type Person = Pick<PersonRow, "login" | "name" | "email" | "listKeys">;
 
-const listSigns = ({ login, name, email }: Person): readonly string[] => [
+const findKey = ({ listKeys = [] }: Person, kind: "national" | "birth"): string | undefined =>
+  listKeys.find((key) => key.startsWith(`${kind}.`));
+
+const listSigns = ({ login, name, email, listKeys = [] }: Person): readonly string[] => [
+  ...listKeys.filter((key) => key.startsWith("national.")),
   ...(email ? [`address ${normalizeEmail(email)}`] : []),
   `login ${login}`,
   ...(name ? [`name ${toComparableName(name)}`] : []),
 ];
 
-/** Under a quite different name or another address, a leaver's login or name is a newcomer's. */
-const mayBeSame = ({ name, email }: Person, user: User): boolean =>
-  (!email || !user.email || normalizeEmail(email) === normalizeEmail(user.email)) &&
-  (!name || user.name === user.login || sharesWord(name, user.name));
+/**
+ * Under a quite different name, another address or another birth date, a leaver's login or name is a newcomer's. A
+ * national number decides by itself.
+ */
+function mayBeSame(person: Person, user: User): boolean {
+  const { name, email } = person;
+  const [national, formerNational] = [findKey(person, "national"), findKey(user, "national")];
+  if (national && formerNational) return national === formerNational;
+  const [birth, formerBirth] = [findKey(person, "birth"), findKey(user, "birth")];
+  if (birth && birth === formerBirth) return true;
+  // The key of a birth date includes the name, so it differs for a person whose name has changed.
+  if (birth && formerBirth && toComparableName(name ?? "") === toComparableName(user.name)) return false;
+  return (
+    (!email || !user.email || normalizeEmail(email) === normalizeEmail(user.email)) &&
+    (!name || user.name === user.login || sharesWord(name, user.name))
+  );
+}
 
-export async function listFormerAccounts(
+/** Refuses those rows, and asks about each. The answer "a new person" lets a row through. */
+export async function skipLeavers(
+  accounting: Pick<Accounting, "query">,
+  plan: ImportPlan,
+  toCheck: readonly RowToCheck[],
+  { same }: IdentityChoices,
+): Promise<{ plan: ImportPlan; toCheck: readonly RowToCheck[]; formerlyClosed: readonly FormerAccount[] }> {
+  const found = await listFormerAccounts(accounting, plan.added);
+  const formerlyClosed = found.filter(({ row }) => same?.get(row) !== "");
+  const toRows = (some: readonly FormerAccount[]): Set<number> => new Set(some.map(({ row }) => row));
+  const [asked, skipped] = [toRows(found), toRows(formerlyClosed)];
+  const candidatesOf = new Map(toCheck.map(({ person, candidates }) => [person.row, candidates]));
+  const questions = plan.added
+    .filter(({ row }) => asked.has(row))
+    .map(
+      ({ row, login, name = login, email = "", department }): RowToCheck => ({
+        ...(skipped.has(row) ? { kind: "doubt" } : { kind: "chosen", login }),
+        person: { row, name, address: email, ...defined({ department }) },
+        candidates: candidatesOf.get(row) ?? [],
+      }),
+    );
+  const refused = formerlyClosed.map(({ row, name }) => ({
+    row,
+    why: "formerly-closed" as const,
+    what: name,
+  }));
+  return {
+    plan: {
+      ...plan,
+      added: plan.added.filter(({ row }) => !skipped.has(row)),
+      refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row),
+    },
+    toCheck: [...toCheck.filter(({ person }) => !asked.has(person.row)), ...questions],
+    formerlyClosed,
+  };
+}
+
+async function listFormerAccounts(
   accounting: Pick<Accounting, "query">,
   added: readonly PersonRow[],
 ): Promise<readonly FormerAccount[]> {
   if (added.length === 0) return [];
   const closed = new Map<string, User[]>();
   for await (const user of listUsersInScope(accounting))
-    if (user.closed && user.joinedTo === undefined && user.visit === undefined)
+    if (user.closed && !user.wasUndone && user.joinedTo === undefined && user.visit === undefined)
       for (const sign of listSigns(user)) addTo(closed, sign, user);
   return flatMapInTurns(added, (person) => {
     const former = listSigns(person)

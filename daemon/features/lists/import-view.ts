@@ -151,8 +151,6 @@ function describeReading(
   const made = newcomers
     .slice(0, maxShownRows)
     .map(({ row, login, name = login, department }) => ({ row, login, name, ...defined({ department }) }));
-  const addedRows = new Set(newcomers.map(({ row }) => row));
-  const back = formerlyClosed.filter(({ row }) => addedRows.has(row));
   return {
     headerRow,
     ...defined({ layout }),
@@ -160,7 +158,7 @@ function describeReading(
     ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
     ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
     ...(renamed.length > 0 ? { renamed: renamed.slice(0, maxShownRows) } : {}),
-    ...(back.length > 0 ? { formerlyClosed: back.slice(0, maxShownRows) } : {}),
+    ...(formerlyClosed.length > 0 ? { formerlyClosed: formerlyClosed.slice(0, maxShownRows) } : {}),
     ...describeCredentials(credentials),
     ...(recalled && { recalled: { at: recalled.at, unknown: [...recalled.unknown] } }),
     ...(keptGroups.length > 0 ? { keptGroups: [...keptGroups] } : {}),

@@ -16,7 +16,7 @@ import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
 import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
-import { type FormerAccount, listFormerAccounts } from "./former-accounts.ts";
+import { type FormerAccount, skipLeavers } from "./former-accounts.ts";
 import { addGroupToPlan } from "./join-group.ts";
 import { type GroupChoices, type KeptGroup, KeptGroups } from "./kept-groups.ts";
 import { type CardChoices, settleCredentials } from "./listed-credentials.ts";
@@ -137,7 +137,11 @@ export async function planList(
     byLogin: (login) => accounting.query({ name: "user-by-login", login }),
     ...findHolders(deps, isSource),
   };
-  const plan = await planImport(list, people, currency, byRow);
+  const unchecked = await planImport(list, people, currency, byRow);
+  // A source reopens the accounts that it has closed.
+  const { plan, ...leavers } = isSource
+    ? { plan: unchecked }
+    : await skipLeavers(accounting, unchecked, identities.toCheck, choices);
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
   const joining = { group, people };
   const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
@@ -172,8 +176,7 @@ export async function planList(
       needsColumns,
       keptEnds,
       renamed: await listRenamed(plan),
-      // A source reopens the accounts that it has closed.
-      formerlyClosed: isSource ? [] : await listFormerAccounts(accounting, plan.added),
+      ...leavers,
       credentials: await listNotes(knownRows, people),
       ...(earlier && asked.recall ? { recalled: { at: earlier.at, unknown } } : {}),
       keptGroups: kept.list(),

@@ -14,7 +14,7 @@ interface CredentialDeps {
 }
 
 export interface CardChoices {
-  /** Whether a new card ends the person's cards that their row lacks. */
+  /** Whether a new card ends the person's cards that their row lacks. It does by default. */
   readonly replaceCards?: boolean | undefined;
   readonly source?: string | undefined;
 }
@@ -24,7 +24,7 @@ export function settleCredentials(
   deps: CredentialDeps,
   listed: PersonRow,
   user: User | undefined,
-  { replaceCards, source }: CardChoices,
+  { replaceCards = true, source }: CardChoices,
 ): PersonRow {
   if (!user) return listed;
   const { cardIndexes, codeIndexes } = deps.secrets;

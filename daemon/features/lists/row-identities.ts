@@ -53,7 +53,7 @@ interface IdentityDeps extends Omit<PersonReaderParts, "dates"> {
 /** A row that the operator should look at, with the accounts of the same name. */
 export interface RowToCheck {
   readonly kind: "doubt" | "namesake" | "by-name" | "chosen";
-  readonly person: ListedPerson;
+  readonly person: Pick<ListedPerson, "row" | "name" | "address" | "department">;
   /** Absent while the row is in doubt. */
   readonly login?: string;
   readonly candidates: readonly User[];

@@ -80,6 +80,7 @@ export type RowProblem =
   | "bad-date"
   | "either-date"
   | "has-left"
+  | "formerly-closed"
   | "not-ended"
   | "kept-elsewhere"
   | "credit-needs-login"

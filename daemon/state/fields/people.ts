@@ -90,6 +90,7 @@ export const userFields = {
   notices: inert,
   mailed: inert,
   closedAt: inert,
+  wasUndone: inert,
   joinedTo: inert,
   joinedFrom: inert,
   version: inert,

@@ -85,7 +85,7 @@ test("a list leaves out a lost card, and its new card ends the old one unless th
   const file = join(box.data, "cards.csv");
   for (const rows of ["mia;04A1B005\nolivia;04A1B007", "olivia;04A1B008"]) {
     await writeFile(file, `Identifiant;Carte\n${rows}`);
-    await box.quoin("import", file, "--replace-cards");
+    await box.quoin("import", file);
   }
   await box.quoin("card", "remove", "mia", "04A1B005");
   const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");

@@ -29,7 +29,6 @@ export function useListImport(list: Blob, group: string) {
   });
   const { reading, from, credit } = form.values;
   const choices = {
-    replaceCards: "true",
     ...reading,
     from,
     ...toCreditQuery(credit),

@@ -76,19 +76,13 @@ function Warning({ title, children }: { readonly title?: string; readonly childr
 
 function AccountWarnings(props: ReadingProps) {
   const { say } = useWords();
-  const { renamed, formerlyClosed, keptEnds, ending, endingInAll = 0 } = props.preview;
+  const { renamed, keptEnds, ending, endingInAll = 0 } = props.preview;
   return (
     <>
       {renamed && (
         <Warning title={say("import.renamed", { n: renamed.length })}>
           {renamed.map(({ login, before, after }) => `${before} → ${after} (${login})`).join(", ")}.{" "}
           {say("import.renamed.hint")}
-        </Warning>
-      )}
-      {formerlyClosed && (
-        <Warning title={say("import.formerly-closed", { n: formerlyClosed.length })}>
-          {formerlyClosed.map(({ row, name }) => `${say("import.row", { row })} · ${name}`).join(", ")}.{" "}
-          {say("import.formerly-closed.hint")}
         </Warning>
       )}
       <ListedCredentials {...props} />

@@ -115,7 +115,7 @@ export function SchoolYearPage() {
   const [shown, setShown] = useState<SchoolYearPreview>();
   const preview = useAction(
     ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
-      uploadList("POST /api/v1/school-year/preview", file, { replaceCards: "true", ...query, ...year }),
+      uploadList("POST /api/v1/school-year/preview", file, { ...query, ...year }),
     { refetch: false },
   );
   const read = (query: ReadingQuery): void => {
@@ -212,9 +212,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   const reread = (next: ReadingQuery): void => change({ ...withoutCredit(next), ...JSON.parse(credit) });
   useDidUpdate(() => reread(query), [credit]);
   const isReady = isCurrent && credit === wanted;
-  const begin = useAction(() =>
-    uploadList("POST /api/v1/school-year", list, { replaceCards: "true", ...query, ...year }),
-  );
+  const begin = useAction(() => uploadList("POST /api/v1/school-year", list, { ...query, ...year }));
   const undo = useImportUndo();
   const { before, after, refused } = begin.data ?? preview;
   const counts = [

@@ -69,7 +69,7 @@ const describePerson = ({ name, department }: Person): string =>
 /** Formats what was recognised, the logins that are made, and the rows to check. */
 export function formatReading({ say, table, language }: Context, shown: Shown): Lines {
   const { layout, sheets, unreadEnds, made = [], columns } = shown;
-  const { renamed, formerlyClosed, ending, endingInAll = 0 } = shown;
+  const { renamed, ending, endingInAll = 0 } = shown;
   const numbered = sheets?.map((name, i) => `${i + 1} ${name}`).join(", ");
   return [
     layout && say("import.layout", { product: say(`import.layout.${layout}`) }),
@@ -85,9 +85,6 @@ export function formatReading({ say, table, language }: Context, shown: Shown): 
     formatUnits(say, shown),
     renamed && say("import.renamed", { n: renamed.length }),
     renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),
-    formerlyClosed && say("import.formerly-closed", { n: formerlyClosed.length }),
-    formerlyClosed?.map(({ row, name }) => `  ${say("import.row", { row })} · ${name}`),
-    formerlyClosed && say("import.formerly-closed.hint"),
     formatCredentials(say, shown),
     ending && `${say("import.ending", { n: endingInAll })}: ${ending.map(({ login }) => login).join(", ")}`,
     ending && say("import.ending.hint"),

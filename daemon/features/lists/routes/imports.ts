@@ -93,7 +93,9 @@ export const importQuery = z.strictObject({
   ...readingQuery,
   replaceCards: queryBoolean
     .exactOptional()
-    .describe("A new card ends the person's cards that their row lacks, except those of a source."),
+    .describe(
+      "By default, a new card ends the person's cards that their row lacks, except those of a source.",
+    ),
   keep: z
     .string()
     .max(2000)

@@ -67,7 +67,9 @@ export const readingAnswer = {
   formerlyClosed: z
     .array(z.object({ row: z.int(), name: z.string() }))
     .exactOptional()
-    .describe("The first thousand new people who resemble a closed account, with that account's name."),
+    .describe(
+      "The first thousand rows that are skipped because they resemble a closed account, with its name.",
+    ),
   credentials: z
     .array(
       z.object({

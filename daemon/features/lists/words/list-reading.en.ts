@@ -61,12 +61,6 @@ export const listReading = {
   "import.renamed": { one: "{n} account gets another name", other: "{n} accounts get another name" },
   "import.renamed.hint":
     "An account keeps its credit and cards. If its login has passed to a newcomer, close it first.",
-  "import.formerly-closed": {
-    one: "{n} new person seems to have had an account that is closed",
-    other: "{n} new people seem to have had accounts that are closed",
-  },
-  "import.formerly-closed.hint":
-    "A card in the list opens the new account. If they have left, import the list without them, or close that account too.",
   "import.card-revoked": { one: "{n} removed card is left out", other: "{n} removed cards are left out" },
   "import.card-revoked.hint": "If a card was found, add it on the person's page.",
   "import.code-revoked": { one: "{n} replaced code is left out", other: "{n} replaced codes are left out" },
@@ -89,6 +83,8 @@ export const listReading = {
   "import.why.bad-number": "“{what}” is not a national number.",
   "import.why.same-person": "This person is already on row {what}.",
   "import.why.which-person": "{what} may already have an account. Say which, or that this is a new person.",
+  "import.why.formerly-closed":
+    "The account of {what} is closed. If this row is to get a new one, say that it is a new person.",
   "import.why.no-such-login": "Nobody has the login {what}.",
   "import.why.login-of-another":
     "The account {what} has another national number, or is not a new person's. Choose it, or change the login.",
@@ -107,7 +103,8 @@ export const listReading = {
   "cli.option.list-group": "A group that everyone in the list joins, such as staff",
   "cli.option.list-keep": "Groups that nobody leaves, separated by |",
   "cli.option.list-recall": "Use the choices made for the last list with these headings",
-  "cli.option.list-replace-cards": "A new card ends the person's old ones",
+  "cli.option.list-replace-cards":
+    "A new card ends the person's old ones, unless you give --no-replace-cards",
   "cli.option.list-logins": "What missing logins are made from",
   "cli.option.list-same": "Whose account a row is, such as 12=lea.martin; 13= is a new person",
   "cli.option.list-header-row": "The row with the column names; 0 if there is none",

@@ -65,12 +65,6 @@ export const listReading: Translation<typeof english> = {
   "import.renamed": { one: "{n} compte change de nom", other: "{n} comptes changent de nom" },
   "import.renamed.hint":
     "Un compte garde son crédit et ses cartes. Si son identifiant est passé à quelqu'un d'autre, fermez-le d'abord.",
-  "import.formerly-closed": {
-    one: "{n} nouvelle personne semble avoir eu un compte qui est fermé",
-    other: "{n} nouvelles personnes semblent avoir eu un compte qui est fermé",
-  },
-  "import.formerly-closed.hint":
-    "Une carte de la liste ouvre le nouveau compte. En cas de départ, importez la liste sans cette ligne, ou fermez aussi ce compte.",
   "import.card-revoked": { one: "{n} carte retirée est écartée", other: "{n} cartes retirées sont écartées" },
   "import.card-revoked.hint": "Si une carte est retrouvée, ajoutez-la sur la fiche de la personne.",
   "import.code-revoked": { one: "{n} code remplacé est écarté", other: "{n} codes remplacés sont écartés" },
@@ -101,6 +95,8 @@ export const listReading: Translation<typeof english> = {
   "import.why.same-person": "Cette personne figure déjà à la ligne {what}.",
   "import.why.which-person":
     "{what} a peut-être déjà un compte. Indiquez lequel, ou que c'est une nouvelle personne.",
+  "import.why.formerly-closed":
+    "Le compte de {what} est fermé. Pour en ouvrir un autre, indiquez que c'est une nouvelle personne.",
   "import.why.no-such-login": "Personne n'a l'identifiant {what}.",
   "import.why.login-of-another":
     "Le compte {what} a un autre numéro national, ou n'est pas celui d'une nouvelle personne. Choisissez-le, ou changez l'identifiant.",
@@ -120,7 +116,7 @@ export const listReading: Translation<typeof english> = {
   "cli.option.list-group": "Un groupe où entre toute la liste, par exemple personnel",
   "cli.option.list-keep": "Les groupes que personne ne quitte, séparés par |",
   "cli.option.list-recall": "Reprendre les choix faits pour la dernière liste qui avait ces en-têtes",
-  "cli.option.list-replace-cards": "Une nouvelle carte désactive les anciennes de la personne",
+  "cli.option.list-replace-cards": "Une nouvelle carte désactive les anciennes, sauf avec --no-replace-cards",
   "cli.option.list-logins": "Avec quoi créer les identifiants qui manquent",
   "cli.option.list-same": "Le compte d'une ligne, comme 12=lea.martin ; 13= désigne une nouvelle personne",
   "cli.option.list-header-row": "La ligne des titres de colonnes ; 0 s'il n'y en a pas",

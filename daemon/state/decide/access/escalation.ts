@@ -175,6 +175,7 @@ const descriptiveFields: ReadonlySet<string> = new Set<keyof User>([
   "leavingSince",
   "closed",
   "closedAt",
+  "wasUndone",
 ]);
 
 /** A secretary must not make their own role last longer, or lift their own credit limit. */

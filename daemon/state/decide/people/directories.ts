@@ -269,6 +269,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
     leavingSince: _left,
     leftSource: _missing,
     closedAt: _closed,
+    wasUndone: _undone,
     ...present
   } = withoutLifted("endsAt", withoutLifted("windowsNames", before, command), command);
   const after = withoutEmpty<User>(

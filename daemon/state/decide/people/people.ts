@@ -304,7 +304,8 @@ export function closeUser(command: Command<"close-user">, view: View): User | Re
   for (const index of before.cards) view.delete(keys.card(index));
   if (before.code !== undefined) view.delete(keys.code(before.code));
   const { code: _code, pin: _pin, password: _password, roles: _roles, ...rest } = before;
-  const user: User = { ...rest, cards: [], closed: true, closedAt: view.at };
+  const wasUndone = (command.reason === "import undone" && isEveryBoxUpdated(view)) || undefined;
+  const user: User = { ...rest, cards: [], closed: true, closedAt: view.at, ...defined({ wasUndone }) };
   view.put(keys.user(user.id), user);
   for (const login of [user.login, ...(user.logins ?? [])]) view.delete(keys.login(user.realm, login));
   removeNamesake(view, user);

@@ -158,16 +158,34 @@ for (const [kind, heads, leaver, newcomer] of [
   ["names and logins", "Login;Name", "lgarcia;Linda Garcia", "rbrown;Rita Bell"],
   ["names and addresses", "Name;Email", "Lin Garcia;linda@office.example", "Rita Bell;rb@office.example"],
 ] as const)
-  test(`a list of ${kind} that still has a leaver names them, and no newcomer`, async () => {
+  test(`a list of ${kind} that still has a leaver adds only the newcomer, until the operator answers`, async () => {
     await using school = await openSchool();
     const staff = ["lgarcia;Linda Garcia;linda@office.example", "rbrown;Robert Brown;rb@office.example"];
     await school.send("imports", "Login;Name;Email", ...staff);
     assert.equal((await school.send("imports/preview", heads, leaver)).formerlyClosed, undefined);
     for (const login of ["lgarcia", "rbrown"])
       assert.equal((await requestApi(school.it.web, "DELETE", `/api/v1/users/${login}`)).status, 200);
-    const { added, formerlyClosed } = await school.send("imports/preview", heads, leaver, newcomer);
+    const { added, formerlyClosed, toCheck } = await school.send("imports", heads, leaver, newcomer);
     assert.deepEqual(
-      { added, formerlyClosed },
-      { added: 2, formerlyClosed: [{ row: 2, name: "Linda Garcia" }] },
+      { added, formerlyClosed, asked: toCheck?.map(({ kind, row }) => [kind, row]) },
+      { added: 1, formerlyClosed: [{ row: 2, name: "Linda Garcia" }], asked: [["doubt", 2]] },
     );
+    assert.equal((await school.send("imports?same=2=", heads, leaver)).added, 1);
   });
+
+test("a list whose import was undone adds its people again", async () => {
+  await using school = await openSchool();
+  const rows = ["Login;Name", "lgarcia;Linda Garcia"] as const;
+  const { id } = await school.send("imports", ...rows);
+  assert.equal((await requestApi(school.it.web, "DELETE", `/api/v1/imports/${id}`)).status, 200);
+  assert.equal((await school.send("imports", ...rows)).added, 1);
+});
+
+test("a leaver's namesake with another birth date is a newcomer", async () => {
+  await using school = await openSchool();
+  const heads = "Name;Date of birth";
+  await school.send("imports", heads, "Linda Garcia;2010-03-14");
+  assert.equal((await requestApi(school.it.web, "DELETE", "/api/v1/users/linda.garcia")).status, 200);
+  assert.equal((await school.send("imports", heads, "Linda Garcia;2010-03-14")).added, 0);
+  assert.equal((await school.send("imports", heads, "Linda Garcia;2015-09-21")).added, 1);
+});
