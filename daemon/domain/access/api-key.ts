@@ -34,7 +34,7 @@ export interface ApiKey {
   readonly makerEndsAt?: number;
   /** Set if the key outlives its maker's rights, because the box's token or socket took it over. */
   readonly ofBox?: true;
-  /** Set if its maker had already left when the cluster reached feature level 3. Such a key goes on. */
+  /** Set if its maker had already left when the cluster reached feature level 3. Such a key has ended. */
   readonly orphaned?: true;
   /** The people who could act as its maker when the key was made. */
   readonly setBy?: Readonly<Record<string, number>>;
@@ -50,17 +50,16 @@ export const keyPrefix = "quoin_";
 
 /** Whether a key has reached its own end, or the end of its maker's rights. */
 export const isKeyExpired = (
-  { endsAt, makerEndsAt }: Pick<ApiKey, "endsAt" | "makerEndsAt">,
+  { endsAt, makerEndsAt, orphaned }: Pick<ApiKey, "endsAt" | "makerEndsAt" | "orphaned">,
   at: number,
-): boolean => [endsAt, makerEndsAt].some((end) => end !== undefined && at >= end);
+): boolean => orphaned ?? [endsAt, makerEndsAt].some((end) => end !== undefined && at >= end);
 
 /** Returns the user with whose rights a key ends, if there is one. */
 export const makerOf = ({ makers, ofBox, orphaned }: ApiKey): UserId | undefined =>
   ofBox || orphaned ? undefined : makers?.at(-1);
 
-/** Says whether a key works, or why not. An orphaned key works. */
-export function keyStateOf(key: ApiKey, at: number): "works" | "expired" | "ended" | "orphaned" {
+/** Says whether a key works, or why not. */
+export function keyStateOf(key: ApiKey, at: number): "works" | "expired" | "ended" {
   if (key.endsAt !== undefined && at >= key.endsAt) return "expired";
-  if (isKeyExpired(key, at)) return "ended";
-  return key.orphaned ? "orphaned" : "works";
+  return isKeyExpired(key, at) ? "ended" : "works";
 }

@@ -39,7 +39,7 @@ export interface IdentityProvider {
   readonly finds: (typeof matchedFields)[number];
   /** Domain to strip from logins, so that `amelie@school.example` becomes amelie. */
   readonly domain?: string;
-  /** Whether people of other domains are refused (`provider-fence.ts`). Absent where nobody has said. */
+  /** Whether people of other domains are refused (`provider-fence.ts`). They are unless it is `off`. */
   readonly fence?: "on" | "off";
   /** Domains whose people pass the fence too. These stay in their logins. */
   readonly otherDomains?: readonly string[];

@@ -17,6 +17,7 @@ export { closeForErasure, closeUser } from "./account-closing.ts";
 export type { CardBinding, TypedProof } from "./card-enrolment-at-terminal.ts";
 export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";
+export { isLeaversAddress } from "./leavers-address.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
 export { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";

@@ -19,6 +19,7 @@ import {
 } from "#domain/reports/report-mail.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { findRecipientsByRole } from "#features/notifications/index.ts";
+import { isLeaversAddress } from "#features/people/index.ts";
 import { restrictToReach } from "#http/operator-scope.ts";
 import { dayAt } from "#runtime/days.ts";
 import type { Mail } from "#runtime/mail/smtp.ts";
@@ -191,7 +192,9 @@ function listRecipients(core: Core, mail: ReportMail): readonly Recipient[] {
       department,
     }));
   });
-  const addresses = mail.to.map((to) => ({ to, language: languageOf(mail.language), department: "" }));
+  const addresses = mail.to
+    .filter((to) => !isLeaversAddress(core, to))
+    .map((to) => ({ to, language: languageOf(mail.language), department: "" }));
   const all = [...addresses, ...people, ...(mail.heads ? listDepartmentHeads(core) : [])];
   // A mail about one department is not for those who may see only another.
   const concerned = all.filter(

@@ -277,9 +277,6 @@ export const signIn = {
   },
   "doctor.service-needed.remedy":
     "Add a sign-in service, and show it on the sign-in page. Microsoft, Google and SCIM give the box no passwords.",
-  "doctor.service-fence": "The sign-in service “{name}” lets in existing users from outside {domain}.",
-  "doctor.service-fence.remedy":
-    "Refuse them with quoin sign-in set {subject} --fence, or allow anyone with --no-fence.",
   "doctor.service-metadata": "The metadata of “{name}” can't be read: {problem}.",
   "doctor.service-metadata.remedy":
     "The known keys still work. Check the address, then run quoin sign-in refresh {subject}.",

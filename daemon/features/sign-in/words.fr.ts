@@ -294,10 +294,6 @@ export const signIn: Translation<typeof english> = {
   },
   "doctor.service-needed.remedy":
     "Ajoutez un service de connexion, et affichez-le sur la page de connexion. Microsoft, Google et SCIM ne donnent aucun mot de passe.",
-  "doctor.service-fence":
-    "Le service de connexion « {name} » accepte des comptes existants extérieurs à {domain}.",
-  "doctor.service-fence.remedy":
-    "Refusez-les avec quoin sign-in set {subject} --fence, ou acceptez tout le monde avec --no-fence.",
   "doctor.service-metadata": "Les métadonnées de « {name} » sont illisibles : {problem}.",
   "doctor.service-metadata.remedy":
     "Les clés connues servent encore. Vérifiez l'adresse, puis lancez quoin sign-in refresh {subject}.",

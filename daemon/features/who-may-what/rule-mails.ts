@@ -1,10 +1,12 @@
 // Sends the mails that print rules ask for, one for each matching print. Only the box that prints the job
 // sends them.
+
 import type { Core } from "#core.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
+import { isLeaversAddress } from "#features/people/index.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
 import type { Mail } from "#runtime/mail/smtp.ts";
 import { formatMoney } from "#words/format.ts";
@@ -50,7 +52,7 @@ function buildRuleMails(core: Core, job: Job, { quote, printer }: Reservation): 
     price: formatMoney(language, quote.total, currency),
   };
   return rules.flatMap((rule: Rule) =>
-    rule.action.do === "mail"
+    rule.action.do === "mail" && !isLeaversAddress(core, rule.action.to)
       ? [
           {
             to: rule.action.to,

@@ -26,7 +26,7 @@ export const apiPages: readonly ConsolePage[] = [
     title: "admin.page.api-keys",
     permissions: ["settings.change"],
     help: "integrations#keys",
-    fixes: [{ codes: ["key-ended", "key-orphaned"], label: "admin.fix.api-keys" }],
+    fixes: [{ codes: ["key-ended"], label: "admin.fix.api-keys" }],
     Page: lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeysPage)),
   },
   {

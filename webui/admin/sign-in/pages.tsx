@@ -12,7 +12,6 @@ export const signInPages: readonly ConsolePage[] = [
       {
         codes: [
           "service-operators",
-          "service-fence",
           "service-failing",
           "service-needed",
           "service-metadata",

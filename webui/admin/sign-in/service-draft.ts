@@ -32,7 +32,6 @@ export const toDraft = (service: SignInServiceView | undefined) => ({
   attribute: service?.attribute ?? "",
   finds: service?.finds ?? "login",
   domain: service?.domain ?? "",
-  savedDomain: service?.domain ?? "",
   fenced: service?.fenced,
   otherDomains: service?.otherDomains?.join(", ") ?? "",
   groupsAttribute: service?.groupsAttribute ?? "",

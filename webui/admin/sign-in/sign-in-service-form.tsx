@@ -172,7 +172,7 @@ function UserMatchingFields({ form }: PartProps) {
 /** Fields for the site's domain, and for who gets in from outside it. */
 function DomainFields({ form }: PartProps) {
   const { say, labelled } = useWords();
-  const isFenced = form.values.fenced ?? form.values.domain !== form.values.savedDomain;
+  const isFenced = form.values.fenced ?? true;
   return (
     <>
       <TextField

@@ -45,13 +45,11 @@ export function* checkSecondFactors({ accounting, scope, config: { people } }: C
     yield { level: "advice", code: "second-factor-heads" };
 }
 
-/** Reports API keys that ended with their maker's rights, and those that go on although their maker left. */
+/** Reports API keys that ended with their maker's rights. */
 export function* checkApiKeys({ accounting, clock }: Core): Iterable<FindingFacts> {
-  for (const key of accounting.query({ name: "api-keys" })) {
-    const state = keyStateOf(key, clock.now());
-    if (state === "ended" || state === "orphaned")
-      yield { level: "advice", code: `key-${state}`, subject: key.name, facts: { name: key.name } };
-  }
+  for (const key of accounting.query({ name: "api-keys" }))
+    if (keyStateOf(key, clock.now()) === "ended")
+      yield { level: "advice", code: "key-ended", subject: key.name, facts: { name: key.name } };
 }
 
 /** Reports what people who have left still hold, or are still named in. */
@@ -178,12 +176,10 @@ export function* checkSignInServices(
   language: Language,
 ): Iterable<FindingFacts> {
   for (const provider of accounting.query({ name: "providers" })) {
-    const { name: subject, title: name = subject, offered, operators, domain, fence } = provider;
+    const { name: subject, title: name = subject, offered, operators } = provider;
     if (!offered) continue;
     const facts = { name, subject };
     if (operators === undefined) yield { level: "advice", code: "service-operators", subject, facts };
-    if (domain !== undefined && fence === undefined)
-      yield { level: "advice", code: "service-fence", subject, facts: { ...facts, domain } };
     const failed = provider.metadataRead?.failed;
     const isExpired = isMetadataExpired(provider, clock.now());
     if (failed || isExpired)

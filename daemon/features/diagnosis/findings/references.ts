@@ -1,8 +1,8 @@
 // Finds the records that name something which no longer exists, or somebody who has left.
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
-import { isUserActive } from "#domain/people/user.ts";
 import type { DanglingName } from "#domain/references.ts";
+import { isLeaversAddress } from "#features/people/index.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { fill, isKey, type Language } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
@@ -36,14 +36,6 @@ export async function checkReferences(core: Core, language: Language): Promise<F
     { level: "advice", code: "name-dangles", facts: { names: describeNames(language, leftOver) } },
   ] as const;
   return found.filter(({ facts }) => facts.names !== "");
-}
-
-/** Says whether only people who have left have this address. The box still mails to it, since it may be forwarded. */
-function isLeaversAddress({ accounting, clock }: Core, email: string): boolean {
-  const holders = accounting
-    .query({ name: "users-by-email", email, orClosed: true })
-    .map((user) => (user.joinedTo && accounting.query({ name: "user", id: user.joinedTo })) ?? user);
-  return holders.length > 0 && !holders.some((user) => isUserActive(user, clock.now()));
 }
 
 /** Writes each missing thing with the records that name it, as in: printer “hall” (rule “Long jobs”). */

@@ -23,11 +23,7 @@ const apiKey = z
       ),
     makerName: z.string().exactOptional(),
     makerEndsAt: time.exactOptional().describe("When the maker's rights end or ended."),
-    state: z
-      .enum(["works", "expired", "ended", "orphaned"])
-      .describe(
-        "`ended`: it ended with its maker's rights. `orphaned`: its maker left under an earlier version.",
-      ),
+    state: z.enum(["works", "expired", "ended"]).describe("`ended`: it ended with its maker's rights."),
     seenAt: time.exactOptional().describe("When the key was last used, to the hour."),
   })
   .meta({ id: "ApiKey" });

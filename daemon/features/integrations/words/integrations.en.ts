@@ -59,7 +59,6 @@ export const integrations = {
   "key.maker": "Belongs to",
   "key.state.expired": "Expired",
   "key.state.ended": "Ended with its maker's rights",
-  "key.state.orphaned": "Its maker has left",
   "key.take-over": "Take over",
   "key.taken-over": "Key “{name}” taken over",
   "key.ends-with-maker": {
@@ -72,8 +71,6 @@ export const integrations = {
   },
   "doctor.key-ended": "The API key “{name}” ended with its maker's rights.",
   "doctor.key-ended.remedy": "Take it over or delete it under API keys.",
-  "doctor.key-orphaned": "The API key “{name}” still works, but its maker has left.",
-  "doctor.key-orphaned.remedy": "Take it over or delete it under API keys.",
   "admin.fix.webhooks": "See the webhooks",
   "admin.fix.api-keys": "See the keys",
   "key.none": "No keys",

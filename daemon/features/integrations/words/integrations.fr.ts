@@ -63,7 +63,6 @@ export const integrations: Translation<typeof english> = {
   "key.maker": "Appartient à",
   "key.state.expired": "Expirée",
   "key.state.ended": "Arrêtée avec les droits de son auteur",
-  "key.state.orphaned": "Son auteur est parti",
   "key.take-over": "Reprendre",
   "key.taken-over": "Clé « {name} » reprise",
   "key.ends-with-maker": {
@@ -76,8 +75,6 @@ export const integrations: Translation<typeof english> = {
   },
   "doctor.key-ended": "La clé d'API « {name} » s'est arrêtée avec les droits de son auteur.",
   "doctor.key-ended.remedy": "Reprenez-la ou supprimez-la dans Clés d'API.",
-  "doctor.key-orphaned": "La clé d'API « {name} » fonctionne encore, mais son auteur est parti.",
-  "doctor.key-orphaned.remedy": "Reprenez-la ou supprimez-la dans Clés d'API.",
   "admin.fix.webhooks": "Voir les webhooks",
   "admin.fix.api-keys": "Voir les clés",
   "key.none": "Aucune clé",

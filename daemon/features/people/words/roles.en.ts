@@ -41,7 +41,7 @@ export const roles = {
   "doctor.leaver-rule.remedy": "Change these rules. A newcomer may get the same login.",
   "doctor.leaver-alerts": "Mails about problems go to people who have left: {names}.",
   "doctor.leaver-alerts.remedy": "Replace these addresses, or choose a role instead.",
-  "doctor.leaver-report": "Scheduled reports go to people who have left: {names}.",
+  "doctor.leaver-report": "Scheduled reports are no longer sent to people who have left: {names}.",
   "doctor.leaver-report.remedy": "Stop these mails, and schedule them again for the right people.",
   "admin.fix.report-mails": "See the scheduled mails",
   "admin.fix.rules": "See the rules",

@@ -48,7 +48,7 @@ export const roles: Translation<typeof english> = {
   "doctor.leaver-rule.remedy": "Modifiez ces règles. Leur identifiant peut être réattribué.",
   "doctor.leaver-alerts": "Les e-mails sur les problèmes sont adressés à des personnes parties : {names}.",
   "doctor.leaver-alerts.remedy": "Remplacez ces adresses, ou choisissez plutôt un rôle.",
-  "doctor.leaver-report": "Des rapports programmés sont adressés à des personnes parties : {names}.",
+  "doctor.leaver-report": "Des rapports programmés ne sont plus envoyés à des personnes parties : {names}.",
   "doctor.leaver-report.remedy": "Arrêtez ces envois, puis reprogrammez-les pour les bonnes personnes.",
   "admin.fix.report-mails": "Voir les envois programmés",
   "admin.fix.rules": "Voir les règles",

@@ -73,7 +73,7 @@ export function* adviseOnPerson(trial: TrialFacts): Generator<Advice> {
   if (outsider !== undefined) yield { code: "outsider", value: outsider.slice(0, maxValueLength) };
   const isShared =
     isGoogleSignIn(provider) || Object.keys(person.facts).some((name) => /^(hd|tid)$|\/tenantid$/.test(name));
-  if (isShared && (provider.domain === undefined || provider.fence !== "on")) yield { code: "no-fence" };
+  if (isShared && (provider.domain === undefined || provider.fence === "off")) yield { code: "no-fence" };
   // An adult's trial cannot show whether Google lets pupils in.
   if (isGoogleSignIn(provider)) yield { code: "under-18" };
   yield* adviseOnGroups(trial);

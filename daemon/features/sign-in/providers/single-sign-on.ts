@@ -309,9 +309,7 @@ export class ProviderSignIn {
     const byName = named === "" ? undefined : findUser(this.#parts, provider, named);
     const found = preferCloudAccount(this.#parts, provider, person, byName);
     const isTrial = purpose === "trial";
-    // Unless `fence` is on, people of other domains who already have an account can still sign in.
-    const isOutsider =
-      findOutsiderSign(provider, { ...person, named }) !== undefined && (provider.fence === "on" || !found);
+    const isOutsider = findOutsiderSign(provider, { ...person, named }) !== undefined;
     if (isOutsider && !isTrial) return refuse("provider-outsider");
     const mayAdd = provider.addsPeople && !isTrial;
     const user = found ?? (mayAdd ? await addUser(this.#parts, provider, named, person.facts) : undefined);

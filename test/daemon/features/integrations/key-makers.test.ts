@@ -59,7 +59,7 @@ test("an API key cannot create a longer-lived key or take over another", async (
   assert.equal((await ask(key, "POST /api-keys/two/takeover")).status, 403);
 });
 
-test("an old API key whose creator left before the upgrade keeps working, with a warning", async () => {
+test("an old API key whose creator left before the upgrade has ended too, until it is taken over", async () => {
   await using site = await startWithTwoAdministrators();
   const { world, deps } = site.it.box;
   const stored = (name: string, by: string): ApiKey => ({
@@ -73,9 +73,11 @@ test("an old API key whose creator left before the upgrade keeps working, with a
   await must(site.other, "DELETE /users/boss");
   assert.deepEqual(
     [await works(site.withToken("quoin_left")), await works(site.withToken("quoin_stays"))],
-    [true, false],
+    [false, false],
   );
-  assert.deepEqual((await listKeyFindings(site.other)).toSorted(), ["key-ended", "key-orphaned"]);
+  assert.deepEqual(await listKeyFindings(site.other), ["key-ended", "key-ended"]);
+  await must(site.other, "POST /api-keys/left/takeover");
+  assert.equal(await works(site.withToken("quoin_left")), true);
 });
 
 test("a new API key does not inherit the pending request of a deleted key of the same name", async () => {

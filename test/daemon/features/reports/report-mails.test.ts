@@ -52,6 +52,22 @@ test("the monthly report is mailed once after the month ends, and department hea
   assert.match(second.text, /volume-by-department-2026-11-01-2026-11-30\.csv/, "in the language of its mail");
 });
 
+test("a report is not mailed to the typed address of somebody who has left", async () => {
+  await using server = await startSmtpServer();
+  const clock = new ManualClock(Date.UTC(2026, 10, 20, 12));
+  const { deps, world, config } = fakeBox(clock);
+  config.mail = mailSettings(server.port);
+  const [user, email] = ["u-marie" as UserId, "marie@school.example"];
+  world.must({ name: "add-user", by, user, login: "marie", displayName: "Marie", limited: true, email });
+  const mail = { ...monthly, id: "m1", to: [email, ...monthly.to], language: "fr", zone: "UTC" } as const;
+  world.must({ name: "set-report-mail", by, mail });
+  world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+  clock.advance(12 * 24 * 60 * 60_000);
+  await sendDueReports(deps);
+  await server.mail(({ to }) => to.includes("head@school.example"));
+  assert.equal(server.mails.length, 1);
+});
+
 test("a mailed report has the rows and filters that it was set up with, if the report knows them", async () => {
   await using server = await startSmtpServer();
   const { deps, config } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
