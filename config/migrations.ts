@@ -29,6 +29,7 @@ export const retiredSettings: readonly string[] = [
   "listen.plainPages",
   "mailToPrint.onlyEncrypted",
   "people.strictSenders",
+  "scans.strictOwners",
 ];
 
 /** Migrates a parsed settings file from version `from` to the newest, in place. */

@@ -1,15 +1,7 @@
 // Settings of scans that this box receives.
-import {
-  booleanSetting,
-  GiB,
-  integerSetting,
-  listenSetting,
-  MiB,
-  ofBox,
-  scopes,
-  section,
-  sizeSetting,
-} from "./entries.ts";
+import { z } from "zod";
+import { GiB, integerSetting, listenSetting, MiB, ofBox, scopes, section, sizeSetting } from "./entries.ts";
+import { coerceInteger } from "./values.ts";
 
 export const scanSettings = section({
   ftp: listenSetting(
@@ -24,11 +16,15 @@ export const scanSettings = section({
     50_000,
     "The first of the 100 ports to which scanners send the documents themselves; 0: any free ports.",
   ).register(scopes, ofBox),
-  strictOwners: booleanSetting(
-    false,
-    "Has no effect: a scan whose maker is in doubt always waits without an owner.",
-  ),
-  keepDays: integerSetting(1, 365, 14, "Days after which a scan is deleted from its owner's page."),
+  keepDays: z
+    .preprocess(coerceInteger, z.int().min(1).max(365))
+    .meta({
+      what: "Days after which a scan is deleted from its owner's page; absent: 120, or 14 after its owner has fetched it.",
+      mustBe: "a whole number from 1 to 365",
+      example: "120",
+      entry: { kind: "whole", least: 1, most: 365 },
+    })
+    .optional(),
   maxBytes: sizeSetting(MiB, 16_384 * GiB, 20 * GiB, "What scans may take on this box in all.").register(
     scopes,
     ofBox,

@@ -122,7 +122,7 @@ const visits = section({
     1,
     168,
     1,
-    "How long a new visit keeps its documents, its code and its credit. Longer visits get longer codes. A new library starts with 24 h.",
+    "How long a new visit keeps its documents, its code and its credit. Longer visits get longer codes. A new library starts with 4 d.",
   ),
   queue: z
     .string()

@@ -98,7 +98,6 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "registration.domains",
   "registration.group",
   "scans.keepDays",
-  "scans.strictOwners",
   "visits.open",
   "visits.keepHours",
   "visits.queue",

@@ -60,7 +60,7 @@ export const spool = section({
     "h",
     1,
     8760,
-    24,
+    168,
     "Time after which a held job that nobody released is deleted.",
   ),
   keepPrintedHours: integerSetting(

@@ -138,7 +138,7 @@ async function openLibrary({ box, servers }: LibraryParts): Promise<void> {
   await box.call("PATCH /settings", {
     values: {
       "visits.open": "true",
-      "visits.keepHours": "24",
+      "visits.keepHours": "4 d",
       "library.url": system.url,
       "library.institution": sipAccount.institution,
       "library.user": sipAccount.user,

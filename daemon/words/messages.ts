@@ -11,9 +11,10 @@ import {
   approvalStepOf,
   asksAboutOldCards,
   isAboutNewCard,
+  isAboutScans,
   type Message,
 } from "#domain/reports/user-notification.ts";
-import { formatMoney, formatTime } from "./format.ts";
+import { formatMoney, formatWhen } from "./format.ts";
 import { type Language, say } from "./index.ts";
 import { purseLabel } from "./money/purses.ts";
 import { placeCharges } from "./place-usage.ts";
@@ -104,7 +105,9 @@ function eventSentence(
       }
       return stoppedSentence(language, message, title, refunded ?? "");
     case "expired":
-      return expirySentence(language, facts, title, zone);
+      return isAboutScans(message)
+        ? scansSentence(language, facts, zone)
+        : expirySentence(language, facts, title, zone);
     case "credit-low":
       if (facts["budget"] !== undefined)
         return say(language, "message.budget-low", { name: String(facts["budget"]), amount: amount ?? "" });
@@ -209,6 +212,16 @@ function approvalSentence(language: Language, message: Message, title: string, a
   return reason ? `${answer} ${say(language, "message.approval.word", { reason: String(reason) })}` : answer;
 }
 
+/** Says how many scans wait and until when, or that some have expired. */
+const scansSentence = (
+  language: Language,
+  { scans, until }: NonNullable<Message["facts"]>,
+  zone: string | undefined,
+): string =>
+  scans
+    ? say(language, "message.scans", { n: Number(scans), at: formatWhen(language, Number(until), zone) })
+    : say(language, "message.scans.expired");
+
 /** Says that a job was deleted or reassigned, will expire soon, or has expired. */
 function expirySentence(
   language: Language,
@@ -227,10 +240,8 @@ function expirySentence(
   if (facts["until"] !== undefined)
     return say(language, "message.expiring", {
       title,
-      at: formatTime(language, Number(facts["until"]), zone),
+      at: formatWhen(language, Number(facts["until"]), zone),
     });
-  if (facts["sheets"] !== undefined)
-    return say(language, "message.expired.saved", { title, n: Number(facts["sheets"]) });
   return say(language, "message.expired", { title });
 }
 

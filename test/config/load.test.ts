@@ -21,7 +21,7 @@ test("an empty or missing settings file gives the defaults", () => {
   assert.deepEqual(loadValid(""), defaultConfig);
   assert.deepEqual(loadValid("# nothing yet\n"), defaultConfig);
   assert.deepEqual(loadValid("spool:\n#  holdHours: 48\nterminals:\nbox:\n"), defaultConfig);
-  assert.equal(defaultConfig.spool.holdHours, 24);
+  assert.equal(defaultConfig.spool.holdHours, 168);
   assert.deepEqual(defaultConfig.listen.ipp, { host: "0.0.0.0", port: 8631 });
   assert.equal(defaultConfig.listen.ipps, undefined);
   assert.equal(defaultConfig.devices.simulated, false);
@@ -84,7 +84,7 @@ test("an invalid setting is reported with its file, line, expected value and an 
   const text =
     "spool:\n  holdHours: tomorrow\n  maxBytes: -1\nlisten:\n  http: localhost\ncurrency: EURO\ninspect:\n  engine: best\n  dpi: 50.5\n";
   assert.deepEqual(loadProblems(text), [
-    'quoin.yaml:2: spool.holdHours is "tomorrow"; it must be a time from 1 h to 365 d, with a unit, or in h. Write, for example, holdHours: 24 h',
+    'quoin.yaml:2: spool.holdHours is "tomorrow"; it must be a time from 1 h to 365 d, with a unit, or in h. Write, for example, holdHours: 7 d',
     "quoin.yaml:3: spool.maxBytes is -1; it must be a size from 1 MiB to 16384 GiB, in bytes or with a unit. Write, for example, maxBytes: 20 GiB",
     'quoin.yaml:5: listen.http is "localhost"; it must be HOST:PORT, with port 0 for any free one. Write, for example, http: 127.0.0.1:8080',
     'quoin.yaml:6: currency is "EURO"; it must be three capital letters of ISO 4217. Write, for example, currency: EUR',

@@ -1,6 +1,6 @@
 // Notifications to users: the events, how insistently each is shown, and the messages stored until they are
 // seen.
-import type { JobId } from "../ids.ts";
+import type { BoxId, JobId } from "../ids.ts";
 import { asksForAnswer } from "../jobs/job-question.ts";
 import type { Money } from "../money/money.ts";
 
@@ -69,6 +69,19 @@ export const orderStepOf = ({
 }: Pick<Message, "facts">): "quoted" | "refused" | "printed" | undefined =>
   (["quoted", "refused", "printed"] as const).find((step) => step === facts?.["order"]);
 
+/**
+ * What a box tells a person about their unfetched scans: that they wait, the same by mail after a day, that they
+ * will soon be deleted, or that some have been.
+ */
+export type ScanNews = "waiting" | "reminder" | "warning" | "expired";
+
+/** Whether a message is about unfetched scans. Such a message has the event `expired`, and no title. */
+export const isAboutScans = ({ facts }: Pick<Message, "facts">): boolean => facts?.["scans"] !== undefined;
+
+/** Whether a message counts the scans that wait on this box. A person has at most one for each box. */
+export const isAboutScansAt = ({ facts }: Pick<Message, "facts">, box: BoxId): boolean =>
+  facts?.["scansAt"] === box;
+
 /** Maximum messages kept per user; enough to catch up after a month away. */
 const maxMessages = 20;
 /** Maximum `info` messages kept per user. Few, because they are read at once or never. */
@@ -78,13 +91,15 @@ const infoLifetimeMs = 60 * 60_000;
 const maxTitleLength = 80;
 
 /**
- * Whether a message is still shown. `info` messages expire after an hour, except a question or a deletion
- * warning, which is kept as long as its job, and the news of a card, which stays until it is read.
+ * Whether a message is still shown. `info` messages expire after an hour, except a question, which is kept as long
+ * as its job, a deletion warning, which is kept until the time that it names, and the news of a deletion or of a
+ * card, which stays until it is read.
  */
 export const isMessageCurrent = ({ notice, at, event, job, ...rest }: Message, now: number): boolean =>
   notice === "confirm" ||
   isAboutNewCard(rest) ||
-  (job !== undefined && (event === "expired" || asksForAnswer(rest.problem))) ||
+  (event === "expired" && now < Number(rest.facts?.["until"] ?? Number.POSITIVE_INFINITY)) ||
+  (job !== undefined && asksForAnswer(rest.problem)) ||
   Math.abs(now - at) < infoLifetimeMs;
 
 /** Adds a message to a user's list, dropping expired messages and the oldest ones beyond the limits. */

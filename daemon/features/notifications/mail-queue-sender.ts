@@ -13,6 +13,7 @@ import {
   approvalStepOf,
   isAboutBudget,
   isAboutNewCard,
+  isAboutScans,
   type Message,
   orderStepOf,
 } from "#domain/reports/user-notification.ts";
@@ -155,6 +156,7 @@ function subjectOf(language: Language, message: Message): string {
   const orderStep = orderStepOf(message);
   if (orderStep) return say(language, `mail.order.${orderStep}`);
   if (isAboutNewCard(message)) return say(language, "mail.card-added.subject");
+  if (isAboutScans(message)) return say(language, "portal.scans");
   if (asksForAnswer(message.problem)) return say(language, "message.waits.subject");
   return isAboutBudget(message)
     ? say(language, "mail.budget-low.subject", { name: String(message.facts?.["budget"]) })
@@ -203,7 +205,7 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
         text,
         ...describeOrder(context, language, order.message),
         ...(origin ? [new URL(pageOf(order.message), origin).href] : []),
-        footerOf(language, order.message),
+        ...(isAboutScans(order.message) ? [] : [footerOf(language, order.message)]),
       ].join("\n\n"),
     },
   ];

@@ -1,8 +1,9 @@
 // Serves the accessibility statement and the privacy register, filled in from the current settings and state.
+
 import type { Core } from "#core.ts";
 import { isKeyExpired } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
-import { listFolderServers } from "#domain/jobs/scans/scan.ts";
+import { listFolderServers, unfetchedScanDays } from "#domain/jobs/scans/scan.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { formatDay } from "#words/format.ts";
 import { buildAccessibilityStatement as buildStatementFromFacts } from "./accessibility-statement.ts";
@@ -92,7 +93,7 @@ function collectDataExchanges({ accounting, settings, clock }: Core): Pick<Regis
     ...(scanners.length > 0
       ? {
           scans: {
-            days: scans.keepDays,
+            days: scans.keepDays ?? unfetchedScanDays,
             clouds: [clouds.nextcloud ?? [], cloudServers].flat().map(hostOf),
             recipients,
             ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }),

@@ -47,7 +47,8 @@ function formatDays(n: number): string {
   const years = Math.round(n / 365.25);
   return years > 0 && Math.abs(n - years * 365.25) < 1 ? formatCount(years, "an") : formatCount(n, "jour");
 }
-const formatHours = (n: number): string => formatCount(n, "heure");
+const formatHours = (n: number): string =>
+  n > 72 && n % 24 === 0 ? formatDays(n / 24) : formatCount(n, "heure");
 const linesIf = (condition: boolean, ...lines: readonly string[]): readonly string[] =>
   condition ? lines : [];
 

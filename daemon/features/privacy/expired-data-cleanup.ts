@@ -9,6 +9,7 @@ import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
 import { daysAfter, daysAgo } from "#domain/people/personal-data-retention.ts";
+import { isAboutScans } from "#domain/reports/user-notification.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
@@ -199,7 +200,9 @@ export class PrivacyUpkeep {
     await this.#confirm(Math.max(0, ...erasures.map(({ at }) => at)));
     if (this.#parts.mayTrim()) {
       await accounting.amend("/q/message/", (messages) => {
-        const fresh = messages.filter(({ at }) => at >= daysAgo(now, retention.titles));
+        const fresh = messages.filter(
+          (each) => isAboutScans(each) || each.at >= daysAgo(now, retention.titles),
+        );
         return fresh.length === 0 ? undefined : fresh;
       });
       // Forget that a user was erased once no backup and no box's ledger can contain that user any more.

@@ -21,9 +21,10 @@ import { uuidv7 } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { ScanVerdict } from "./rules/scan-owner.ts";
 import type { RecognitionState, TextLayerFacts } from "./rules/scan-recognition.ts";
+import type { ScanRetention } from "./rules/scan-retention.ts";
 import type { ScanClues } from "./scan-evidence.ts";
 
-export interface Scan extends Omit<ScanVerdict, "copyFor"> {
+export interface Scan extends Omit<ScanVerdict, "copyFor">, ScanRetention {
   readonly id: ScanId;
   readonly scanner: ScannerName;
   /** When the scan arrived, in ms since 1970. */

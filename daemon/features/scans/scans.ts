@@ -1,7 +1,5 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
-import type { Accounting } from "#accounting.ts";
-import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "#domain/ids.ts";
 import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
@@ -9,23 +7,21 @@ import { type CutReason, rightByScanTarget, type ScanTarget } from "#domain/jobs
 import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
-import type { HoldTimes } from "#printing/jobs/held-time-counter.ts";
 import { toSafeFileName } from "#runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./destinations/scan-deliveries.ts";
 import { RecognitionQueue, type RecognitionQueueParts } from "./recognition-queue.ts";
 import type { ScanVerdict } from "./rules/scan-owner.ts";
 import type { ScanClues, ScanEvidenceLog } from "./scan-evidence.ts";
+import { ScanExpiry, type ScanExpiryParts } from "./scan-expiry.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
-import type { Scan, ScanStore } from "./scan-store.ts";
+import type { Scan } from "./scan-store.ts";
 import { allowedScanTargets, defaultScanTarget, isUserGone, listUsersAt, mayMailScan } from "./scanners.ts";
 
 export interface ScansParts
-  extends Omit<ScanDeliveriesParts, "accounting">,
-    RecognitionQueueParts,
-    Pick<Core, "box" | "clock" | "log"> {
-  readonly store: ScanStore;
-  readonly accounting: Pick<Accounting, "query">;
+  extends Omit<ScanDeliveriesParts, keyof ScanExpiryParts>,
+    Omit<RecognitionQueueParts, keyof ScanExpiryParts>,
+    ScanExpiryParts {
   readonly evidence: Pick<ScanEvidenceLog, "judge" | "forgetOld">;
   /** Inspects a document to count its pages. */
   readonly inspect: (
@@ -34,8 +30,6 @@ export interface ScansParts
     bytes: number,
     signal: AbortSignal,
   ) => Promise<DocumentFacts | Refusal>;
-  readonly keepDays: () => number;
-  readonly holds: Pick<HoldTimes, "count" | "of" | "keep">;
   /** The site's time zone, used in file names. */
   readonly zone: string;
 }
@@ -71,8 +65,6 @@ export interface IncomingScan {
   readonly readSummary?: () => { readonly pages?: number; readonly cutReason: CutReason | undefined };
 }
 
-/** How long undelivered scans are kept, in case their server never comes back. */
-const maxUndeliveredDays = 90;
 const countTimeoutMs = minuteMs;
 /** How long a deletion can be undone, matching how long its notice is shown. */
 const undoMs = 10_000;
@@ -85,6 +77,7 @@ export class Scans {
   readonly #parts: ScansParts;
   readonly #deliveries: ScanDeliveries;
   readonly #recognition: RecognitionQueue;
+  readonly #expiry: ScanExpiry;
   readonly #upkeep: ScheduledTask;
   readonly #followers = new Set<() => void>();
   /**
@@ -99,7 +92,8 @@ export class Scans {
     this.#parts = parts;
     this.#deliveries = new ScanDeliveries(parts);
     this.#recognition = new RecognitionQueue(parts, () => this.#deliveries.soon());
-    this.#upkeep = runEvery(minuteMs, "old scans", () => this.#deleteExpired(), parts);
+    this.#expiry = new ScanExpiry(parts);
+    this.#upkeep = runEvery(minuteMs, "old scans", () => this.#sweep(), parts);
     void this.#upkeep.runNow();
     this.#resumed = this.#resume();
   }
@@ -243,6 +237,8 @@ export class Scans {
       owner: user,
       doubt: undefined,
       claimants: undefined,
+      told: undefined,
+      warnedAge: undefined,
       ...queued,
     });
     if (owned && !this.#provisional.has(id)) await this.#planDelivery(owned);
@@ -297,8 +293,15 @@ export class Scans {
     this.#notify();
   }
 
-  read(id: ScanId): AsyncIterable<Uint8Array> {
-    return this.#parts.store.read(id);
+  /** Streams a scan to its owner. It counts as fetched once its last byte has been read. */
+  async *read(id: ScanId): AsyncIterable<Uint8Array> {
+    const { store, holds, log } = this.#parts;
+    yield* store.read(id);
+    if (store.get(id)?.fetchedAge !== undefined) return;
+    await store
+      .change(id, { fetchedAge: holds.of(id) })
+      .catch((error: unknown) => log.warn("a scan was not marked as fetched", { error, scan: id }));
+    void this.#upkeep.runNow();
   }
 
   get trial(): ScanDeliveries["trial"] {
@@ -407,18 +410,17 @@ export class Scans {
     this.#deliveries.soon();
   }
 
-  async #deleteExpired(): Promise<void> {
-    const { accounting, store, clock, keepDays, holds, evidence } = this.#parts;
+  async #sweep(): Promise<void> {
+    const { accounting, store, clock, evidence } = this.#parts;
     evidence.forgetOld();
     await this.#countAges();
-    for (const { id, owner, to, arrived, nextAt, leavingSince } of store.list()) {
-      // A cloud that was away for weeks may then refuse its password, which ends the retries.
-      const isUndelivered = !arrived && (nextAt !== undefined || to === "cloud");
-      const days = isUndelivered ? Math.max(maxUndeliveredDays, keepDays()) : keepDays();
-      const isLeft = leavingSince !== undefined && clock.now() - leavingSince > undoMs;
+    for (const { id, owner, leavingSince } of store.list()) {
+      const joinedTo = owner && accounting.query({ name: "user", id: owner })?.joinedTo;
       if (isUserGone(accounting, owner)) await store.destroy(id);
-      else if (isLeft || holds.of(id) > days * dayMs) await this.remove(id);
+      else if (leavingSince !== undefined && clock.now() - leavingSince > undoMs) await this.remove(id);
+      else if (joinedTo) await store.change(id, { owner: joinedTo, told: undefined, warnedAge: undefined });
     }
+    await this.#expiry.sweep();
   }
 
   #countAges(isEnd = false): Promise<void> {

@@ -269,6 +269,8 @@ export const scans = {
   "admin.scans.doubt.other-box": "Another box knows who was signed in. Have the scanner send to that box.",
   "doctor.scans-unclaimed": "Scans from {name} wait for their owners.",
   "doctor.scans-unclaimed.remedy": "The list of scans says why. Give each to the person who made it.",
+  "doctor.scans-expiring": "Scans from {name} have no owner, and will soon be deleted.",
+  "doctor.scans-expiring.remedy": "Give each to the person who made it, or delete it.",
   "admin.scans.sender": "Sender: {login}",
   "admin.fix.scans": "See the scans",
   "admin.scans.near": "Signed in around then: {logins}",

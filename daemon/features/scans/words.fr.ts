@@ -281,6 +281,8 @@ export const scans: Translation<typeof english> = {
     "Un autre boîtier sait qui était connecté. Réglez le scanner sur ce boîtier.",
   "doctor.scans-unclaimed": "Des numérisations de {name} attendent leur auteur.",
   "doctor.scans-unclaimed.remedy": "La liste des numérisations dit pourquoi. Attribuez chacune à son auteur.",
+  "doctor.scans-expiring": "Des numérisations de {name} sans propriétaire seront bientôt supprimées.",
+  "doctor.scans-expiring.remedy": "Attribuez chacune à la personne qui l'a faite, ou supprimez-la.",
   "admin.scans.sender": "Expéditeur : {login}",
   "admin.fix.scans": "Voir les numérisations",
   "admin.scans.near": "Connectés vers cette heure : {logins}",

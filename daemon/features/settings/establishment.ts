@@ -81,7 +81,7 @@ export async function changeEstablishment(
     presets && isFirstChoice && isWalkIn(kind) ? await preset("visits.open", "true") : undefined;
   // The first run declines the presets because it asks about them, but it does not ask how long visits last.
   const isNewLibrary = newKind === "library" && isEmpty(context);
-  return notOpened ?? (isNewLibrary ? preset("visits.keepHours", "24") : undefined);
+  return notOpened ?? (isNewLibrary ? preset("visits.keepHours", "4 d") : undefined);
 }
 
 /** True while there is nobody but the first administrator, and nothing that a preset could affect. */

@@ -87,11 +87,10 @@ export const settings = {
     what: "Address where scanners send their scans. Empty: none.",
   },
   "scans.ftpDataPort": { label: "First port for scans", what: "The first of 100 ports that scanners use." },
-  "scans.strictOwners": {
-    label: "Never presume who made a scan",
-    what: "No effect: this always applies.",
+  "scans.keepDays": {
+    label: "Keep scans for",
+    what: "In days. Leave empty for 120 days, or 14 once it is downloaded.",
   },
-  "scans.keepDays": { label: "Keep scans for", what: "Days until a scan is deleted." },
   "scans.maxBytes": { label: "Scans in all", what: "Most space for all scans on this box." },
   "spool.maxDocumentBytes": { label: "Largest document", what: "Largest size of a document once unpacked." },
   "spool.maxBytesPerPerson": {

@@ -124,11 +124,10 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Premier port des numérisations",
     what: "Le premier des 100 ports que les scanners utilisent.",
   },
-  "scans.strictOwners": {
-    label: "Ne jamais présumer qui numérise",
-    what: "Sans effet : c'est toujours le cas.",
+  "scans.keepDays": {
+    label: "Garder les numérisations",
+    what: "En jours. Laissez vide pour 120 jours, ou 14 après le téléchargement.",
   },
-  "scans.keepDays": { label: "Garder les numérisations", what: "Nombre de jours avant suppression." },
   "scans.maxBytes": {
     label: "Numérisations, en tout",
     what: "Place maximale pour toutes les numérisations de ce boîtier.",

@@ -58,11 +58,11 @@ test("a changed setting is saved with its author, and applies at once unless it 
   const held = next.list().find(({ name }) => name === "spool.holdHours");
   assert.deepEqual(
     [held?.source, held?.text, held?.standard, held?.changed],
-    ["box", "2 d", "24 h", { by: "odile", at: by.at }],
+    ["box", "2 d", "7 d", { by: "odile", at: by.at }],
   );
   await next.change({ values: { "spool.holdHours": null }, ...by });
   const last = await readSettings(inputs);
-  assert.deepEqual([last.config.spool.holdHours, last.config.box.name, last.revision], [24, "library", 2]);
+  assert.deepEqual([last.config.spool.holdHours, last.config.box.name, last.revision], [168, "library", 2]);
 });
 
 test("a settings file is read in the encodings that Windows saves, and with its values in quotes", async () => {

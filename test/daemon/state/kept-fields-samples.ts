@@ -442,6 +442,7 @@ export const samples: Samples<CommandName> = {
   "record-restore": () => ({ by, made: "today", rowsLost: 0 }),
   "set-notices": (_, n) => ({ by, notices: { events: {}, lowCredit: money(n) } }),
   "choose-notice": () => ({ by, user: amelie, event: "printed", notice: "info" }),
+  "tell-scans": (_, n) => ({ by: byBox, box, user: amelie, scans: 1, until: n, news: "waiting" }),
   "tell-refusal": () => ({ by, user: amelie, title: "Homework", refusal: { refused: "spool-full" } }),
   "record-refusal": () => ({ by, job: j1, printer: hall, refusal: { refused: "account-closed" } }),
   "request-print-approval": () => ({ by, job: "poster5" as JobId, printer: hall, candidates: [] }),

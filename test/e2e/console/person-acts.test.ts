@@ -14,7 +14,7 @@ test("the search leads to the roles on a person's page", { skip, timeout }, asyn
   const { box } = await shared();
   await box.client.call("POST /api/v1/users", { body: { login: "yvonne", name: "Yvonne Roy" } });
   const { page } = await openConsole(t, box, {}, "/admin/jobs");
-  await page.getByRole("link", { name: "Gardés 24 h", exact: true }).waitFor();
+  await page.getByRole("link", { name: "Gardés 7 jours", exact: true }).waitFor();
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").first().fill("rôle yvo");
   await page.getByRole("option", { name: "Yvonne Roy" }).click();

@@ -65,7 +65,7 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
       undefined,
       "a profile's language wins over the browser's",
     );
-  assert.equal((await asLibrarian("visits")).keepHours, 24);
+  assert.equal((await asLibrarian("visits")).keepHours, 96);
   assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");
   const { steps } = await asLibrarian("first-run/steps");
   assert.deepEqual(

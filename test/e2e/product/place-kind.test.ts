@@ -82,7 +82,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
     [["Équipe", "establishment"]],
   );
   assert.equal((await client.call("GET /api/v1/tills", {})).tills.length, 1);
-  assert.equal((await client.call("GET /api/v1/visits", {})).keepHours, 24);
+  assert.equal((await client.call("GET /api/v1/visits", {})).keepHours, 96);
   assert.ok(!(await client.call("GET /api/v1/unused-services", {})).names.includes("guests"));
   await page.goto(new URL("payment", page.url()).href);
   await heading("Comment paie-t-on");

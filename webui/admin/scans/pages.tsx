@@ -10,7 +10,7 @@ export const scanPages: readonly ConsolePage[] = [
     title: "admin.page.scans",
     permissions: ["queues.change"],
     help: "scans",
-    fixes: [{ codes: ["scans-unclaimed", "scans-full"], label: "admin.fix.scans" }],
+    fixes: [{ codes: ["scans-unclaimed", "scans-expiring", "scans-full"], label: "admin.fix.scans" }],
     Page: lazySection(() => import("./scans.tsx").then((file) => file.ScansPage)),
   },
 ];

@@ -1,4 +1,5 @@
 // Says what a job lacks at a printer, with a button for each change after which it would print.
+
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import type { MyJobView, WayView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -9,6 +10,7 @@ import { useApi } from "#shared/queries.ts";
 import { defined } from "#words/defined.ts";
 import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
+import { KeptFor } from "./kept-for.tsx";
 import { formatPrinterLabel, type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 
 interface Props {
@@ -72,7 +74,7 @@ export function WaysOut({ job, place, fixed }: Props) {
       )}
       {awaitsPayment(place) && (
         <Text size="sm">
-          {say("portal.collect")} {say("visit.kept", { n: data.keepHours })}
+          {say("portal.collect")} <KeptFor hours={data.keepHours} />
         </Text>
       )}
     </Stack>

@@ -11,6 +11,7 @@ import { CurrencyContext, useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { paperNames } from "#words/money/size-prices.ts";
+import { KeptFor } from "../jobs/kept-for.tsx";
 import { buildAcceptAttribute } from "../upload/upload-button.tsx";
 import { queueUploads } from "../upload/upload-queue.ts";
 import classes from "./visit.module.css";
@@ -72,7 +73,9 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
       >
         {say("visit.computer")}
       </Button>
-      <Hint ta="center">{say("visit.kept", { n: data.keepHours })}</Hint>
+      <Hint ta="center">
+        <KeptFor hours={data.keepHours} />
+      </Hint>
     </>
   );
   return (

@@ -68,6 +68,8 @@ export interface Scanning {
   readonly version?: number;
 }
 
+/** Days for which an unfetched scan is kept by default. They outlast the longest summer holidays. */
+export const unfetchedScanDays = 120;
 export const maxScanners = 2_500;
 const MB = 1_000_000;
 export const noScanning: Scanning = { scanners: [], to: "portal", mailBytes: 10 * MB };

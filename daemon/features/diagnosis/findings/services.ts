@@ -22,6 +22,10 @@ export async function checkServiceTests(
 
 export function* checkUnclaimedScans({ scans }: DiagnosisContext): Iterable<FindingFacts> {
   const unclaimed = scans.all().filter(({ owner }) => owner === undefined);
-  for (const name of new Set(unclaimed.map(({ scanner }) => scanner)))
-    yield { level: "advice", code: "scans-unclaimed", subject: name, facts: { name } };
+  for (const [name, waiting] of Map.groupBy(unclaimed, ({ scanner }) => scanner)) {
+    const code = waiting.some(({ warnedAge }) => warnedAge !== undefined)
+      ? "scans-expiring"
+      : "scans-unclaimed";
+    yield { level: code === "scans-expiring" ? "needs" : "advice", code, subject: name, facts: { name } };
+  }
 }

@@ -1,5 +1,6 @@
 // The services that carry messages and documents: mail, printing by mail, copiers, scans and the print room.
 
+import { unfetchedScanDays } from "#domain/jobs/scans/scan.ts";
 import { refuse } from "#domain/refusal.ts";
 import { buildTrialMail, describeMailProblem, findMailRemedy } from "#features/notifications/index.ts";
 import { formatCount } from "#words/format.ts";
@@ -90,7 +91,7 @@ export const scans: ServiceEntry<DiagnosisContext> = {
     return [
       ["service.fact.scanners", joinTitles(scanners)],
       ["service.fact.destination", say(language, `admin.scans.to.${to}`)],
-      ["service.fact.kept", say(language, "service.days", { n: config.scans.keepDays })],
+      ["service.fact.kept", say(language, "service.days", { n: config.scans.keepDays ?? unfetchedScanDays })],
     ];
   },
   planTest({ accounting, scans: scanning, currency }) {

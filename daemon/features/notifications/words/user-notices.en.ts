@@ -30,12 +30,13 @@ export const messages = {
   },
   "message.box-lost": "“{title}” was lost in a breakdown. Send it again to print it.",
   "message.expired": "“{title}” expired. Send it again to print it.",
-  "message.expired.saved": {
-    one: "“{title}” expired, and {n} sheet of paper was saved. Send it again to print it.",
-    other: "“{title}” expired, and {n} sheets of paper were saved. Send it again to print it.",
+  "message.expiring": "“{title}” will be deleted on {at}. Print it before.",
+  "message.scans": {
+    one: "{n} scan is waiting on your page. Download it before {at}.",
+    other: "{n} scans are waiting on your page. Download them before {at}.",
   },
-  "message.expiring": "“{title}” will be deleted at {at}. Print it before.",
   "message.reassigned.to": "The front desk gave “{title}” to {name}.",
+  "message.scans.expired": "One or more scans expired before you downloaded them.",
   "message.reassigned": "The front desk gave “{title}” to somebody else.",
   "message.deleted.plain": "“{title}” was deleted by the front desk.",
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",

@@ -35,12 +35,13 @@ export const messages: Translation<typeof english> = {
   },
   "message.box-lost": "« {title} » a été perdu dans une panne. Renvoyez-le pour l'imprimer.",
   "message.expired": "« {title} » a expiré. Renvoyez-le pour l'imprimer.",
-  "message.expired.saved": {
-    one: "« {title} » a expiré : {n} feuille de papier économisée. Renvoyez-le pour l'imprimer.",
-    other: "« {title} » a expiré : {n} feuilles de papier économisées. Renvoyez-le pour l'imprimer.",
+  "message.expiring": "« {title} » sera supprimé le {at}. Imprimez-le avant.",
+  "message.scans": {
+    one: "Vous avez {n} numérisation sur votre page. Téléchargez-la avant le {at}.",
+    other: "Vous avez {n} numérisations sur votre page. Téléchargez-les avant le {at}.",
   },
-  "message.expiring": "« {title} » sera supprimé à {at}. Imprimez-le avant.",
   "message.reassigned.to": "L'accueil a attribué « {title} » à {name}.",
+  "message.scans.expired": "Au moins une numérisation a expiré sans avoir été téléchargée.",
   "message.reassigned": "L'accueil a attribué « {title} » à une autre personne.",
   "message.deleted.plain": "« {title} » a été supprimé par l'accueil.",
   "message.deleted": "« {title} » a été supprimé par l'accueil : {reason}.",

@@ -58,6 +58,7 @@ export const visits = {
     one: "Your documents are deleted within the hour.",
     other: "Your documents are kept for {n} hours.",
   },
+  "visit.kept.days": "Your documents are kept for {n} days.",
   "visit.photo": "Take a photo",
   "visit.per-page": "Per page",
   "visit.black": "Black",

@@ -61,6 +61,7 @@ export const visits: Translation<typeof english> = {
     one: "Vos documents sont effacés dans l'heure.",
     other: "Vos documents sont gardés {n} heures.",
   },
+  "visit.kept.days": "Vos documents sont gardés {n} jours.",
   "visit.photo": "Prendre une photo",
   "visit.per-page": "La page",
   "visit.black": "Noir",

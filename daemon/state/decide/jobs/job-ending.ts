@@ -315,14 +315,9 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
       impressions: 0,
       ...toFactsField({ ...toRestFact(printed), ...why }),
     });
-  } else if (ended === "canceled" && reason === "retention") {
-    const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
-    notifyUser(view, owner, "expired", {
-      id: `${id} expired`,
-      ...titled,
-      ...(sheets ? { facts: { sheets } } : {}),
-    });
-  } else if (isLostWithSpoolBox(view, ending))
+  } else if (ended === "canceled" && reason === "retention")
+    notifyUser(view, owner, "expired", { id: `${id} expired`, ...titled });
+  else if (isLostWithSpoolBox(view, ending))
     notifyUserAlways(view, owner, "expired", { id: `${id} lost`, ...titled, facts: { boxLost: 1 } });
   else if (ended === "canceled" && by.kind === "operator" && !isUser(by, owner))
     notifyUserAlways(view, owner, "expired", {

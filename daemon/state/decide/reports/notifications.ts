@@ -1,7 +1,7 @@
 // Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
 
 import { defined } from "#domain/defined.ts";
-import type { JobId, UserId } from "#domain/ids.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
 import { hasStrength, type IdentityStrength, isHeld } from "#domain/jobs/job.ts";
 import { isLatePages, previousPartOf } from "#domain/jobs/job-parts.ts";
 import { asksForAnswer, causesOfQuestion } from "#domain/jobs/job-question.ts";
@@ -10,10 +10,12 @@ import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import {
   isAboutBudget,
+  isAboutScansAt,
   type Message,
   type NoticeDefaults,
   type NoticeEvent,
   type NoticeLevel,
+  type ScanNews,
   withMessage,
 } from "#domain/reports/user-notification.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -43,6 +45,14 @@ export interface NotificationCommands {
     input: { user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength };
     answer: Done;
   };
+  /**
+   * Tells a user how many unfetched scans wait on a box, and `until` when the first of them does. Without `news`,
+   * it only corrects a message that they have not read yet.
+   */
+  "tell-scans": {
+    input: { box: BoxId; user: UserId; scans: number; until: number; news?: ScanNews };
+    answer: Done;
+  };
   "confirm-message": { input: { user: UserId; message: string }; answer: Done };
 }
 
@@ -56,6 +66,7 @@ export const notificationCommands: CommandTable<NotificationCommands> = {
     offline: "journal",
     repeat: "by-id",
   },
+  "tell-scans": { decide: notifyOfScans, ...usualRules.ownBox("administrator"), isNew: true },
   "confirm-message": {
     decide: confirmMessage,
     observer: "nothing",
@@ -169,6 +180,28 @@ export function notifyRefusal(command: Command<"tell-refusal">, view: View): Don
   const minute = Math.floor(view.at / repeatWindowMs);
   const subject = job ?? view.stamp.secrecy?.mark?.(title) ?? title.slice(0, 80);
   notifyOfQuestion(view, id, { id: `${refusal.refused} ${minute} ${subject}`, title, refusal, job });
+  return done;
+}
+
+function notifyOfScans({ box, user: id, scans, until, news }: Command<"tell-scans">, view: View): Done {
+  const user = view.get(keys.user(id));
+  if (!user || user.closed) return done;
+  const facts = { scans, until, scansAt: box };
+  const isRenewed = news !== undefined && news !== "expired";
+  updateMessages(view, id, (message) => {
+    if (!isAboutScansAt(message, box)) return [message];
+    return isRenewed || scans === 0 ? [] : [{ ...message, facts }];
+  });
+  if (news === undefined) return done;
+  const reader: User = {
+    ...user,
+    notices: { expired: news === "warning" || news === "expired" ? "confirm" : "info" },
+    mailed: news === "reminder" || news === "warning" ? ["expired"] : [],
+  };
+  const message = isRenewed
+    ? { id: `scans ${box} ${view.at}`, facts }
+    : { id: "scans expired", facts: { scans: 0 } };
+  notifyUserAlways(view, reader, "expired", message);
   return done;
 }
 

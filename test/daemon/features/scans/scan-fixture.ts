@@ -25,6 +25,7 @@ import { parseReceivedMail } from "#runtime/mail/received/received-mail.ts";
 import type { MailOutcome } from "#runtime/mail/received/smtp-listener.ts";
 import type { Mail } from "#runtime/mail/smtp.ts";
 import { systemRandom } from "#runtime/random.ts";
+import { done } from "#state/decide/command-table.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { buildDocumentFacts } from "#test/daemon/state/school.ts";
@@ -118,6 +119,7 @@ export async function createScanFixture(
         boxes: [],
         level: ownFeatureLevel,
         erasures: [],
+        messages: [],
         rights: made.rights,
         "groups-of": member?.groups ?? [],
         "users-by-email": users.filter((person) => person.email === email),
@@ -125,14 +127,14 @@ export async function createScanFixture(
       };
       return answers[name];
     };
-    const accounting = { query: ask } as ScansParts["accounting"];
+    const accounting = { query: ask, execute: async () => done } as unknown as ScansParts["accounting"];
     const core = { box: "here" as BoxId, store, clock, log, zone: "Europe/Paris", accounting };
     const evidence = await ScanEvidenceLog.open({ ...core, visits: made.visits }, `${directory}.evidence`);
     const scans = new Scans({
       ...core,
       evidence,
       language: () => "en",
-      keepDays: () => 14,
+      keepDays: () => undefined,
       holds: await HoldTimes.open({ clock, time, log }, `${directory}.json`, { trustsDates: true }),
       secrets: { decrypt: (text) => text },
       mailer: { isSetUp: true, sendUnstored: async (mail) => made.mailFails ?? void made.mails.push(mail) },

@@ -323,6 +323,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "record-backup": ["nobody there", { boxes: [{ box: otherBox, held: 3, safe: 2 }] }],
   "set-notices": ["nobody there", { notices: { events: {}, lowCredit: money(0) } }],
   "choose-notice": ["the person", { ...person, event: "credit-low" }],
+  "tell-scans": ["the box", { ...person, box: otherBox, scans: 1, until: 1, news: "waiting" }],
   "tell-refusal": ["the box", { ...person, title: "t", refusal: { refused: "spool-full" } }],
   "record-refusal": [
     "the box",

@@ -47,6 +47,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "record-payment-finding",
     "withdraw-payment-finding",
     "keep-copy",
+    "tell-scans",
     "refill-budget",
   ],
   "people send it only for themselves": [

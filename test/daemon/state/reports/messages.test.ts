@@ -5,7 +5,8 @@ import { test } from "node:test";
 import type { CommandId, JobId, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { type Message, withMessage } from "#domain/reports/user-notification.ts";
+import { isMessageCurrent, type Message, withMessage } from "#domain/reports/user-notification.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { keys } from "#state/storage/keys.ts";
 import { messageSentence } from "#words/messages.ts";
 import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "../school.ts";
@@ -159,7 +160,7 @@ test("the unauthenticated sender of a direct-print job is told that the job is r
   );
 });
 
-test("a user is warned before a job expires, and afterwards told how much paper was saved", () => {
+test("a user is warned before a job expires, and still reads days later that it has expired", () => {
   const world = acceptTestJob(createSchool());
   world.must({
     name: "set-notices",
@@ -171,10 +172,8 @@ test("a user is warned before a job expires, and afterwards told how much paper 
   for (let n = 0; n < 2; n++) world.must({ name: "warn-expiry", by: byBox, job, until });
   const listMessages = (): string[] =>
     messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
-  assert.deepEqual(listMessages(), ["“title of j1” will be deleted at 15:30. Print it before."]);
+  assert.deepEqual(listMessages(), ["“title of j1” will be deleted on 9 Jan 2026, 15:30. Print it before."]);
   world.must({ name: "cancel-job", by: byBox, job, reason: "retention" });
-  assert.match(
-    listMessages().join(),
-    /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/,
-  );
+  assert.deepEqual(listMessages(), ["“title of j1” expired. Send it again to print it."]);
+  assert.ok(messagesOf(world).every((message) => isMessageCurrent(message, world.now + 3 * dayMs)));
 });

@@ -128,7 +128,6 @@ const groups = {
     names: [
       "network.directory",
       "updates.directory",
-      "scans.strictOwners",
       ...under("cluster", "etcdPeers etcdAddress etcdClient"),
     ],
   },
