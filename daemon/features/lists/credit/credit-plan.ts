@@ -146,10 +146,13 @@ async function compareByName(
       already.push({ ...first, user: former ? undefined : entry.user, amount: entry.amount, at: entry.at });
     else due.push({ ...first, amount, ...defined({ before: entry?.amount }) });
   }
+  // A leaver's row is skipped, but their payment is still in the list.
+  const leaverRows = refused.flatMap(({ row, why }) => (why === "formerly-closed" ? row : []));
   for (const { user, amount, account } of unclaimed.values())
-    if (!account.erasedAt) due.push({ row: 0, login: account.login, user, amount: -amount, before: amount });
+    if (!account.erasedAt && !(account.closed && leaverRows.length > 0))
+      due.push({ row: 0, login: account.login, user, amount: -amount, before: amount });
   // A refused row may be the payment that seems to be gone: its person's, or anybody's if it names nobody.
-  const accepted = new Set(rows.map(({ row }) => row));
+  const accepted = new Set([...rows.map(({ row }) => row), ...leaverRows]);
   const doubted = new Set(
     amounts.flatMap(({ row, person: login }) =>
       accepted.has(row) ? [] : [accounting.query({ name: "user-by-login", login })?.id],

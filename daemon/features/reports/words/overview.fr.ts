@@ -97,7 +97,6 @@ export const overview: Translation<typeof english> = {
   "home.why.backup-overdue": "Le boîtier doit rester allumé la nuit.",
   "home.why.backup-paused": "Vérifiez leur dossier et leur phrase secrète.",
   "home.why.service-operators": "Confirmez-le ou refusez-le.",
-  "home.why.service-fence": "Confirmez-le ou refusez-le.",
   "home.why.service-metadata": "Les clés connues servent encore.",
   "home.why.service-metadata-expired": "Vérifiez l'adresse de ses métadonnées.",
   "home.advice": "Voir quoi faire",

@@ -12,6 +12,7 @@ import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#do
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import type { EditedField } from "#state/fields/field-table.ts";
 import { userFields } from "#state/fields/people.ts";

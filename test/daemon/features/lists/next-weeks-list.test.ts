@@ -167,7 +167,11 @@ for (const [kind, heads, leaver, newcomer] of [
       assert.equal((await requestApi(school.it.web, "DELETE", `/api/v1/users/${login}`)).status, 200);
     const { added, formerlyClosed, toCheck } = await school.send("imports", heads, leaver, newcomer);
     assert.deepEqual(
-      { added, formerlyClosed, asked: toCheck?.map(({ kind, row }) => [kind, row]) },
+      {
+        added,
+        formerlyClosed,
+        asked: toCheck?.map(({ kind, row }: { kind: string; row: number }) => [kind, row]),
+      },
       { added: 1, formerlyClosed: [{ row: 2, name: "Linda Garcia" }], asked: [["doubt", 2]] },
     );
     assert.equal((await school.send("imports?same=2=", heads, leaver)).added, 1);

@@ -50,7 +50,7 @@ async function startSummer(t: TestContext, scans: readonly Partial<IncomingScan>
       readMessages()
         .filter((message) => isMessageCurrent(message, world.now))
         .map((message) => messageSentence("en", message, "EUR", "", "UTC")),
-    countMails: (): number => answerQuery({ name: "mail-orders", ways: ["mail"] }, world.reader).length,
+    countMails: (): number => [...world.reader.scan("/q/mail-order/mail/")].length,
   };
 }
 
