@@ -34,7 +34,7 @@ export const snmp = section({
     .max(200)
     .default([])
     .meta({
-      what: "Where the community and the user below are sent, also in a search; elsewhere the box asks as public. Empty: to every printer, and to every device in a search.",
+      what: "Where the community and the user below are sent, also in a search; elsewhere the box asks as public. Empty: to every printer, but not to the devices of a search.",
       mustBe: "a list of addresses and networks",
       example: "[192.0.2.0/24]",
       entry: { kind: "list" },

@@ -27,7 +27,7 @@ export function createPatronPins(
       const marked = config.library.cardAlone ? `|${pin}` : pin;
       const isRemembered = (await passwords.isRemembered(user, marked)) && !pin.includes("|");
       // A word and a password are a mistyped login of the staff, whose password must stay in the box.
-      if (!user && !/\d/.test(barcode) && /\D/.test(pin)) return undefined;
+      if (!user && looksLikeLogin(barcode) && /\D/.test(pin)) return undefined;
       const verdict = await library.check({ barcode, pin, isRemembered });
       if (verdict === "away") {
         if (!user || !passwords.hasRecent(user, config.library.graceHours * hourMs))
@@ -57,3 +57,6 @@ export function createPatronPins(
     },
   };
 }
+
+/** A login may end in a digit or two, as `pmartin2` does. A barcode with letters has more. */
+const looksLikeLogin = (typed: string): boolean => /\D/.test(typed) && typed.replaceAll(/\D/g, "").length < 3;

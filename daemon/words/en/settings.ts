@@ -180,7 +180,7 @@ export const settings = {
   "snmp.port": { label: "SNMP port of the printers", what: "The port printers answer SNMP on." },
   "snmp.networks": {
     label: "Networks of the printers",
-    what: "The SNMP community and user go only there. Empty: to every printer, and to every device in a search.",
+    what: "The SNMP community and user go only there. Empty: to every printer, but not to the devices of a search.",
   },
   "snmp.user": {
     label: "SNMPv3 user of the printers",

@@ -252,7 +252,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   "snmp.port": { label: "Port SNMP des imprimantes", what: "Port SNMP des imprimantes." },
   "snmp.networks": {
     label: "Réseaux des imprimantes",
-    what: "La communauté et l'utilisateur SNMP ne vont que là. Vide : à toute imprimante, et à tout appareil lors d'une recherche.",
+    what: "La communauté et l'utilisateur SNMP ne vont que là. Vide : à toute imprimante, mais pas lors d'une recherche.",
     mustBe: "une liste d'adresses et de réseaux",
   },
   "snmp.user": {

@@ -20,9 +20,9 @@ import {
 import { fetchHeldJobs, waitForPricedJobs } from "../support/hall.ts";
 import { createJumpingClock } from "../support/jumping-clock.ts";
 
-const twoDaysS = 2 * 24 * 60 * 60;
+const eightDaysS = 8 * 24 * 60 * 60;
 
-test("a held job survives a two-day clock jump, but expires after two real days without power", {
+test("a held job survives a clock jump of eight days, but expires after eight real days without power", {
   skip: needs("faketime"),
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -53,17 +53,17 @@ test("a held job survives a two-day clock jump, but expires after two real days 
   await printJob(box.ready.ipp, buildCalibrationPdf("Forgotten"));
   await waitForPricedJobs(box, 1);
 
-  await clock.forward(box, twoDaysS);
+  await clock.forward(box, eightDaysS);
   await sweep(false);
   await confirmClock();
   await sweep(true);
   assert.equal((await fetchHeldJobs(box)).length, 1);
 
   await box.kill();
-  await clock.jump(twoDaysS);
+  await clock.jump(eightDaysS);
   box = await startBoxProcess({ data, env: clock.env });
   await sweep(false);
-  assert.equal((await fetchHeldJobs(box)).length, 1, "nothing has confirmed the two days");
+  assert.equal((await fetchHeldJobs(box)).length, 1, "nothing has confirmed the eight days");
   await confirmClock();
   await sweep(true);
   const ended = await until("the job's end", async () => (await fetchEndedJobs(box))[0]);

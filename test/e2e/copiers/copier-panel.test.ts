@@ -179,7 +179,7 @@ test("sign-in at a copier's panel releases no job that needs a PIN, a confirmati
     body: { uri: printer.uri, cleared: true, pinNeeded: false },
   });
   await box.client.call("PUT /api/v1/users/{login}/pin", { params: amelie, body: { pin: "7391" } });
-  await assertNothingPrints(panel.showCard("C0FFEE"));
+  assert.equal((await panel.showCard("C0FFEE")).output, "");
 
   await panel.bind("amelie", password);
   await waitForEndedJobs(box);
@@ -322,7 +322,7 @@ test("if a copier sends card numbers reversed or in another base, the box sugges
   }
 });
 
-test("a copier's panel accepts a card without a PIN, but refuses a user with no quota, no permission or a closed account", {
+test("a copier's panel refuses the card of a user with a PIN, and a user with no quota, no permission or a closed account", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();
@@ -332,7 +332,8 @@ test("a copier's panel accepts a card without a PIN, but refuses a user with no 
     (await signIn).code,
     (await lastRequest(box))?.outcome,
   ];
-  assert.deepEqual(await outcomeOf(panel.showCard("1EA1EA")), [0, "admitted"]);
+  assert.equal((await panel.showCard("1EA1EA")).output, "");
+  assert.equal((await lastRequest(box))?.outcome, "needs-login");
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [0, "admitted"]);
   await box.quoin("quota", "set", "user:lea", "--amount", "0.04", "--period", "month");
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "quota"]);

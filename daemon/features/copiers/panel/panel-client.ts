@@ -107,7 +107,9 @@ export class CopierClient implements PanelClient {
       this.#betterCards = cardNotations.find((each) => each !== cards && this.#findRegistered(text, each));
       return "unknown-card";
     }
-    return isWanted(found) ? this.#admit(copier, found, "card") : "unknown-card";
+    if (!isWanted(found)) return "unknown-card";
+    // A PIN is there to make a lost card useless, and a search for a card cannot carry one.
+    return found.pin === undefined ? this.#admit(copier, found, "card") : "needs-login";
   }
 
   /** The copiers that this connection may come from. */

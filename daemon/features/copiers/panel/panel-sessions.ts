@@ -145,8 +145,7 @@ export class PanelSessions {
     const { accounting, log } = this.#parts;
     if (printer === undefined) return false;
     // A terminal would ask for a PIN before it prints, and a search for a card cannot carry one.
-    const needsPin = user.pin !== undefined || accounting.query({ name: "printer", printer })?.pinNeeded;
-    if (proof === "card" && needsPin) return false;
+    if (proof === "card" && accounting.query({ name: "printer", printer })?.pinNeeded) return false;
     session.isReleasing = true;
     const { promise, resolve } = Promise.withResolvers<boolean>();
     const onPrint = (): void => resolve(true);

@@ -62,8 +62,7 @@ export const box = {
   "doctor.printer-test-unconfirmed.remedy": "Look at the sheets, then answer: quoin printer answer {name}",
   "doctor.printer-uncalibrated": "{name} isn't calibrated.",
   "doctor.printer-uncalibrated.remedy": "Put paper in, then: quoin printer calibrate {name}",
-  "doctor.snmp-anywhere":
-    "Your SNMP community or user goes to any printer that someone adds or searches for.",
+  "doctor.snmp-anywhere": "Your SNMP community or user goes to any printer that someone adds.",
   "doctor.snmp-anywhere.remedy": "Fill in the setting “Networks of the printers”.",
   "doctor.printer-snmp": "{name} doesn't report all its details: {reason}.",
   "doctor.printer-snmp.remedy": "Check its SNMP settings, on the printer and in the console.",

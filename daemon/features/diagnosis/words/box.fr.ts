@@ -67,8 +67,7 @@ export const box: Translation<typeof english> = {
     "Regardez les feuilles, puis répondez : quoin printer answer {name}",
   "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
-  "doctor.snmp-anywhere":
-    "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée ou cherchée.",
+  "doctor.snmp-anywhere": "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée.",
   "doctor.snmp-anywhere.remedy": "Renseignez le réglage « Réseaux des imprimantes ».",
   "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",
   "doctor.printer-snmp.remedy": "Vérifiez ses réglages SNMP, sur l'imprimante et dans la console.",

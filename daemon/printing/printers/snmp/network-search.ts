@@ -43,7 +43,7 @@ const v3TimeoutMs = 2_000;
 
 /**
  * Lists the printers that respond to SNMP on these interfaces. Any device may answer, so the box's community
- * and its `user` for v3 are tried only within the printers' networks.
+ * and its `user` for v3 are tried only once the printers' networks are named, and only there.
  */
 export async function searchSnmpPrinters(
   deps: SnmpDeps,
@@ -51,6 +51,8 @@ export async function searchSnmpPrinters(
   interfaces: readonly NetworkInterfaceInfo[],
 ): Promise<AnsweringPrinter[]> {
   const { clock, random, access } = deps;
+  const mayGetSecrets = (address: string): boolean =>
+    Boolean(access.networks?.length) && isInPrinterNetworks(access, address);
   const found = new Map<string, AnsweringPrinter>();
   const v3Addresses = new Set<string>();
   const requestId = new DataView(Uint8Array.from(random.bytes(4)).buffer).getUint32(0) >>> 1;
@@ -71,7 +73,7 @@ export async function searchSnmpPrinters(
   };
   try {
     const requests = searchVersions.map((version) => (address: string) => {
-      const community = isInPrinterNetworks(access, address) ? access.community : publicCommunity;
+      const community = mayGetSecrets(address) ? access.community : publicCommunity;
       return encodeGetNext(version, community, requestId, [...mibColumns.state, sysLocationOid]);
     });
     if (user) requests.push(() => new SnmpSession({ name: "" }, deps).buildRequest(requestId, []));
@@ -89,7 +91,7 @@ export async function searchSnmpPrinters(
     for (const socket of sockets) socket.close();
   }
   const v3Queries = [...v3Addresses]
-    .filter((address) => !found.has(address) && isInPrinterNetworks(access, address))
+    .filter((address) => !found.has(address) && mayGetSecrets(address))
     .map((address) => user && queryAsUser(user, address, deps));
   return [...found.values(), ...(await Promise.all(v3Queries)).filter((printer) => printer !== undefined)];
 }

@@ -66,7 +66,8 @@ test("an empty PIN, a bar or a line's end is never sent, and failed attempts loc
 
 test("the password of a mistyped staff login is not sent to the library system", async (t) => {
   const { enter, server } = await setUp(t);
-  assert.equal(await enter("admn", "a long password"), "sign-in-failed");
+  for (const login of ["admn", "pmartn2"])
+    assert.equal(await enter(login, "a long password"), "sign-in-failed");
   assert.deepEqual(server.requests, []);
 });
 

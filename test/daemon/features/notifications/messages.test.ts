@@ -53,7 +53,7 @@ test("a user gets one dismissible message each for a print, low credit, and a fo
     [
       ["confirm", "Your credit went down to €4.90. Remember to ad"],
       ["info", "“Essay fdp” was printed at hall: 2 pages, €0.1"],
-      ["info", "“Forgotten” expired, and 2 sheets of paper wer"],
+      ["info", "“Forgotten” expired. Send it again to print it"],
       ["info", "“Broken” can't be printed. This document is da"],
       ["info", "“Locked” has a password. Type it on your page "],
     ],

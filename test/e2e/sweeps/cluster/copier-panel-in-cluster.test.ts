@@ -194,7 +194,7 @@ test(
         await holdJob(school, "chloe");
         await tapCard(site.running(1), cards.chloe);
         await waitForScreen(site.running(1), /PIN/);
-        await signIn(school, "chloe");
+        assert.equal((await school.panel.showCard(cards.chloe)).output, "");
         assert.equal(site.printer.paper.length, 0);
         assert.equal((await school.panel.bind("chloe", "7391")).code, 0);
         assert.deepEqual(await waitForRow(school, 1), ["chloe", 500, undefined]);

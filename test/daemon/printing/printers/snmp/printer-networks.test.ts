@@ -31,7 +31,7 @@ const read: Ask = (deps, signal) =>
   SnmpConnection.withConnection("127.0.0.1", deps, signal, (agent) => agent.values(["1.3.6.1.2.1.1.6.0"]));
 
 test("discovery sends the SNMP community only into the configured printer networks", async () => {
-  assert.equal(await overhear([], search), "ours-alone");
+  assert.equal(await overhear([], search), "public");
   assert.equal(await overhear(["192.0.2.0/24"], search), "public");
   assert.equal(await overhear(["127.0.0.1"], search), "ours-alone");
 });
