@@ -187,7 +187,7 @@ test("sign-in at a copier's panel releases no job that needs a PIN, a confirmati
     (await fetchEndedJobs(box)).map(({ title }) => title),
     ["Plain"],
   );
-  assert.deepEqual(await heldTitles(box), ["Confidential", "Delegated", "Named", "Pin", "Ruled"]);
+  assert.deepEqual(await heldTitles(box), ["Delegated", "Named", "Pin", "Ruled", "•••"]);
 });
 
 const hall = shareHall({ box: { config: panelConfig } });
