@@ -19,6 +19,7 @@ export { openProjection, openProjectionFile, type Replica } from "./feed/local-r
 export type { Position, ProjectionFile } from "./feed/local-replica-file.ts";
 export { peerFeed } from "./feed/peer-feed.ts";
 export { type EmbeddedStore, openEmbeddedStore } from "./lmdb/embedded-store.ts";
+export type { MirrorOptions } from "./lmdb/mirror.ts";
 export {
   type Admission,
   type JoinRefusal,

@@ -4,13 +4,7 @@
 // verified.
 import { createHash, type Hash } from "node:crypto";
 import type { EmbeddedStore } from "./lmdb/embedded-store.ts";
-import { type KeyValue, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
-
-/**
- * Key of a store's meta record. Its JSON holds `incarnation`, an id that changes whenever the store is
- * restored or recreated. A store without this record is still being created, and is not valid.
- */
-export const metaKey = "/q/meta";
+import { type KeyValue, metaKey, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
 
 export type Item = Pick<KeyValue, "key" | "value">;
 

@@ -4,6 +4,12 @@
 /** 0 before anything was written; grows by one with each transaction that changes something. */
 export type Revision = number;
 
+/**
+ * Key of a store's meta record. Its JSON holds `incarnation`, an id that changes whenever the store is
+ * restored or recreated. A store without this record is still being created, and is not valid.
+ */
+export const metaKey = "/q/meta";
+
 export interface KeyValue {
   readonly key: string;
   readonly value: string;

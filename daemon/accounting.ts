@@ -233,7 +233,7 @@ export class BoxAccounting implements Accounting {
   }
 
   rows(limit: number): readonly WaitingRow[] {
-    return [...this.#deps.replica.scan("/k/row/")].map(toWaitingRow).sort(byCommitOrder).slice(0, limit);
+    return readComparedAccounting(this.#deps.replica).rows(limit);
   }
 
   /**
@@ -385,15 +385,9 @@ export class BoxAccounting implements Accounting {
    * Lists the accounts that hold money, those of `ids` or all, as the cluster has booked them: like the
    * ledger, they lack what waits in this box's journal. Accounts that track quotas are skipped.
    */
-  *accounts(ids?: Iterable<AccountId>): Iterable<Account> {
+  accounts(ids?: Iterable<AccountId>): Iterable<Account> {
     const { replica, booked = replica } = this.#deps;
-    const records = ids
-      ? [...ids].flatMap((id) => booked.get(keys.account(id)) ?? [])
-      : booked.scan("/q/account/");
-    for (const { value } of records) {
-      const account = JSON.parse(value) as Account;
-      if (!isQuotaAccount(account.id)) yield account;
-    }
+    return readComparedAccounting(booked).accounts(ids);
   }
 
   get revision(): number {
@@ -483,3 +477,19 @@ function toWaitingRow({ value, revision }: Pick<KeyValue, "value" | "revision">)
 }
 
 const byCommitOrder = (a: WaitingRow, b: WaitingRow): number => a.revision - b.revision || a.index - b.index;
+
+/** Reads the accounts and the outbox, with which a ledger is compared, straight from a copy of the state. */
+export const readComparedAccounting = (
+  state: Pick<FollowedProjection, "get" | "scan">,
+): Pick<BoxAccounting, "accounts" | "rows"> => ({
+  *accounts(ids) {
+    const records = ids
+      ? [...ids].flatMap((id) => state.get(keys.account(id)) ?? [])
+      : state.scan("/q/account/");
+    for (const { value } of records) {
+      const account = JSON.parse(value) as Account;
+      if (!isQuotaAccount(account.id)) yield account;
+    }
+  },
+  rows: (limit) => [...state.scan("/k/row/")].map(toWaitingRow).sort(byCommitOrder).slice(0, limit),
+});

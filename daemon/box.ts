@@ -3,6 +3,7 @@
 
 import { restoreEngine, StoreDamaged, StoreInUse, StoreUnavailable } from "#cluster/index.ts";
 import type { Config } from "#config/index.ts";
+import { DamagedLedger } from "./books/ledger-database.ts";
 import type { MoneyMovement } from "./boxes/box-id.ts";
 import { waitForMissedErasures } from "./boxes/catching-up.ts";
 import type { Engine } from "./boxes/engine.ts";
@@ -116,11 +117,13 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
     // A start takes settings from the state, so even the first one may have something to undo.
     const lastGood = before ? before.settings : (await readOwnSettings(data)).text;
     try {
-      return await startOnce(options, before, { restored });
+      return await startOnce(options, before, { restored, ledgerDamage: before?.ledgerDamage });
     } catch (error) {
       const problem = errorMessage(error);
       if (restored.is === "proving")
         return await startOnce(options, before, { restored: await abortRestore(data, problem) });
+      if (error instanceof DamagedLedger)
+        return await startOnce(options, before, { restored, ledgerDamage: problem });
       if (!isFault(error, "config-invalid") || !(await undoSettings(data, lastGood))) throw error;
       return await startOnce(options, before, { restored, undone: problem });
     }
@@ -145,6 +148,8 @@ function lockDataDirectory(data: string): { release(): void } {
 interface Outcome {
   readonly restored: RestoreState;
   readonly undone?: string;
+  /** Damage to the ledger that ended the last run, or the last attempt to start. */
+  readonly ledgerDamage?: string | undefined;
 }
 
 async function startOnce(
@@ -152,7 +157,7 @@ async function startOnce(
   before: RestartState | undefined,
   outcome: Outcome,
 ): Promise<Box> {
-  const { restored, undone } = outcome;
+  const { restored, undone, ledgerDamage } = outcome;
   growInLargeSteps();
   const { clock = systemClock } = options.time ?? {};
   const money = { moved: () => true };
@@ -185,7 +190,7 @@ async function startOnce(
   try {
     const box = await build(
       options,
-      { settings, money, logFiles, securityLog, restored },
+      { settings, money, logFiles, securityLog, restored, ledgerDamage },
       log,
       shutdown,
       before,
@@ -199,7 +204,7 @@ async function startOnce(
     throw toStartupFault(error);
   }
   await shutdown.run("older data was raised");
-  return startOnce(options, before, outcome);
+  return startOnce(options, before, { ...outcome, ledgerDamage: undefined });
 }
 
 /** Restores a backup into the data directory of a stopped box. */
@@ -218,6 +223,7 @@ type StartParts = {
   readonly logFiles: BoxLog;
   readonly securityLog: Log;
   readonly restored: RestoreState;
+  readonly ledgerDamage: string | undefined;
 };
 
 /** Returns "raised" if the start has only served to raise older data, and must be repeated. */

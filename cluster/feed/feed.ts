@@ -3,12 +3,12 @@
 
 import {
   type KeyValue,
+  metaKey,
   type Revision,
   type RevisionChanges,
   type StateStore,
   StoreUnavailable,
 } from "../store.ts";
-import { metaKey } from "../store-migration.ts";
 import type { Position, Scope } from "./local-replica-file.ts";
 
 /**

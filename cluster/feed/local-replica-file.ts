@@ -1,11 +1,12 @@
 // The LMDB file that holds a box's local copy of the store's keys (the projection), with checksums. It also
 // records the revision that was copied, and an id of the store that changes on a restore (its incarnation).
 // The file is only a cache, so if it is damaged it is deleted and filled again from the store.
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { RootDatabase } from "lmdb";
 import { errorMessage } from "../error-message.ts";
 import { openLmdb, removeLmdb, rewriteLmdb } from "../lmdb/lmdb-file.ts";
+import { walkPages } from "../lmdb/lmdb-pages.ts";
 import { isIntact } from "../record-checksum.ts";
 import { decodeEntry, encodeEntry, entryName } from "../records.ts";
 import { type KeyValue, type Revision, StoreDamaged } from "../store.ts";
@@ -69,30 +70,14 @@ export class ProjectionFile {
     this.#clock = clock;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     const file = join(directory, "projection.mdb");
-    const openingMarker = join(directory, "opening");
     this.#path = file;
-    // The marker file exists only while the database file is being opened. If it is still there, the last
-    // process crashed while opening the database. Delete the database file, or every later start would crash
-    // too.
-    if (existsSync(openingMarker)) {
-      removeLmdb(file);
-      discarded("the process that opened it last did not live through it");
-    }
-    writeFileSync(openingMarker, "");
-    let database = openLmdb(file);
     try {
-      this.#check(database);
+      if (existsSync(file)) this.#check();
     } catch (error) {
-      void database.close();
       removeLmdb(file);
       discarded(errorMessage(error));
-      this.#position = initialPosition;
-      this.#scope = undefined;
-      this.#keys = 0;
-      database = openLmdb(file);
     }
-    this.#database = database;
-    rmSync(openingMarker);
+    this.#database = openLmdb(file);
   }
 
   get position(): Position {
@@ -213,17 +198,17 @@ export class ProjectionFile {
     this.#database = openLmdb(this.#path);
   }
 
-  /** Reads the whole file once, and throws if anything in it is wrong. */
-  #check(database: RootDatabase<Buffer, string>): void {
-    const head = database.getBinary(headName);
+  /** Reads the whole file without LMDB, which a damaged page would crash, and throws if anything is wrong. */
+  #check(): void {
+    let head: Buffer | undefined;
     let keys = 0;
-    for (let after: string | undefined; ; ) {
-      const items = readEntries(database, "", after, pageSize);
-      keys += items.length;
-      this.#countRead(items.length);
-      after = items.at(-1)?.key;
-      if (items.length < pageSize) break;
-    }
+    walkPages(this.#path, (nameBytes, record) => {
+      const name = nameBytes.toString("utf8");
+      if (name === headName) head = Buffer.from(record);
+      else if (isIntact(name, record, record.length)) keys++;
+      else
+        throw new StoreDamaged(`the record ${JSON.stringify(name.slice(0, 80))} does not match its checksum`);
+    });
     if (head === undefined) {
       if (keys > 0) throw new StoreDamaged("it has keys and no head");
       return;

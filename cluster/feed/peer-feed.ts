@@ -3,8 +3,14 @@
 
 import { RequestRejected } from "../peers/peer-reply.ts";
 import type { Peers } from "../peers/peer-server.ts";
-import { type Change, type KeyValue, type Revision, RevisionCompacted, StoreUnavailable } from "../store.ts";
-import { metaKey } from "../store-migration.ts";
+import {
+  type Change,
+  type KeyValue,
+  metaKey,
+  type Revision,
+  RevisionCompacted,
+  StoreUnavailable,
+} from "../store.ts";
 import { type Feed, StoreReplaced } from "./feed.ts";
 import { executorField, type FeedLine, feedPaths } from "./feed-lines.ts";
 import { decompressFeed } from "./feed-packing.ts";

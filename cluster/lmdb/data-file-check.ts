@@ -17,21 +17,36 @@ export const witnessFilePath = (directory: string): string => join(directory, "s
 
 const remedy = "Restore a backup with: quoin restore FILE";
 
+/** What a data file holds, or what is wrong with it. Undefined if there is no file. */
+export type ScanResult = StoreContents | ScanProblem | undefined;
+
+export async function scanDataFile(directory: string): Promise<ScanResult> {
+  const [file, witness] = [dataFilePath(directory), witnessFilePath(directory)];
+  const isAbsent = !existsSync(file) || (statSync(file).size === 0 && readWitness(witness) === undefined);
+  return isAbsent ? undefined : runScan(file, witness);
+}
+
+/** The newest revision that the store is known to have acknowledged, also if its file is in quarantine. */
+export const readAcknowledged = (directory: string): number =>
+  Math.max(
+    ...["", ...listQuarantines(directory).slice(-1)].map(
+      (folder) => readWitness(witnessFilePath(join(directory, folder))) ?? 0,
+    ),
+  );
+
 /**
- * Returns the revision and key count of an intact data file, or undefined if there is no file yet. Moves a
+ * Returns the contents of an intact data file, or undefined if there is no file yet. Moves a
  * damaged file into `quarantine-<n>` and throws {@link StoreDamaged}. Every later start throws the same
  * error, because starting with an empty store would hide the loss. That ends when a restore (`restoring` is
  * true) creates a new file. Throws {@link StoreUnavailable} and moves nothing if the check did not finish.
  */
-export async function inspectDataFile(
+export function acceptScan(
   directory: string,
+  result: ScanResult,
   restoring: boolean,
-): Promise<{ revision: number; keys: number } | undefined> {
+): StoreContents | undefined {
   const file = dataFilePath(directory);
-  if (
-    !existsSync(file) ||
-    (statSync(file).size === 0 && readWitness(witnessFilePath(directory)) === undefined)
-  ) {
+  if (result === undefined) {
     const quarantine = listQuarantines(directory).at(-1);
     if (restoring) return undefined;
     if (quarantine !== undefined)
@@ -42,7 +57,6 @@ export async function inspectDataFile(
       throw new StoreDamaged(`The data file ${file} is gone, but it once held data. ${remedy}`);
     return undefined;
   }
-  const result = await runScan(file, witnessFilePath(directory));
   if ("unread" in result)
     throw new StoreUnavailable(
       `The data file ${file} could not be checked: ${result.unread}. Nothing was changed; start again`,
@@ -63,7 +77,7 @@ function quarantineDataFile(directory: string, reason: string): string {
   return quarantine;
 }
 
-const listQuarantines = (directory: string): string[] =>
+export const listQuarantines = (directory: string): string[] =>
   readdirSync(directory)
     .filter((name) => /^quarantine-\d+$/.test(name))
     .sort((a, b) => Number(a.slice(11)) - Number(b.slice(11)));

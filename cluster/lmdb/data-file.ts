@@ -17,9 +17,10 @@ import {
   summaryName,
   versionName,
 } from "../records.ts";
-import { type KeyValue, type Revision, StoreDamaged } from "../store.ts";
+import { AmbiguousOutcome, type KeyValue, type Revision, StoreDamaged } from "../store.ts";
 import { dataFilePath, witnessFilePath } from "./data-file-check.ts";
-import { LmdbFile, type RecordWrite } from "./lmdb-file.ts";
+import { DiskFailed, LmdbFile, type RecordWrite } from "./lmdb-file.ts";
+import type { MirrorOptions } from "./mirror.ts";
 
 export class DataFile {
   /**
@@ -28,26 +29,43 @@ export class DataFile {
    */
   summary: Summary;
   readonly #file: LmdbFile;
-  readonly #witness: Witness;
+  readonly #mirror: LmdbFile | undefined;
+  /** The data file and its mirror, which get the same writes. */
+  readonly #files: readonly LmdbFile[];
+  readonly #witnesses: readonly Witness[];
+  readonly #onDamage: MirrorOptions["damaged"] | undefined;
 
   /**
    * `found` is what the check of the data file reported before opening it. LMDB must report the same
-   * revision.
+   * revision. A `mirror` must hold the same records.
    */
-  constructor(directory: string, found: { readonly revision: number } | undefined) {
-    this.#file = new LmdbFile(dataFilePath(directory));
+  constructor(directory: string, found: { readonly revision: number } | undefined, mirror?: MirrorOptions) {
+    this.#onDamage = mirror?.damaged;
+    this.#file = new LmdbFile(dataFilePath(directory), this.#onDamage);
     const record = this.#file.read(summaryName);
     this.summary = record ? decodeSummary(record.bytes, record.size) : emptySummary;
     if (this.summary.revision !== (found?.revision ?? 0))
       throw new StoreDamaged(
         `LMDB reads revision ${this.summary.revision}, the check of the file ${found?.revision ?? 0}`,
       );
-    this.#witness = openWitness(witnessFilePath(directory));
-    if (this.summary.revision > 0) this.#witness.recordRevision(this.summary.revision);
+    this.#mirror = mirror && new LmdbFile(dataFilePath(mirror.directory), this.#onDamage);
+    this.#files = this.#mirror ? [this.#file, this.#mirror] : [this.#file];
+    const directories = mirror ? [directory, mirror.directory] : [directory];
+    this.#witnesses = directories.map((each) => openWitness(witnessFilePath(each)));
+    if (this.summary.revision > 0) this.#recordRevision();
+  }
+
+  get isMirrored(): boolean {
+    return this.#mirror !== undefined;
   }
 
   entry(key: string): Entry | undefined {
-    return this.#file.entry(key);
+    const entry = this.#file.entry(key);
+    // A record whose name is damaged looks absent, and no checksum says otherwise.
+    if (entry || !this.#mirror?.entry(key)) return entry;
+    const error = new StoreDamaged(`the record of ${JSON.stringify(key.slice(0, 80))} is only in the mirror`);
+    this.#onDamage?.(error);
+    throw error;
   }
 
   /** Lists up to `limit` entries under a prefix, in byte order of the keys. */
@@ -79,18 +97,33 @@ export class DataFile {
     const compactedNames: string[] = [];
     for (let revision = Math.max(this.summary.compacted, 1); revision < draft.summary.compacted; revision++)
       compactedNames.push(versionName(revision));
-    await this.#file.write(puts, compactedNames);
-    this.#file.show();
+    this.#file.checkRoom(this.#files.flatMap(() => puts));
+    // Side by side, so that a commit does not wait for one flush after the other.
+    const results = await Promise.allSettled(this.#files.map((file) => file.write(puts, compactedNames)));
+    const errors = results.flatMap((result) =>
+      result.status === "rejected" ? [result.reason as Error] : [],
+    );
+    if (errors[0]) {
+      const isUnwritten =
+        errors.length === results.length && !errors.some((each) => each instanceof DiskFailed);
+      throw isUnwritten || !this.#mirror ? errors[0] : toMirroredFailure(errors[0]);
+    }
+    for (const file of this.#files) file.show();
     this.summary = draft.summary;
-    this.#witness.recordRevision(draft.summary.revision);
+    this.#recordRevision();
+  }
+
+  #recordRevision(): void {
+    for (const witness of this.#witnesses) witness.recordRevision(this.summary.revision);
   }
 
   /**
    * Moves everything into a new file, without traces of deleted records. The caller must not write until it
    * resolves.
    */
-  rewrite(): Promise<void> {
-    return this.#file.rewrite();
+  async rewrite(): Promise<void> {
+    // The mirror is made from the checked file, which also mends damage in it that no read has met.
+    for (const file of this.#files) await file.rewrite(this.#file);
   }
 
   bytes(): number {
@@ -98,7 +131,11 @@ export class DataFile {
   }
 
   async close(): Promise<void> {
-    await this.#file.close();
-    this.#witness.close();
+    for (const file of this.#files) await file.close();
+    for (const witness of this.#witnesses) witness.close();
   }
 }
+
+/** One of the two files may have the write. Only the next start makes them equal again. */
+const toMirroredFailure = (cause: Error): DiskFailed =>
+  new DiskFailed(cause.message, { cause: new AmbiguousOutcome(cause.message, { cause }) });

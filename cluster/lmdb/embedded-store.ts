@@ -17,14 +17,17 @@ import {
   type Transaction,
 } from "../store.ts";
 import { DataFile } from "./data-file.ts";
-import { inspectDataFile } from "./data-file-check.ts";
+import { acceptScan, scanDataFile } from "./data-file-check.ts";
 import { lockDirectory } from "./data-lock.ts";
 import { DiskFailed } from "./lmdb-file.ts";
+import { type MirrorOptions, prepareMirroredFile } from "./mirror.ts";
 
 export interface EmbeddedOptions {
   readonly directory: string;
   /** Set during a restore: allows a new data file to replace a damaged one that was moved into quarantine. */
   readonly restoring?: boolean;
+  /** Keeps a second data file, so that the store survives damage to either. */
+  readonly mirror?: MirrorOptions;
   /** How many recent revisions stay available to `watch` and `range`. */
   readonly keepRevisions?: number;
   /**
@@ -37,6 +40,8 @@ export interface EmbeddedOptions {
 export interface EmbeddedStore extends StateStore {
   /** Synchronous read access to this store's keys. */
   readonly projection: Projection;
+  /** False if no mirror was asked for, or the disk had no room for it. */
+  readonly isMirrored: boolean;
   /**
    * Discards all history and rewrites the file, leaving no trace of deleted records. Commits wait until it is
    * done.
@@ -74,11 +79,15 @@ const rangePageSize = 512;
  * {@link StoreDamaged}, and {@link StoreUnavailable} where the file could not be checked.
  */
 export async function openEmbeddedStore(options: EmbeddedOptions): Promise<EmbeddedStore> {
-  mkdirSync(options.directory, { recursive: true, mode: 0o700 });
-  const lock = lockDirectory(options.directory);
+  const { directory, mirror, restoring = false } = options;
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const lock = lockDirectory(directory);
   try {
-    const found = await inspectDataFile(options.directory, options.restoring ?? false);
-    return new LmdbStore(new DataFile(options.directory, found), lock.release, options);
+    const { found, isMirrored } = mirror
+      ? await prepareMirroredFile(directory, mirror)
+      : { found: acceptScan(directory, await scanDataFile(directory), restoring), isMirrored: false };
+    const file = new DataFile(directory, found, isMirrored ? mirror : undefined);
+    return new LmdbStore(file, lock.release, options);
   } catch (error) {
     lock.release();
     throw error;
@@ -93,6 +102,7 @@ type PendingCommit = {
 
 class LmdbStore implements EmbeddedStore {
   readonly projection: Projection;
+  readonly isMirrored: boolean;
   readonly #file: DataFile;
   readonly #releaseLock: () => void;
   readonly #keepRevisions: number;
@@ -105,6 +115,7 @@ class LmdbStore implements EmbeddedStore {
 
   constructor(file: DataFile, release: () => void, options: EmbeddedOptions) {
     this.#file = file;
+    this.isMirrored = file.isMirrored;
     this.#releaseLock = release;
     this.#keepRevisions = options.keepRevisions ?? defaultKeptRevisions;
     this.#onFailure = options.failed;

@@ -19,6 +19,8 @@ const mapSize = 8 * 1024 ** 3;
  */
 const diskFullCodes = new Set([27, 28, 122]);
 const inputOutputError = 5;
+/** lmdb.h: MDB_PAGE_NOTFOUND, MDB_CORRUPTED, and MDB_BAD_TXN, which every read gets after either. */
+const damageCodes = new Set<unknown>([-30797, -30796, -30782]);
 /**
  * With less free space than this, a short write means a full disk; with more, a failed one. A commit writes a
  * few hundred KB.
@@ -52,10 +54,12 @@ export class LmdbFile {
    */
   #readTransaction: Transaction;
   #isClosed = false;
+  readonly #onDamage: ((error: StoreDamaged) => void) | undefined;
 
-  /** The caller must hold the directory's lock. */
-  constructor(path: string) {
+  /** The caller must hold the directory's lock. `onDamage` is given each {@link StoreDamaged} before it is thrown. */
+  constructor(path: string, onDamage?: (error: StoreDamaged) => void) {
     this.#path = path;
+    this.#onDamage = onDamage;
     clearReaders(path);
     removeLmdb(tempPathOf(path));
     this.#database = openLmdb(path);
@@ -80,10 +84,17 @@ export class LmdbFile {
    */
   read(name: string): StoredRecord | undefined {
     this.#checkOpen();
-    const bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction: this.#readTransaction });
+    let bytes: Buffer | undefined;
+    try {
+      bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction: this.#readTransaction });
+    } catch (error) {
+      throw damageCodes.has((error as { code?: unknown }).code)
+        ? this.#report(damagedRecordError(name))
+        : error;
+    }
     if (bytes === undefined) return undefined;
     const size = bytes.length; // the record's size; LMDB's reused buffer is really longer than its `length`
-    if (!isIntact(name, bytes, size)) throw damagedRecordError(name);
+    if (!isIntact(name, bytes, size)) throw this.#report(damagedRecordError(name));
     return { bytes, size };
   }
 
@@ -105,11 +116,17 @@ export class LmdbFile {
       transaction: this.#readTransaction,
     })) {
       if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
-      if (!isIntact(name, value, value.length)) throw damagedRecordError(name);
+      if (!isIntact(name, value, value.length)) throw this.#report(damagedRecordError(name));
       const { value: text, revision } = decodeEntry(value, value.length);
       items.push({ key: name.slice(1), value: text, revision });
     }
     return items;
+  }
+
+  /** Call this before a write: running out of space during one corrupts the library's memory and crashes the process. */
+  checkRoom(puts: readonly RecordWrite[]): void {
+    if (this.#freeBytes() < estimateSpace(puts))
+      throw new DiskFull("nothing was written: there is no room left on the disk");
   }
 
   /**
@@ -121,10 +138,6 @@ export class LmdbFile {
    */
   async write(puts: readonly RecordWrite[], removals: readonly string[] = []): Promise<void> {
     const database = this.#database;
-    // Check for space first: running out during a commit corrupts the library's memory and crashes the
-    // process.
-    if (this.#freeBytes() < estimateSpace(puts))
-      throw new DiskFull("nothing was written: there is no room left on the disk");
     try {
       await database.batch(() => {
         for (const [name, record] of puts) {
@@ -139,12 +152,16 @@ export class LmdbFile {
   }
 
   /**
-   * Moves everything into a new file, without traces of deleted records. The caller must not write until it
-   * resolves.
+   * Replaces the file by a new one with the records of `source`, and no traces of deleted ones. The caller must
+   * not write until it resolves.
    */
-  async rewrite(): Promise<void> {
+  async rewrite(source: LmdbFile): Promise<void> {
     const former = { database: this.#database, shown: this.#readTransaction };
-    this.#database = await rewriteLmdb(this.#database, this.#path);
+    this.#database = await rewriteLmdb(source.#database, this.#path, (name, record) => {
+      if (!isIntact(name, record, record.length)) throw damagedRecordError(name);
+    }).catch((error: unknown) =>
+      Promise.reject(error instanceof StoreDamaged ? source.#report(error) : error),
+    );
     this.#readTransaction = this.#database.useReadTransaction();
     former.shown.done();
     await former.database.close();
@@ -158,6 +175,11 @@ export class LmdbFile {
     this.#isClosed = true;
     this.#readTransaction.done();
     await this.#database.close();
+  }
+
+  #report(error: StoreDamaged): StoreDamaged {
+    this.#onDamage?.(error);
+    return error;
   }
 
   /**
@@ -189,7 +211,7 @@ export class LmdbFile {
 
   /** Free bytes on the file's disk. */
   #freeBytes(): number {
-    const { bavail, bsize } = statfsSync(this.#path);
+    const { bavail, bsize } = statfsSync(dirname(this.#path));
     return bavail * bsize;
   }
 
@@ -229,11 +251,12 @@ const copyBatchSize = 1_000;
 /**
  * Copies every record into a new file that replaces the old one, and returns it open. This erases deleted
  * data, which otherwise lingers in free pages and gaps. The caller must not write during the copy, and must
- * then switch to the new database and close the old one.
+ * then switch to the new database and close the old one. `check` is given each record, and may throw.
  */
 export async function rewriteLmdb(
   from: RootDatabase<Buffer, string>,
   path: string,
+  check?: (name: string, record: Buffer) => void,
 ): Promise<RootDatabase<Buffer, string>> {
   const tempPath = tempPathOf(path);
   removeLmdb(tempPath);
@@ -245,12 +268,14 @@ export async function rewriteLmdb(
         key,
         value: Buffer.from(value),
       }));
+      for (const { key, value } of records) check?.(key, value);
       await to.batch(() => {
         for (const { key, value } of records) to.put(key, value);
       });
       last = records.at(-1)?.key;
       if (records.length < copyBatchSize) break;
     }
+    if (countRecords(to) !== countRecords(from)) throw new StoreDamaged("not every record could be copied");
     renameSync(tempPath, path);
     syncDirectory(dirname(path));
     return to;
@@ -260,6 +285,9 @@ export async function rewriteLmdb(
     throw error;
   }
 }
+
+const countRecords = (database: RootDatabase<Buffer, string>): number =>
+  (database.getStats() as { entryCount: number }).entryCount;
 
 /** Removes an LMDB file and its lock file. */
 export function removeLmdb(path: string): void {

@@ -5,18 +5,29 @@
 
 import { readWitness } from "../members/witness.ts";
 import { isIntact, storedChecksumOf } from "../record-checksum.ts";
-import { decodeSummary, emptySummary, type Summary, summaryName } from "../records.ts";
+import {
+  decodeEntry,
+  decodeSummary,
+  emptySummary,
+  entryName,
+  type Summary,
+  summaryName,
+} from "../records.ts";
+import { metaKey } from "../store.ts";
 import { BadPage, walkPages } from "./lmdb-pages.ts";
 
 /** Summary of a data file that passed the check. */
 export interface StoreContents {
   readonly revision: number;
-  readonly keys: number;
+  /** The store's id, which changes with a restore. */
+  readonly incarnation: string;
+  /** Equal for two files that hold the same records. */
+  readonly fingerprint: string;
 }
 
 /**
- * `damaged` says what is wrong with the file. `unread` says why it could not be checked, such as a read error
- * or lack of memory.
+ * `damaged` says what is wrong with the file. `unread` says why it could not be checked, such as lack of
+ * memory.
  */
 export type ScanProblem = { readonly damaged: string } | { readonly unread: string };
 
@@ -41,6 +52,7 @@ const quoteName = (name: string): string => JSON.stringify(name.slice(0, 80));
 const unknownRecordError = (name: string): BadPage =>
   new BadPage(`there is a record of an unknown kind, ${quoteName(name)}`);
 
+const metaName = entryName(metaKey);
 const versionNamePattern = /^h\d{16}$/;
 
 function scanStore(file: string, witness: string): StoreContents {
@@ -48,9 +60,11 @@ function scanStore(file: string, witness: string): StoreContents {
   let summary: Summary | undefined;
   let oldest: number | undefined;
   let newest = 0;
+  let meta: { incarnation?: string } = {};
   forEachRecord(file, (name, record) => {
     if (name === summaryName) summary = decodeSummary(record, record.length);
     else if (name.startsWith("k")) {
+      if (name === metaName) meta = JSON.parse(decodeEntry(record, record.length).value);
       found.keys++;
       found.keysDigest = (found.keysDigest ^ storedChecksumOf(record)) >>> 0;
     } else if (versionNamePattern.test(name)) {
@@ -70,7 +84,8 @@ function scanStore(file: string, witness: string): StoreContents {
     throw new BadPage(
       `it stands at revision ${expected.revision}, but revision ${acknowledged} had been acknowledged`,
     );
-  return { revision: expected.revision, keys: found.keys };
+  const { revision } = expected;
+  return { revision, incarnation: meta.incarnation ?? "", fingerprint: JSON.stringify(expected) };
 }
 
 function checkCounts<Found extends Readonly<Record<string, number>>>(
@@ -91,6 +106,7 @@ function scanFile(): StoreContents | ScanProblem {
   } catch (error) {
     if (error instanceof BadPage) return { damaged: error.message };
     if (isDecodingError(error)) return { damaged: `a record points outside itself (${String(error)})` };
+    if ((error as NodeJS.ErrnoException).code === "EIO") return { damaged: "the disk cannot read it" };
     return { unread: String(error) };
   }
 }

@@ -3,12 +3,13 @@
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "#domain/bug.ts";
-import { budgetOwnerOf } from "#domain/limits/purse.ts";
-import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "#domain/money/ledger.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { type AlertRow, isPosted, type Row } from "#domain/money/ledger.ts";
 import { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
 import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
-import { Fault } from "#runtime/faults.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
+import { toReportLine } from "./job-report.ts";
 import { decryptRowTitle, parseEncryptedRow, serializeEncryptedRow } from "./personal-data/encrypted-rows.ts";
 import { restoreHidden, withoutWithheld } from "./personal-data/hidden-fields.ts";
 import {
@@ -46,8 +47,15 @@ export interface OpenOptions {
   readonly opensDamaged?: boolean;
 }
 
+/** The ledger's file is damaged, and reading it again will not help. */
+export class DamagedLedger extends Fault {}
+
 export class BooksFile {
   readonly database: DatabaseSync;
+  /** While this says yes, each row that is read is first checked against its hash, which takes 0.1 ms. */
+  isDoubted: () => boolean = () => false;
+  /** Called when a read meets damage. */
+  onDamage: ((sentence: string) => void) | undefined;
   readonly #file: string;
   /** Encrypts and decrypts job titles with the key of the data directory that holds this file. */
   readonly #titles: TitleCipher;
@@ -119,7 +127,8 @@ export class BooksFile {
       this.#readEnd(options);
     } catch (error) {
       this.database.close();
-      throw error;
+      // SQLite keeps the schema as text, and a changed letter in it makes the statements above invalid.
+      throw isFault(error) ? error : this.#createDamageFault(errorMessage(error), error);
     }
   }
 
@@ -132,7 +141,35 @@ export class BooksFile {
 
   /** Parses a stored row's JSON and decrypts its title. Its hidden fields are empty. */
   row(json: unknown): KeptRow {
-    return withoutWithheld(parseEncryptedRow(String(json), this.#titles));
+    return withoutWithheld(parseEncryptedRow(this.checked(json), this.#titles));
+  }
+
+  /** Returns a stored row's JSON. Throws {@link DamagedLedger} if the ledger is doubted and that row was changed. */
+  checked(json: unknown): string {
+    const text = String(json);
+    if (this.isDoubted() && !this.#matchesHash(text))
+      throw this.#reportDamage("a row does not match its hash");
+    return text;
+  }
+
+  #matchesHash(json: string): boolean {
+    let row: KeptRow;
+    try {
+      row = this.wholeRow(json);
+    } catch {
+      return false;
+    }
+    const sql =
+      "SELECT hash, (SELECT hash FROM row AS earlier WHERE earlier.seq = row.seq - 1) AS before FROM row WHERE id = ?";
+    const stored = this.guard(() => this.prepareOnce(sql).get(String(row.id)));
+    try {
+      const before = (stored?.before ?? initialChainHash) as Uint8Array;
+      // A row whose title the key does not open has no hash to compare. The verification reports that.
+      if (row.sealed !== undefined) return stored !== undefined;
+      return Buffer.from(computeChainHash(before, row, json)).equals(stored?.hash as Uint8Array);
+    } catch {
+      return false;
+    }
   }
 
   /** Like {@link row}, with the values of hidden fields. Only for checking or copying the hash chain. */
@@ -285,7 +322,7 @@ export class BooksFile {
         throw this.#createDamageFault(`row ${row.id} is already there with another content`);
       return;
     }
-    if (row.kind === "job" && row.report) this.#insertReport(seq, row, row.report);
+    if (row.kind === "job" && row.report) this.#report.run({ seq, ...toReportLine(row, row.report) });
     if ((row.kind === "job" || row.kind === "charge") && row.job !== undefined)
       this.prepareOnce(copyLegsToJobSql).run({ job: row.job });
     if (row.kind === "alert") this.#insertAlert(seq, row);
@@ -304,37 +341,6 @@ export class BooksFile {
     if (until === undefined)
       this.#alert.begin.run(seq, kind, name, cause, supply ?? null, keywords ?? null, since);
     else this.#alert.end.run(seq, until, kind, name, cause, supply ?? null);
-  }
-
-  #insertReport(
-    seq: number,
-    row: JobRow,
-    { visit, department, groups, format, source, sides, twoSided, saved = {} }: JobReport,
-  ): void {
-    const mono = row.impressions - row.impressionsColor;
-    const color = row.impressionsColor;
-    this.#report.run(
-      seq,
-      row.at,
-      (visit ? undefined : row.user) ?? null,
-      row.printer ?? null,
-      department ?? null,
-      row.activity ?? null,
-      format ?? null,
-      source ?? null,
-      mono,
-      color,
-      row.sheets,
-      twoSided,
-      // Reports replace this by the legs. An earlier release still reads it after a rollback.
-      row.charged,
-      JSON.stringify(saved),
-      JSON.stringify(groups),
-      JSON.stringify(sides),
-      row.service ?? null,
-      budgetOwnerOf(row.purse) ? row.charged : 0,
-      (row.purse === "establishment" ? (row.price ?? 0) : 0) + (row.offered?.amount ?? 0),
-    );
   }
 
   /**
@@ -378,10 +384,16 @@ export class BooksFile {
   }
 
   #createDamageFault(detail: string, cause?: unknown): Fault {
-    return new Fault("data-damaged", `The books in ${this.#file} are damaged: ${detail}.`, {
+    return new DamagedLedger("data-damaged", `The books in ${this.#file} are damaged: ${detail}.`, {
       retry: "never",
       cause,
     });
+  }
+
+  #reportDamage(detail: string, cause?: unknown): Fault {
+    const fault = this.#createDamageFault(detail, cause);
+    this.onDamage?.(fault.message);
+    return fault;
   }
 
   #toFault(error: unknown): unknown {
@@ -389,12 +401,15 @@ export class BooksFile {
     if ((error as NodeJS.ErrnoException).code === "ERR_INVALID_STATE" && !this.database.isOpen)
       return new Fault("not-running", "the ledger is closed", { retry: "never", cause: error });
     const code = (error as { errcode?: number }).errcode;
-    if (code === undefined) return error;
     const { message } = error as Error;
+    // No row holds a number that JavaScript cannot, or a text that is no JSON.
+    if ((error as NodeJS.ErrnoException).code === "ERR_OUT_OF_RANGE" || message === "malformed JSON")
+      return this.#reportDamage(message, error);
+    if (code === undefined) return error;
     switch (code & 0xff) {
       case sqlite.corrupt:
       case sqlite.notADatabase:
-        return this.#createDamageFault(message, error);
+        return this.#reportDamage(message, error);
       case sqlite.full:
         return new Fault("disk-full", "there is no room for the books", { retry: "later", cause: error });
       case sqlite.busy:

@@ -2,8 +2,9 @@
 import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
 import { Fault, isLastingDamage } from "#runtime/faults.ts";
-import { ignoreMissing, makeDirectory } from "#runtime/files.ts";
+import { ignoreMissing, makeDirectory, syncDirectory } from "#runtime/files.ts";
 import { type Books, openBooks } from "./index.ts";
 import { NewerLedger } from "./schema.ts";
 
@@ -31,8 +32,20 @@ export interface OpenedLedger {
   readonly repairs: number;
 }
 
-/** In a cluster, a file that cannot be opened is set aside. A lone box throws the Fault data-damaged. */
-export async function openLedgerFile(data: string, isClustered: boolean, now: number): Promise<OpenedLedger> {
+/** How long the next repair waits, so that a disk that spoils each new copy does not keep the box restarting. */
+export const pauseAfterRepairs = (repairs: number): number =>
+  repairs > 0 ? Math.min(6 * hourMs, 2 * minuteMs * 3 ** (repairs - 1)) : 0;
+
+/**
+ * In a cluster, a file that cannot be opened is set aside, and so is one whose `damage` has stopped the last start.
+ * A lone box throws the Fault data-damaged.
+ */
+export async function openLedgerFile(
+  data: string,
+  isClustered: boolean,
+  now: number,
+  damage?: string,
+): Promise<OpenedLedger> {
   const [file, mended] = [join(data, "books.sqlite"), join(data, ledgerCopyFiles.verified)];
   const setAside = async (): Promise<void> => {
     const folder = join(data, `${quarantinePrefix}${now}`);
@@ -42,15 +55,14 @@ export async function openLedgerFile(data: string, isClustered: boolean, now: nu
     await rm(join(data, "report-sums.sqlite"), { force: true });
   };
   await removeUnverifiedCopy(data);
-  // A restore has made the box a lone one since that copy was made.
-  if (!isClustered) await rm(mended, { force: true });
   const wasMended = existsSync(mended);
+  if (wasMended || damage !== undefined) await setAside();
   if (wasMended) {
-    await setAside();
     await rename(mended, file);
+    await syncDirectory(data);
   }
   const repairs = wasMended ? (await listQuarantinedLedgers(data)).length : 0;
-  const loss = isClustered && !existsSync(file) ? { loss: `${file} is missing.` } : {};
+  const loss = isClustered && !existsSync(file) ? { loss: damage ?? `${file} is missing.` } : {};
   try {
     return { books: openBooks(file, { opensDamaged: true }), repairs, ...loss };
   } catch (error) {

@@ -80,16 +80,24 @@ function shareConcurrentCalls<Args extends readonly unknown[], Answer>(
   };
 }
 
-/** How far a damaged ledger is repaired from the other boxes. `impossible`: none has a sound copy. */
+/** How far a damaged ledger is repaired from a copy. `impossible`: no other box has a sound one. */
 export type RepairStage = "awaited" | "impossible" | "done";
+
+export interface MirrorState {
+  /** Whether the disk had no room for the rows that the mirror lacks. */
+  readonly lacksRoom: boolean;
+  /** Resolves once the mirror holds nothing that the ledger has deleted. */
+  refresh(): Promise<void>;
+}
 
 /** The ledger file, and the parts that write, verify and search it. */
 export interface OpenLedger {
   readonly books: Books;
   readonly keeper: Keeper;
   readonly verifier: Verifier;
-  /** Absent on a lone box. */
   readonly repair?: { readonly stage: RepairStage | undefined } | undefined;
+  /** Present only on a lone box. */
+  readonly mirror?: MirrorState | undefined;
   /** The worker thread that runs ledger searches for list pages, as opposed to reports. */
   readonly reading: ThreadedReader;
 }

@@ -141,27 +141,32 @@ function* runVerification(books: BooksFile, check: BalanceCheck): Generator<numb
 }
 
 /**
- * Returns undefined if the row is missing, unreadable or changed. Rows are read one by one, because a damaged
- * page of the file fails a whole query.
+ * Returns undefined if the row is missing or unreadable. Rows are read one by one, because a damaged page of the
+ * file fails a whole query.
  */
-export function readSoundRow(books: BooksFile, seq: number): Row | undefined {
+export function readStoredRow(books: BooksFile, seq: number): StoredRow | undefined {
   const sql = "SELECT seq, id, hash, json FROM row WHERE seq = ?";
-  const read = (n: number) => books.guard(() => books.prepareOnce(sql).get(n)) as StoredRow | undefined;
   try {
-    const [before, stored] = [seq === 1 ? initialChainHash : read(seq - 1)?.hash, read(seq)];
-    const row = before && stored && parseChainedRow(books, before, stored);
-    return row === "sealed" ? undefined : row;
+    return books.guard(() => books.prepareOnce(sql).get(seq)) as StoredRow | undefined;
   } catch (error) {
     if (isLastingDamage(error)) return undefined;
     throw error;
   }
 }
 
+/** Like {@link readStoredRow}, but also undefined if the row was changed. */
+export function readSoundRow(books: BooksFile, seq: number): Row | undefined {
+  const before = seq === 1 ? initialChainHash : readStoredRow(books, seq - 1)?.hash;
+  const stored = readStoredRow(books, seq);
+  const row = before && stored && parseChainedRow(books, before, stored);
+  return row === "sealed" ? undefined : row;
+}
+
 /**
  * Parses a row and checks its chain hash. Returns undefined on a mismatch, and "sealed" if its title cannot
  * be decrypted.
  */
-function parseChainedRow(
+export function parseChainedRow(
   books: BooksFile,
   before: Uint8Array,
   { hash, json }: StoredRow,

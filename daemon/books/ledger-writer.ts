@@ -37,6 +37,8 @@ export interface KeeperOptions {
   readonly incarnation: string;
   /** Called if the file is too damaged to take a row. */
   readonly onDamage?: (sentence: string) => void;
+  /** Called once the file has `added` more rows, and before they leave the outbox. */
+  readonly onAppended?: (added: number) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -202,6 +204,7 @@ export class Keeper {
         throw error;
       }
       for (const listener of this.#listeners) listener(last.revision);
+      this.#options.onAppended?.(rows.length);
       // The rows are now in the ledger, so remove them from the outbox. If the box crashes first, the next
       // copy skips them as duplicates and removes them then.
       await outbox.trimRows(rows);

@@ -170,9 +170,10 @@ export function* iterateArchiveRows(books: BooksFile, first: number, last: numbe
 export function* dumpLedger(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
   for (const row of iterateStoredRows(books)) {
     if (row.seq > last) return;
+    const json = books.checked(row.json);
     yield formatDumpLine(
       row,
-      /"(sealed|withheld)":"/.test(row.json) ? toCanonicalJson(books.wholeRow(row.json)) : row.json,
+      /"(sealed|withheld)":"/.test(json) ? toCanonicalJson(books.wholeRow(json)) : json,
     );
   }
 }

@@ -93,6 +93,7 @@ export interface ReadRequest {
   readonly id: number;
   readonly name: keyof LedgerQueries;
   readonly given: readonly unknown[];
+  readonly isDoubted: boolean;
 }
 
 export type ReadResponse = { readonly id: number } & (
@@ -119,7 +120,8 @@ function readCachedSums<T>(read: (cache: ReportSumsFile) => T): T | undefined {
   }
 }
 
-parentPort?.on("message", ({ id, name, given: args }: ReadRequest) => {
+parentPort?.on("message", ({ id, name, given: args, isDoubted }: ReadRequest) => {
+  books.isDoubted = () => isDoubted;
   const runQuery = queries[name] as (books: BooksFile, ...args: readonly unknown[]) => unknown;
   try {
     parentPort?.postMessage({ id, ...packAnswer(runQuery(books, ...args)) } satisfies ReadResponse);

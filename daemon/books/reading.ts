@@ -5,6 +5,7 @@ import type { FaultCode } from "#domain/fault-code.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { Fault } from "#runtime/faults.ts";
+import type { BooksFile } from "./ledger-database.ts";
 import { unpackAnswer } from "./packed-answer.ts";
 import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
 
@@ -31,6 +32,7 @@ const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 4
 export class LedgerReader {
   readonly #file: string;
   readonly #clock: Clock;
+  readonly #ledger: Pick<BooksFile, "isDoubted" | "onDamage"> | undefined;
   readonly #pending = new Map<
     number,
     { readonly resolve: (answer: unknown) => void; readonly reject: (error: Error) => void }
@@ -39,7 +41,9 @@ export class LedgerReader {
   #nextId = 1;
   #stopTimer: () => void = () => undefined;
 
-  constructor(file: string, clock: Clock) {
+  /** `ledger` is the main thread's connection, whose doubt and whose watch for damage the thread shares. */
+  constructor(file: string, clock: Clock, ledger?: Pick<BooksFile, "isDoubted" | "onDamage">) {
+    this.#ledger = ledger;
     this.#file = file;
     this.#clock = clock;
   }
@@ -58,7 +62,8 @@ export class LedgerReader {
       this.#pending.set(id, { resolve: (answer) => resolve(answer as QueryResult<Name>), reject });
       const worker = (this.#worker ??= this.#start());
       worker.ref();
-      worker.postMessage({ id, name, given: args } satisfies ReadRequest);
+      const isDoubted = this.#ledger?.isDoubted() ?? false;
+      worker.postMessage({ id, name, given: args, isDoubted } satisfies ReadRequest);
     });
   }
 
@@ -100,6 +105,7 @@ export class LedgerReader {
     if (this.#pending.size === 0) worker.unref();
     if ("answer" in response) return request?.resolve(finishInTurns(unpackAnswer(response)));
     const { code, message, retry } = response.fault;
+    if (code === "data-damaged" && retry === "never") this.#ledger?.onDamage?.(message);
     request?.reject(new Fault(code as FaultCode, message, { retry: retry as Fault["retry"] }));
   }
 

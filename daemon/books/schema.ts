@@ -146,7 +146,7 @@ const laterReportColumns = {
 
 export const insertReportSql = `INSERT INTO job_report
   (seq, at, user, printer, department, activity, format, source, mono, color, sheets, two_sided, charged, saved, groups, sizes, service, budgets, establishment)
-  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+  VALUES (:seq, :at, :user, :printer, :department, :activity, :format, :source, :mono, :color, :sheets, :two_sided, :charged, :saved, :groups, :sizes, :service, :budgets, :establishment)`;
 
 export const beginAlertSql =
   "INSERT INTO alert (began, kind, name, cause, supply, keywords, since) VALUES (?, ?, ?, ?, ?, ?, ?)";

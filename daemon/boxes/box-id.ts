@@ -21,7 +21,6 @@ interface IdentityParts {
 
 interface IdentifyParts extends Omit<IdentityParts, "known"> {
   readonly store: {
-    get(key: string): { readonly value: string } | undefined;
     scan(prefix: string): Iterable<{ readonly value: string }>;
   };
   readonly books: { hasMoney(): boolean };
@@ -39,15 +38,12 @@ export interface MoneyMovement {
 
 /** Returns the box's id after checking that the store is its own. */
 export function identifyBox({ data, store, books, money, newId, now }: IdentifyParts): Promise<BoxId> {
-  const meta = store.get("/q/meta");
   const hasRecord = (prefix: string, matches: (value: string) => boolean): boolean =>
     [...store.scan(prefix)].some(({ value }) => matches(value));
   money.moved = () =>
     books.hasMoney() ||
     hasRecord("/q/reservation/", () => true) ||
     hasRecord("/k/row/", (row) => isPosted(JSON.parse(row) as Row));
-  const newer = meta && checkStoreLevel(JSON.parse(meta.value) as Meta);
-  if (newer) throw newer;
   const known = Array.from(store.scan("/q/box/"), ({ value }) => (JSON.parse(value) as { id: BoxId }).id);
   return loadBoxId({ data, known, newId, now });
 }

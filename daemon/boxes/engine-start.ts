@@ -14,7 +14,7 @@ import type { BoxSettings } from "#settings/layered-settings.ts";
 import { createBoxesService } from "./boxes-service.ts";
 import type { Cluster } from "./cluster.ts";
 import { openClusterEngine } from "./cluster-engine.ts";
-import { type Decide, type Engine, openStandaloneEngine } from "./engine.ts";
+import { type Decide, type Engine, openStandaloneEngine, type StandaloneParts } from "./engine.ts";
 import { createFeatureLevelCheck, shutDownWhenOutdated } from "./feature-upgrade.ts";
 import { readCa, readIdentity } from "./keys/identity-files.ts";
 import { signOwnCertificate } from "./keys/own-signing.ts";
@@ -45,14 +45,10 @@ interface Parts extends Pick<BoxBasics, "data" | "config" | "clock" | "random" |
   readonly version: string;
 }
 
-export interface EngineParts extends Parts {
+export interface EngineParts extends Parts, StandaloneParts {
   /** Kills a local process immediately. */
   readonly kill: (pid: number) => void;
   readonly decide: Decide;
-  /**
-   * Shuts the box down after a disk error during a commit, or when its software is too old for the cluster.
-   */
-  readonly failed: (error: Error) => void;
 }
 
 const bundledEtcdDirectory = join(import.meta.dirname, "../../.etcd");
@@ -85,7 +81,7 @@ export async function openEngine(parts: EngineParts): Promise<Engine> {
     return startLocalVoter({ ...signing, etcd: (etcd ??= findEtcdBinary()) }, place);
   };
   const stored = await completeTransition({ ...signing, serve });
-  if (!stored) return openStandaloneEngine(data, shutdown, failed);
+  if (!stored) return openStandaloneEngine(parts);
   const directoryLock = restoreEngine.lock(join(data, "cluster"));
   shutdown.add("cluster directory", () => directoryLock.release());
   const file = openProjectionFile({ ...signing, directory: join(data, "projection") });

@@ -1,12 +1,14 @@
 // One interface to the state, whether it is this box's own store or a cluster's. The rest of the daemon
 // executes commands and reads without knowing which.
 import { join } from "node:path";
+import { mirrorFolderOf, noteRepair } from "#books/mirror-files.ts";
 import {
   createExecutor,
   type DecidedOutcome,
   type Decision,
   type FollowedProjection,
   followProjection,
+  type MirrorOptions,
   type NodeIdentity,
   openEmbeddedStore,
   type Peers,
@@ -20,8 +22,8 @@ import {
 import type { BoxRole } from "#domain/boxes/box.ts";
 import type { Halt } from "#domain/boxes/offline-status.ts";
 import type { BoxId } from "#domain/ids.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { makeDirectory } from "#runtime/files.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { Command, Outcome } from "#state/commands.ts";
 import type { Stamp } from "#state/storage/transaction-view.ts";
 import type { BoxFinder } from "./finding/box-finder.ts";
@@ -110,6 +112,8 @@ export interface OwnStatus {
 
 export interface Engine {
   readonly role: BoxRole;
+  /** Whether the disk of a standalone box had no room for the mirror of its store. */
+  readonly lacksMirror?: boolean;
   readonly link: () => Link;
   /** Present only on a cluster member. */
   readonly clustered?: ClusterAccess;
@@ -131,23 +135,32 @@ export interface Engine {
  */
 export type Propose = (command: Command, sessionToken?: string) => Promise<DecidedOutcome<Outcome>>;
 
-/**
- * Opens the store of a standalone box. `failed` is called on a disk error during a commit; the box must then
- * shut down.
- */
-export async function openStandaloneEngine(
-  data: string,
-  shutdown: Shutdown,
-  failed: (error: Error) => void,
-): Promise<Engine> {
+export interface StandaloneParts extends Pick<BoxBasics, "data" | "clock" | "log" | "shutdown"> {
+  /** Shuts the box down after a disk error during a commit, or when its software is too old for the cluster. */
+  readonly failed: (error: Error) => void;
+  readonly restart: () => void;
+}
+
+/** Opens the store of a standalone box. Damage that a read meets restarts the box, whose next start repairs it. */
+export async function openStandaloneEngine(parts: StandaloneParts): Promise<Engine> {
+  const { data, shutdown, failed, log } = parts;
   const directory = join(data, "store");
-  await makeDirectory(directory);
-  const store = await openEmbeddedStore({ directory, failed });
+  const mirror: MirrorOptions = {
+    directory: mirrorFolderOf(data),
+    mending: (file, damage) => noteRepair(parts, file, damage),
+    damaged: (error) => {
+      log.error("the store is damaged, and the box restarts to repair it", { problem: error.message });
+      parts.restart();
+    },
+  };
+  for (const each of [directory, mirror.directory]) await makeDirectory(each);
+  const store = await openEmbeddedStore({ directory, mirror, failed });
   shutdown.add("store", () => store.close());
   const replica = followProjection({ store, projection: store.projection });
   shutdown.add("replica", () => replica.close());
   return {
     role: "alone",
+    lacksMirror: !store.isMirrored,
     link: () => ({ revision: replica.revision }),
     replica,
     store,

@@ -2,12 +2,20 @@
 
 import { join } from "node:path";
 import { recordRefusedCommand } from "#access/refusal-events.ts";
-import { type Accounting, BoxAccounting } from "#accounting.ts";
+import { type Accounting, BoxAccounting, readComparedAccounting } from "#accounting.ts";
 import { anonymizeActionId } from "#books/index.ts";
+import type { BooksFile } from "#books/ledger-database.ts";
 import { type OpenedLedger, openLedgerFile } from "#books/ledger-files.ts";
 import { createLedgerReader } from "#books/ledger-reader.ts";
+import { type MirroredLedger, openMirroredLedger } from "#books/mirror-repair.ts";
 import { LedgerReader } from "#books/reading.ts";
-import { assertSameCurrency, assertStoreNotLost, identifyBox, type MoneyMovement } from "#boxes/box-id.ts";
+import {
+  assertSameCurrency,
+  assertStoreNotLost,
+  checkStoreLevel,
+  identifyBox,
+  type MoneyMovement,
+} from "#boxes/box-id.ts";
 import type { Decide, Engine } from "#boxes/engine.ts";
 import { openEngine } from "#boxes/engine-start.ts";
 import { createTitleTexts, type TitleTexts, withOpenTitles } from "#boxes/keys/title-encryption.ts";
@@ -44,6 +52,7 @@ import { createRecordReader } from "#state/storage/records.ts";
 import type { Secrecy } from "#state/storage/transaction-view.ts";
 import { createClockCheck, skewOf, todayOf } from "#upkeep/clock-check.ts";
 import { startLedgerMaintenance } from "#upkeep/maintenance.ts";
+import { MirrorUpkeep } from "#upkeep/mirror-upkeep.ts";
 import { guardMoney } from "./money-guard.ts";
 import { guardOlderData } from "./older-data-guard.ts";
 import { openMail } from "./open-mail.ts";
@@ -65,6 +74,8 @@ interface CoreParts {
   readonly log: Log;
   readonly securityLog: Log;
   readonly restart: () => void;
+  readonly mendLedger: (damage: string) => void;
+  readonly ledgerDamage: string | undefined;
   readonly shutdown: Shutdown;
 }
 
@@ -112,6 +123,7 @@ export async function openCore(parts: CoreParts) {
     secrecy,
     ...opened,
     restart: parts.restart,
+    mendLedger: parts.mendLedger,
     failed: diskFailed,
     time,
     isClockRight,
@@ -123,7 +135,7 @@ export async function openCore(parts: CoreParts) {
   });
   const record = { ...base, accounting, newId, keys: secrets.fingerprints };
   if (!isDataOlder) await completeRestoredPost(engine, sharedSettings, record);
-  const { reading, reporting } = openLedgerReaders(parts);
+  const { reading, reporting } = openLedgerReaders(parts, books.file);
   const ledger = { books, ...upkeep, reading };
   const outgoing = openOutgoing({ accounting, settings, clock });
   const core: Omit<StartupCore, "catchUp"> = {
@@ -177,19 +189,31 @@ async function startClockWatch({ data, clock, machine, log, shutdown }: CorePart
   return time;
 }
 
-async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {
+async function openData(parts: CoreParts) {
+  const { data, settings, decideOnKeys, clock, log, shutdown, restart, ledgerDamage: damage } = parts;
+  const { config } = settings;
   const { promise: failed, resolve } = Promise.withResolvers<Error>();
   const titles = new TitleCipher(data);
   const secrecy = createSecrecy(titles);
   const decideWithSecrecy: Decide = (command, read, stamp) =>
     decideOnKeys(command, read, { ...stamp, secrecy });
-  const hooks = { kill: endProcess, failed: resolve, decide: decideWithSecrecy };
+  const hooks = { kill: endProcess, failed: resolve, restart, decide: decideWithSecrecy };
   const sealed = await openEngine({ data, config, version, clock, random, log, shutdown, ...hooks });
   const texts = createTitleTexts(titles);
   const engine = withOpenTitles(sealed, texts);
-  const opened = await openLedgerFile(data, engine.clustered !== undefined, clock.now());
+  const { replica } = engine;
+  // A newer version's ledger must not be taken for a damaged one, and rebuilt.
+  const newer = checkStoreLevel(createRecordReader(replica).get(keys.meta) ?? {});
+  if (newer) throw newer;
+  const state = { accounting: readComparedAccounting(replica), incarnation: () => incarnationOf(replica) };
+  const opened: OpenedLedger & Partial<MirroredLedger> = engine.clustered
+    ? await openLedgerFile(data, true, clock.now(), damage)
+    : await openMirroredLedger({ data, clock, log, damage, ...state });
   const { books } = opened;
-  shutdown.add("books", () => books.close());
+  shutdown.add("books", () => {
+    books.close();
+    opened.mirror?.close();
+  });
   const inUse = engine.replica.revision > 0;
   assertStoreNotLost(data, inUse, books.rows);
   return { engine, texts, secrecy, opened, inUse, failed, diskFailed: resolve };
@@ -205,13 +229,12 @@ async function unlockSecrets(
   return secrets;
 }
 
-function openLedgerReaders({
-  data,
-  clock,
-  shutdown,
-}: CoreParts): Record<"reading" | "reporting", LedgerReader> {
-  const reading = new LedgerReader(join(data, "books.sqlite"), clock);
-  const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
+function openLedgerReaders(
+  { data, clock, shutdown }: CoreParts,
+  file: BooksFile,
+): Record<"reading" | "reporting", LedgerReader> {
+  const reading = new LedgerReader(join(data, "books.sqlite"), clock, file);
+  const reporting = new LedgerReader(join(data, "books.sqlite"), clock, file);
   shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
   return { reading, reporting };
 }
@@ -230,7 +253,8 @@ function watchAssertions(log: Log): Pick<StartupCore, "brokenAssertions"> & Pick
 
 interface LedgerParts
   extends OpenedLedger,
-    Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart">,
+    Partial<Pick<MirroredLedger, "mirror" | "isBeyondRepair">>,
+    Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart" | "mendLedger">,
     Pick<BoxBasics, "data" | "box" | "config" | "log" | "shutdown"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly texts: TitleTexts;
@@ -264,9 +288,13 @@ async function openLedger(engine: Engine, parts: LedgerParts) {
   });
   isDamaged = () => verifier.isDamaged;
   if (loss) verifier.reportDamage(loss);
+  const mirror =
+    parts.mirror && new MirrorUpkeep({ isBeyondRepair: false, ...parts, mirror: parts.mirror, verifier });
   const repair =
-    clustered && together && new LedgerRepair({ ...parts, ...together, clustered, accounting, verifier });
-  return { accounting, access, keeper, verifier, repair };
+    clustered && together
+      ? new LedgerRepair({ ...parts, ...together, clustered, accounting, verifier })
+      : mirror;
+  return { accounting, access, keeper, verifier, repair, mirror };
 }
 
 interface AccountingParts extends LedgerParts {

@@ -1,6 +1,7 @@
 // Supports restarting a box within its process: the restart request, and the state carried over to the next
 // start.
 
+import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Ports } from "#settings/listen-addresses.ts";
@@ -13,13 +14,19 @@ export interface RestartState {
   readonly settings: string | undefined;
   /** A prepared backup that should replace the box's data. */
   readonly restore?: RestoreDecision;
+  /** The damage for which a lone box's ledger should be rebuilt. */
+  readonly ledgerDamage?: string;
 }
 
 interface RestartControl {
   /** Resolves once a restart is requested. */
   readonly asked: Promise<void>;
-  readonly acts: { restart(): void; restore(decision: RestoreDecision): void };
-  decided(): Pick<RestartState, "restore">;
+  readonly acts: {
+    restart(): void;
+    restore(decision: RestoreDecision): void;
+    mendLedger(damage: string): void;
+  };
+  decided(): Pick<RestartState, "restore" | "ledgerDamage">;
 }
 
 /** The restart is delayed by this long so that the HTTP response goes out first. */
@@ -32,6 +39,7 @@ const restartDelayMs = 200;
 export function createRestartControl(clock: Pick<Clock, "after">): RestartControl {
   const requested = Promise.withResolvers<void>();
   let pendingRestore: RestoreDecision | undefined;
+  let ledgerDamage: string | undefined;
   const restart = (): void => void clock.after(restartDelayMs, requested.resolve);
   return {
     asked: requested.promise,
@@ -41,8 +49,12 @@ export function createRestartControl(clock: Pick<Clock, "after">): RestartContro
         pendingRestore = decision;
         restart();
       },
+      mendLedger: (damage) => {
+        ledgerDamage = damage;
+        restart();
+      },
     },
-    decided: () => (pendingRestore === undefined ? {} : { restore: pendingRestore }),
+    decided: () => (pendingRestore ? { restore: pendingRestore } : defined({ ledgerDamage })),
   };
 }
 

@@ -2,6 +2,7 @@
 // to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
 import type { BoxAccounting } from "#accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "#books/index.ts";
+import type { LedgerMirror } from "#books/ledger-mirror.ts";
 import type { StartupCore } from "#core.ts";
 import type { Allowance } from "#domain/boxes/offline-allowance.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -22,6 +23,8 @@ const trimEveryMs = 10 * 60_000;
 
 interface MaintenanceParts extends Pick<StartupCore, "clock" | "log" | "shutdown"> {
   readonly books: Books;
+  /** Present only on a lone box. */
+  readonly mirror?: LedgerMirror;
   readonly accounting: BoxAccounting;
   /**
    * Returns the id of the state store's current generation. It changes when the store is recovered, which can
@@ -64,11 +67,14 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
       return parts.incarnation();
     },
     onDamage: (sentence) => verifier.reportDamage(sentence),
+    onAppended: (added) => parts.mirror?.follow(books.file, added),
     clock,
     log: log.child("books"),
   });
   shutdown.add("keeper", () => keeper.close());
   const verifier = new Verifier(books, accounting, clock, together?.isInStep);
+  books.file.isDoubted = () => verifier.last?.ok !== true;
+  books.file.onDamage = (sentence) => verifier.reportDamage(sentence);
   const verify = runEvery(
     verifyEveryMs,
     "verify the books",

@@ -13,8 +13,9 @@ import {
   type StateStore,
   StoreDamaged,
 } from "#cluster/index.ts";
+import { metaKey } from "#cluster/store.ts";
 import { readDump } from "#cluster/store-dump.ts";
-import { copyStore, fillStore, metaKey, moveToEtcd } from "#cluster/store-migration.ts";
+import { copyStore, fillStore, moveToEtcd } from "#cluster/store-migration.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { startEtcd } from "#test/fakes/etcd.ts";
 import { isSweep } from "#test/runner/sweeps.ts";

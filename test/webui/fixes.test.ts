@@ -20,6 +20,7 @@ const fixedElsewhere: readonly FindingCode[] = [
   "config-invalid",
   "data-open",
   "data-readonly",
+  "data-unmirrored",
   "data-unreadable",
   "name-dangles",
   "name-needed",

@@ -51,7 +51,7 @@ export function sumOwed(books: BooksFile, query: OwedQuery): OwedSums {
     const parts = new Map<string, OwedPart>();
     const corrections: MoneyRow[] = [];
     for (const { json } of books.database.prepare(select).iterate({ ...range, after, upTo, ...scope })) {
-      const row = JSON.parse(String(json)) as MoneyRow;
+      const row = JSON.parse(books.checked(json)) as MoneyRow;
       if (row.kind === "refund" || row.corrects !== undefined) {
         corrections.push(row);
         continue;

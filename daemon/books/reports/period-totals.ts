@@ -28,7 +28,7 @@ export function listPrintedPaper(
       )
       .all(from, JSON.stringify(printers)),
   );
-  return rows.flatMap(({ json }) => toExplainedPaper(JSON.parse(String(json)) as JobRow) ?? []);
+  return rows.flatMap(({ json }) => toExplainedPaper(JSON.parse(books.checked(json)) as JobRow) ?? []);
 }
 
 /**

@@ -26,7 +26,7 @@ export function listSuspendedRows(books: BooksFile, held: readonly HeldPayment[]
   books.guard(() => {
     const select = books.database.prepare(`SELECT json FROM row WHERE ${isOnAccountSql} ORDER BY seq`);
     for (const { json } of select.iterate({ account: suspenseAccount })) {
-      const row = JSON.parse(String(json)) as MoneyRow;
+      const row = JSON.parse(books.checked(json)) as MoneyRow;
       if (row.suspense) open.set(row.id, toSuspendedRow(row, row.suspense));
       else if (row.corrects) open.delete(row.corrects);
       else credits.push(row);

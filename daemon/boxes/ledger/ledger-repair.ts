@@ -3,11 +3,16 @@ import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxAccounting } from "#accounting.ts";
 import { type Books, openBooks, type Verifier } from "#books/index.ts";
-import { ledgerCopyFiles, type OpenedLedger, removeUnverifiedCopy } from "#books/ledger-files.ts";
+import {
+  ledgerCopyFiles,
+  type OpenedLedger,
+  pauseAfterRepairs,
+  removeUnverifiedCopy,
+} from "#books/ledger-files.ts";
 import type { RepairStage } from "#books/ledger-reader.ts";
 import { verifyLedgerAgainstAccounts } from "#books/reviews/balance-check.ts";
 import type { StartupCore } from "#core.ts";
-import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { hourMs } from "#domain/time-units.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { ClusterAccess } from "../engine.ts";
@@ -25,8 +30,6 @@ interface Parts extends OpenedLedger, Pick<StartupCore, "data" | "box" | "clock"
 const checkIntervalMs = 2_000;
 /** Each attempt may write the whole ledger, so the pauses grow until another box comes or goes. */
 const maxPauseMs = 6 * hourMs;
-/** A disk that spoils each new copy must not keep the box restarting. Triples with each repair. */
-const pauseAfterRepairMs = 2 * minuteMs;
 const rowsPerSlice = 50;
 
 /**
@@ -64,8 +67,7 @@ export class LedgerRepair {
     this.#parts = parts;
     const { repairs, clock } = parts;
     this.#isUntold = repairs > 0;
-    const pauseMs = repairs > 0 ? pauseAfterRepairMs * 3 ** (repairs - 1) : 0;
-    this.#notBefore = clock.monotonic() + Math.min(maxPauseMs, pauseMs);
+    this.#notBefore = clock.monotonic() + pauseAfterRepairs(repairs);
     const task = runEvery(checkIntervalMs, "mend the ledger", () => this.#check(), parts);
     parts.shutdown.add("ledger repair", () => {
       this.#isStopping = true;

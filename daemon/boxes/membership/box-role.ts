@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
+import { mirrorFolderOf } from "#books/mirror-files.ts";
 import type { NodeIdentity } from "#cluster/index.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
@@ -124,7 +125,8 @@ export async function removeClusterData(data: string): Promise<void> {
   await rm(getClusterDirectory(data), { recursive: true, force: true });
 }
 
-/** Removes a formerly standalone box's own store, which would conflict with the cluster's state. */
+/** Removes a formerly standalone box's own store and its mirrors, which would conflict with the cluster's state. */
 export async function removeOwnStore(data: string): Promise<void> {
-  await rm(join(data, "store"), { recursive: true, force: true });
+  for (const path of [mirrorFolderOf(data), join(data, "store")])
+    await rm(path, { recursive: true, force: true });
 }

@@ -79,7 +79,7 @@ export async function completeTransition(parts: StepParts): Promise<StoredRole |
 
 /** Removes a leftover standalone store, which would conflict with the cluster's state. */
 async function removeLeftoverStore(data: string, place: StoredRole): Promise<StoredRole> {
-  if (existsSync(join(data, "store"))) await removeOwnStore(data);
+  await removeOwnStore(data);
   return place;
 }
 

@@ -52,6 +52,8 @@ export function judgeEnding(id: string, evidence: Evidence): Ending {
     (other.code === code || (isIncident(other) && topicOf(other.code) === topicOf(code)));
   if (findings.some((other) => other.code === "check-failed" || continuesIt(other))) return "open";
   if (code === "books-unsound") return evidence.status.books.verified?.ok ? "solved" : "open";
+  // It leaves the list with time, whether or not the disk was replaced.
+  if (code === "data-mended") return "unsolved";
   const { libraryService } = context;
   if (isAmong(code, libraryService?.findings) && !libraryService?.isOn(context)) return "unsolved";
   const observed = observers[topicOf(code)]?.(evidence, subject ?? "");

@@ -15,6 +15,7 @@ import { RecentResults } from "#runtime/recent-results.ts";
 import { findStateContradictions } from "#upkeep/maintenance.ts";
 import { checkBox } from "./checks.ts";
 import { checkDataDirectory } from "./findings/data-directory.ts";
+import { checkMirrors } from "./findings/mirrors.ts";
 import { watchIncidents } from "./incidents.ts";
 import { connectOtherBoxes } from "./other-boxes.ts";
 import { readOutageMailState } from "./outage-mail.ts";
@@ -83,7 +84,14 @@ export function start(core: StartupCore, needs: DiagnosisNeeds): DiagnosisServic
     raftProgress: async () => engine.raftProgress?.().catch(() => undefined),
     status: watchStatus(core, needs),
     recentFindings: new RecentResults(),
-    checkDataDirectory: () => checkDataDirectory(data, core.config.spool.keepFreeBytes),
+    checkDataDirectory: async () => [
+      ...(await checkDataDirectory(data, core.config.spool.keepFreeBytes)),
+      ...(await checkMirrors(
+        data,
+        core.clock.now(),
+        (engine.lacksMirror || ledger.mirror?.lacksRoom) ?? false,
+      )),
+    ],
     otherBoxes: connectOtherBoxes(engine.clustered, {
       report: async (language) => ({
         findings: await checkBox(context(), language),

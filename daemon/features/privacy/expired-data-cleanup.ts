@@ -35,6 +35,8 @@ export interface PrivacyUpkeepParts extends Pick<Core, "data" | "box" | "clock" 
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   /** Resolves once the ledger has all rows that are committed so far. */
   readonly ledgerCaughtUp: () => Promise<void>;
+  /** Deletes from a lone box's mirror of the ledger what the ledger has deleted. */
+  readonly refreshMirror?: () => Promise<void> | undefined;
   readonly logFiles: Pick<LogFiles, "forget">;
   /** Returns false if the clock is wrong. A clock set a year ahead would make everything look expired. */
   readonly isClockRight: () => boolean;
@@ -172,6 +174,7 @@ export class PrivacyUpkeep {
     // The row that closes an erased user's account is moments old, and may not be in the ledger yet.
     await this.#parts.ledgerCaughtUp();
     const rows = await this.#deleteWords({ retention, erased, now });
+    await this.#parts.refreshMirror?.();
     accounting.amendEndedJobs((ended) => {
       if (ended.endedAt < daysAgo(now, retention.history)) return undefined;
       const title = ended.endedAt < daysAgo(now, retention.titles) ? "" : ended.job.title;
@@ -189,7 +192,11 @@ export class PrivacyUpkeep {
       );
     });
     const before = { formerData: daysAgo(now, retention.backups), imports: daysAgo(now, retention.titles) };
-    const leftovers = await deleteLeftovers(data, before);
+    const leftovers = await deleteLeftovers(
+      data,
+      before,
+      erasures.some(({ at }) => at >= undatedAt),
+    );
     await this.#parts.forgetJournal(before.formerData);
     const backups = await expireBackups(data, before.formerData, this.#parts.log);
     await this.#parts.forgetInFiles(fromAnyTime, undatedAt);

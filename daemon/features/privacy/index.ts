@@ -56,6 +56,7 @@ export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<Pri
     ...needs,
     books: ledger.books,
     ledgerCaughtUp: () => ledger.keeper.caughtUp(),
+    refreshMirror: () => ledger.mirror?.refresh(),
     repeatErasures: () => repeatErasuresAfterRestore(core),
     mayTrim: () => !engine.clustered || engine.link().executor === core.box,
     forgetInFiles: async (erased, undatedAt) => {

@@ -17,9 +17,13 @@ export interface LeftoverDeadlines {
 
 /**
  * Deletes the expired copies of old data and the expired import records from the data directory, and returns
- * their names.
+ * their names. Nobody can be erased from a damaged file, so `isErasing` deletes those whatever their age.
  */
-export async function deleteLeftovers(data: string, before: LeftoverDeadlines): Promise<readonly string[]> {
+export async function deleteLeftovers(
+  data: string,
+  before: LeftoverDeadlines,
+  isErasing = false,
+): Promise<readonly string[]> {
   const former = (await namesIn(data)).filter((name) => formerData.test(name));
   const journals = (await namesIn(join(data, "journal")))
     .filter((name) => name.startsWith("before-"))
@@ -32,7 +36,7 @@ export async function deleteLeftovers(data: string, before: LeftoverDeadlines): 
   ] as const)
     for (const name of names) {
       const { ctimeMs } = await stat(join(data, name)).catch(() => ({ ctimeMs: Number.POSITIVE_INFINITY }));
-      if (ctimeMs >= until) continue;
+      if (ctimeMs >= until && !(isErasing && name.startsWith("quarantine-"))) continue;
       await rm(join(data, name), { recursive: true, force: true });
       deleted.push(name);
     }

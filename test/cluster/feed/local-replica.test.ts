@@ -215,12 +215,12 @@ describe("a replica of an embedded store", () => {
     assert.ok(logged.some(({ event }) => event.includes("thrown away")));
   });
 
-  test("a replica file that crashed the process on opening is not opened again", async () => {
+  test("a replica file whose head pages are lost is discarded before LMDB opens it", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
     await first.close();
-    writeFileSync(join(directory, "opening"), "");
+    writeFileSync(join(directory, "projection.mdb"), Buffer.alloc(8_192), { flag: "r+" });
     logged.length = 0;
     const replica = openReplica(directory, storeFeed(store));
     assert.equal(replica.revision, 0);

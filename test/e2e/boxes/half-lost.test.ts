@@ -90,9 +90,9 @@ test("lost secrets are never silently regenerated, and a backup restores card si
   assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list");
 });
 
-test("a lost store is never silently recreated empty, and a backup restores the balances", async (t) => {
+test("a store that is lost with its mirror is never silently recreated empty, and a backup restores the balances", async (t) => {
   const { data, backup } = await copyStoppedBox(t);
-  await rm(join(data, "store"), { recursive: true });
+  for (const name of ["store", "store-mirror"]) await rm(join(data, name), { recursive: true });
   for (const start of [1, 2]) {
     const { code, output } = await startExpectingFailure(data);
     assert.equal(code, 3, `start ${start}`);

@@ -91,15 +91,19 @@ async function makeStopped(): Promise<StoppedBox> {
   return { data, backup, oldBooks, before };
 }
 
-/** Returns a fresh copy of the data directory from `makeStopped`, which runs only once for all tests. */
+/**
+ * Returns a fresh copy of the data directory from `makeStopped`, which runs only once for all tests. It lacks the
+ * mirrors, from which the box would repair itself.
+ */
 async function copyStoppedBox(t: TestContext): Promise<StoppedBox> {
   const box = await (made.box ??= makeStopped());
   const data = await createTempDirectory(t);
   await cp(box.data, data, { recursive: true });
+  await rm(join(data, "store-mirror"), { recursive: true });
   return { ...box, data };
 }
 
-test("a corrupted data file is reported, moved aside and never served, and a backup restores it", async (t) => {
+test("without a mirror, a corrupted data file is reported, moved aside and never served, and a backup restores it", async (t) => {
   const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "store/store.lmdb");
@@ -116,7 +120,7 @@ test("a corrupted data file is reported, moved aside and never served, and a bac
   await assertUnchanged(await restartBoxProcess(t, box.data), before);
 });
 
-test("a corrupted ledger is reported at start-up, verify finds the row, and a backup restores it", async (t) => {
+test("without a mirror, a corrupted ledger is reported at start-up, verify finds the row, and a backup restores it", async (t) => {
   const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "books.sqlite");
@@ -139,7 +143,7 @@ test("a corrupted ledger is reported at start-up, verify finds the row, and a ba
   await assertUnchanged(await restartBoxProcess(t, box.data), before);
 });
 
-test("a lone box with a damaged ledger takes no money, and its own backup keeps the credit and the sound rows", async (t) => {
+test("a lone box with a damaged ledger and no mirror takes no money, and its own backup keeps the credit and the sound rows", async (t) => {
   const box = await copyStoppedBox(t);
   const file = join(box.data, "books.sqlite");
   await flip(file, placesOf(await readFile(file), '"reason":"cash"'));

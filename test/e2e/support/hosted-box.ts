@@ -40,8 +40,12 @@ export async function startHostedBox(settings: string = hallConfig): Promise<Hos
   return { ...box, ...connectToBox(box.data, box.ready), stop };
 }
 
-async function hostBox(settings: string): Promise<HostedBox> {
-  const data = await newDirectory();
+/** Starts a lone box on the data that another has left. */
+export const restartHostedBox = (data: string): Promise<HostedBox> => hostBoxIn(data, hallConfig);
+
+const hostBox = async (settings: string): Promise<HostedBox> => hostBoxIn(await newDirectory(), settings);
+
+async function hostBoxIn(data: string, settings: string): Promise<HostedBox> {
   const config = join(data, "quoin.yaml");
   await writeFile(config, settings);
   const [http, ipp] = [await freeAddress(), await freeAddress()];

@@ -23,6 +23,7 @@ export const backupPages: readonly ConsolePage[] = [
           "backup-none",
           "backup-old",
           "backup-own-disk",
+          "data-mended",
         ],
         label: "admin.fix.restore",
       },

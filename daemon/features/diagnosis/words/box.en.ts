@@ -102,6 +102,12 @@ export const box = {
   "doctor.unexplained.remedy": "The page of {name} in the console shows which access to close.",
   "doctor.store-quarantined": "Damaged data was set aside in {file}.",
   "doctor.store-quarantined.remedy": "Restore the last backup in the console, then delete that file.",
+  "doctor.data-mended":
+    "A file was damaged ({file}). The box has repaired it from its own copy, and nothing is lost.",
+  "doctor.data-mended.remedy":
+    "The disk may be failing. Download a backup now, and replace the disk if it happens again.",
+  "doctor.data-unmirrored": "The disk has no room for the box's own copy of its data.",
+  "doctor.data-unmirrored.remedy": "Free some space or fit a larger disk, then restart the box.",
   "doctor.box-copy": "{name} has stopped printing: its data is an old copy.",
   "doctor.box-copy.remedy":
     "Stop any other box that uses this data. Then resume printing in the console of {name}, under Boxes.",
@@ -143,7 +149,7 @@ export const box = {
   "doctor.books-unsound.remedy":
     "The box takes no money. Download a new backup and restore it: only the damaged entries are lost. An older one loses later payments.",
   "doctor.books-unsound.remedy.awaited":
-    "Don't restore a backup: keep the other boxes on. This box copies the ledger from them by itself. It takes no money until then.",
+    "Don't restore a backup, and keep any other boxes on. This box repairs the ledger by itself, from a copy. It takes no money until then.",
   "doctor.books-unsound.remedy.impossible":
     "No other box has a sound copy, and this one takes no money. Make a new backup of a main box and restore it. An older one loses later payments.",
   "doctor.books-unsound.remedy.done": "If it happens again, replace this box's disk.",

@@ -109,6 +109,13 @@ export const box: Translation<typeof english> = {
   "doctor.store-quarantined": "Des données abîmées ont été mises de côté dans {file}.",
   "doctor.store-quarantined.remedy":
     "Restaurez la dernière sauvegarde dans la console, puis supprimez ce fichier.",
+  "doctor.data-mended":
+    "Un fichier était abîmé ({file}). Le boîtier l'a réparé à partir de sa propre copie, et rien n'est perdu.",
+  "doctor.data-mended.remedy":
+    "Le disque faiblit peut-être. Téléchargez une sauvegarde maintenant, et changez le disque si cela se reproduit.",
+  "doctor.data-unmirrored": "Le disque n'a pas de place pour la copie que le boîtier garde de ses données.",
+  "doctor.data-unmirrored.remedy":
+    "Libérez de la place ou installez un disque plus grand, puis redémarrez le boîtier.",
   "doctor.box-copy": "{name} n'imprime plus : ses données sont une ancienne copie.",
   "doctor.box-copy.remedy":
     "Arrêtez tout autre boîtier qui utilise ces données. Puis remettez {name} en service dans sa console, page Boîtiers.",
@@ -155,7 +162,7 @@ export const box: Translation<typeof english> = {
   "doctor.books-unsound.remedy":
     "Le boîtier n'encaisse plus. Téléchargez une nouvelle sauvegarde et restaurez-la : seules les écritures abîmées sont perdues. Une plus ancienne perd les paiements suivants.",
   "doctor.books-unsound.remedy.awaited":
-    "Ne restaurez pas de sauvegarde : laissez les autres boîtiers allumés. Celui-ci y recopie les comptes automatiquement. D'ici là, il n'encaisse plus.",
+    "Ne restaurez pas de sauvegarde, et laissez allumés les autres boîtiers s'il y en a. Celui-ci répare les comptes automatiquement, à partir d'une copie. D'ici là, il n'encaisse plus.",
   "doctor.books-unsound.remedy.impossible":
     "Aucun autre boîtier n'a de copie saine, et celui-ci n'encaisse plus. Faites une nouvelle sauvegarde d'un boîtier principal et restaurez-la. Une plus ancienne perd les paiements suivants.",
   "doctor.books-unsound.remedy.done": "Si cela se reproduit, changez le disque de ce boîtier.",

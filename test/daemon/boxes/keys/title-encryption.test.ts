@@ -26,7 +26,14 @@ test("job titles are stored encrypted and read in clear, also those that were st
   });
   mkdirSync(join(data, "secrets"));
   writeFileSync(join(data, "secrets", "pepper.key"), "p".repeat(32));
-  const stored = await openStandaloneEngine(data, shutdown, assert.ifError);
+  const stored = await openStandaloneEngine({
+    data,
+    clock: systemClock,
+    log,
+    shutdown,
+    failed: assert.ifError,
+    restart: assert.fail,
+  });
   const engine = withOpenTitles(stored, createTitleTexts(new TitleCipher(data)));
   const notified: RevisionChanges[] = [];
   engine.replica.follow((changes) => notified.push(changes));
