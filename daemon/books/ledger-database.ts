@@ -10,8 +10,13 @@ import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import { Fault, isFault } from "#runtime/faults.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
 import { toReportLine } from "./job-report.ts";
-import { decryptRowTitle, parseEncryptedRow, serializeEncryptedRow } from "./personal-data/encrypted-rows.ts";
-import { restoreHidden, withoutWithheld } from "./personal-data/hidden-fields.ts";
+import {
+  decryptRowTitle,
+  parseEncryptedRow,
+  parseWholeRow,
+  serializeEncryptedRow,
+} from "./personal-data/encrypted-rows.ts";
+import { withoutWithheld } from "./personal-data/hidden-fields.ts";
 import {
   addDerivedSalt,
   hasReservedFields,
@@ -174,7 +179,7 @@ export class BooksFile {
 
   /** Like {@link row}, with the values of hidden fields. Only for checking or copying the hash chain. */
   wholeRow(json: unknown): KeptRow {
-    return restoreHidden(parseEncryptedRow(String(json), this.#titles), this.#titles);
+    return parseWholeRow(String(json), this.#titles);
   }
 
   /**

@@ -167,7 +167,7 @@ export function readSoundRow(books: BooksFile, seq: number): Row | undefined {
  * be decrypted.
  */
 export function parseChainedRow(
-  books: BooksFile,
+  books: Pick<BooksFile, "wholeRow">,
   before: Uint8Array,
   { hash, json }: StoredRow,
 ): KeptRow | "sealed" | undefined {

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { errorMessage } from "#domain/error-message.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import type { BoxBasics } from "#runtime/box-basics.ts";
+import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import { finishUrgently, waitForNextTurn } from "#runtime/event-loop.ts";
 import { isDiskFull, isFault } from "#runtime/faults.ts";
 import { findDerivedDamage } from "./derived-tables.ts";
@@ -21,7 +22,12 @@ import {
 import { LedgerMirror } from "./ledger-mirror.ts";
 import { parseChainedRow, readStoredRow } from "./ledger-verification.ts";
 import { noteRepair } from "./mirror-files.ts";
-import { type ComparedAccounting, verifyLedgerAgainstAccounts } from "./reviews/balance-check.ts";
+import { parseWholeRow } from "./personal-data/encrypted-rows.ts";
+import {
+  type ComparedAccounting,
+  findAccountMismatch,
+  verifyLedgerAgainstAccounts,
+} from "./reviews/balance-check.ts";
 
 interface Parts extends Pick<BoxBasics, "data" | "clock" | "log"> {
   readonly accounting: ComparedAccounting;
@@ -94,15 +100,26 @@ async function rebuildWithinRoom(file: string, mirror: LedgerMirror, parts: Part
     return await rebuild(damaged, mirror, parts);
   } catch (error) {
     if (!isDiskFull(error)) throw error;
-    const reader = damaged ?? openBooks(join(parts.data, ledgerCopyFiles.unverified));
-    const rows = readSoundRows(reader, undefined, mirror).reduce((count) => count + 1, 0);
-    reader.close();
-    if (rows === 0 || rows < Math.max(mirror.rows, damaged?.rows ?? 0)) throw error;
+    if (!isWhole(mirror, damaged?.rows ?? 0, parts)) throw error;
+    damaged?.close();
     for (const name of withLogFiles(file)) await rm(name, { force: true });
     return await rebuild(undefined, mirror, parts);
   } finally {
     damaged?.close();
   }
+}
+
+function isWhole(mirror: LedgerMirror, ledgerRows: number, { data, accounting }: Parts): boolean {
+  let count = 0;
+  function* readAll(): Generator<Row> {
+    for (const row of readSoundRows(data, undefined, mirror)) {
+      count++;
+      yield row;
+    }
+    for (const { row } of accounting.rows(Infinity)) yield row;
+  }
+  const mismatch = findAccountMismatch(accounting.accounts(), readAll(), new Map());
+  return mismatch === undefined && count >= Math.max(1, mirror.rows, ledgerRows);
 }
 
 function tryToOpen(file: string): Books | undefined {
@@ -122,14 +139,14 @@ async function rebuild(damaged: Books | undefined, mirror: LedgerMirror, parts: 
   try {
     const position = { incarnation: parts.incarnation(), revision: 0 };
     const rows: Row[] = [];
-    for (const row of readSoundRows(copy, damaged, mirror))
+    for (const row of readSoundRows(data, damaged, mirror))
       if (rows.push(row) === rowsPerBatch) copy.file.append(rows.splice(0), position);
     copy.file.append(rows, position);
     // The number of a damaged ledger's last row may itself be wrong, so a whole mirror has the last word.
     const endsWithMirror = mirror.rows > 0 && copy.rows === mirror.rows;
-    const isWhole =
+    const hasAllRows =
       endsWithMirror || (damaged !== undefined && copy.rows >= Math.max(damaged.rows, mirror.rows));
-    if (!isWhole || (await findMismatch(copy, parts)) !== undefined) return false;
+    if (!hasAllRows || (await findMismatch(copy, parts)) !== undefined) return false;
     copy.file.emptyLog();
     copy.close();
     await rename(file, join(data, ledgerCopyFiles.verified));
@@ -149,12 +166,14 @@ function readIfPossible(damaged: Books | undefined, seq: number): StoredRow | un
   }
 }
 
-/** Follows the hash chain through both files, up to the first row that neither has intact. `reader` decrypts. */
-function* readSoundRows(reader: Books, damaged: Books | undefined, mirror: LedgerMirror): Generator<Row> {
+/** Follows the hash chain through both files, up to the first row that neither has intact. */
+function* readSoundRows(data: string, damaged: Books | undefined, mirror: LedgerMirror): Generator<Row> {
+  const titles = new TitleCipher(data);
+  const reader = { wholeRow: (json: unknown) => parseWholeRow(String(json), titles) };
   for (let seq = 1, hash = initialChainHash; ; seq++) {
     // The ledger comes first: the mirror may still hold personal data that an earlier release has deleted.
     const [sound] = [readIfPossible(damaged, seq), mirror.read(seq)].values().flatMap((stored) => {
-      const row = stored && parseChainedRow(reader.file, hash, stored);
+      const row = stored && parseChainedRow(reader, hash, stored);
       return stored && row && row !== "sealed" ? [{ row, hash: stored.hash }] : [];
     });
     if (!sound) return;

@@ -2,7 +2,7 @@
 // hashed are encrypted too. Otherwise someone could test guesses at the title against its salted hash.
 import type { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import { toCanonicalJson } from "../hash-chain.ts";
-import { withholdHidden } from "./hidden-fields.ts";
+import { restoreHidden, withholdHidden } from "./hidden-fields.ts";
 import { isSalted, type KeptRow } from "./personal-fields.ts";
 
 /**
@@ -30,6 +30,10 @@ export function parseEncryptedRow(json: string, cipher: TitleCipher): KeptRow {
   const { sealed: _sealed, ...rest } = row;
   return { ...rest, ...(JSON.parse(text) as object) } as KeptRow;
 }
+
+/** Like {@link parseEncryptedRow}, with the values of hidden fields. */
+export const parseWholeRow = (json: string, cipher: TitleCipher): KeptRow =>
+  restoreHidden(parseEncryptedRow(json, cipher), cipher);
 
 /** Decrypts only the title; returns "" if it cannot be decrypted. */
 export const decryptRowTitle = (sealed: string, cipher: TitleCipher): string =>

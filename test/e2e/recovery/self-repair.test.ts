@@ -297,7 +297,7 @@ for (const [what, harm] of Object.entries({
     await assertWhole(box, seen);
   });
 
-test("a full disk does not keep a box from repairing its store, and the missing mirror is reported", {
+test("a full disk does not keep a box from repairing both files, and the missing mirror is reported", {
   skip: needs("root"),
 }, async (t) => {
   const data = await newDirectory();
@@ -308,10 +308,14 @@ test("a full disk does not keep a box from repairing its store, and the missing 
   });
   const { seen } = await copyKilledBox(t, data);
   spoil(join(data, store), (bytes) => bytes.fill(0, 0, 8192));
+  changeReason(join(data, ledger), "cash-7");
   assert.throws(() => appendFileSync(join(data, "filler"), Buffer.alloc(32 << 20)), { code: "ENOSPC" });
   await visit(data, async (box) => {
     rmSync(join(data, "filler"));
     await assertWhole(box, seen);
-    assert.deepEqual((await listFindings(box)).sort(), ["data-mended", "data-unmirrored"]);
+    assert.deepEqual(
+      (await listFindings(box)).filter((code) => code !== "data-mended"),
+      ["data-unmirrored"],
+    );
   });
 });
