@@ -31,7 +31,11 @@ export const notEveryday: Reasons = {
     "product/tour.test.ts",
     "terminals/recorded-devices.test.ts",
   ],
-  "they watch the network of one machine": ["network/announced.test.ts", "privacy/nothing-leaves.test.ts"],
+  "they watch the network of one machine": [
+    "network/announced.test.ts",
+    "privacy/marked-day.test.ts",
+    "privacy/nothing-leaves.test.ts",
+  ],
 };
 
 export const notAtOrdinaryBox: Reasons = {

@@ -179,6 +179,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/e2e/money/cash-desk.test.ts",
   "test/e2e/people/delegation.test.ts",
   "test/e2e/privacy/erasure.test.ts",
+  "test/e2e/privacy/marked-day.test.ts",
   "test/e2e/money/limits-at-printer.test.ts",
   "test/e2e/network/names.test.ts",
   "test/e2e/money/offered-pages.test.ts",

@@ -8,6 +8,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/product/first-run.test.ts": 95,
   "test/e2e/boxes/released-data.test.ts": 70,
   "test/e2e/privacy/erasure.test.ts": 65,
+  "test/e2e/privacy/marked-day.test.ts": 180,
   "test/e2e/money/department-budget.test.ts": 65,
   "test/e2e/console/admin.test.ts": 90,
   "test/e2e/copiers/copier.test.ts": 80,

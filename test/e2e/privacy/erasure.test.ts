@@ -166,7 +166,7 @@ async function readScanRecords(data: string): Promise<readonly Scan[]> {
   }
 }
 
-async function assertExportIsWhole({ socketPath }: RouteSearch): Promise<void> {
+async function assertExportIsWhole({ socketPath = "" }: RouteSearch): Promise<void> {
   const { text } = await requestApi({ socketPath }, "GET", `/api/v1/users/${person.login}/data`);
   const data: PersonData = JSON.parse(/id="data">(.*)<\/script>/.exec(text)?.[1] ?? "");
   assert.deepEqual(

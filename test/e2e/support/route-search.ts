@@ -8,7 +8,8 @@ import { requestApi } from "#test/daemon/http/api-fixture.ts";
 
 export interface RouteSearch {
   readonly url: string;
-  readonly socketPath: string;
+  /** Without it, the routes that only the box's socket serves are asked like an operator's. */
+  readonly socketPath?: string;
   readonly headers: Readonly<Record<"operator" | "person" | "kiosk", Readonly<Record<string, string>>>>;
   /** The values of the parameters that have no fixed choices. An optional one is sent if it is listed as `?name`. */
   readonly values: Readonly<Record<string, readonly string[]>>;
@@ -93,7 +94,7 @@ async function ask(
   who: string,
   path: string,
 ): Promise<{ status: number; text: string }> {
-  if (who === "owner") return requestApi({ socketPath }, "GET", prefix + path);
+  if (who === "owner" && socketPath) return requestApi({ socketPath }, "GET", prefix + path);
   const answer = await fetch(new URL(path, new URL(prefix, url)), {
     headers: headers[who === "person" || who === "kiosk" ? who : "operator"],
   });
