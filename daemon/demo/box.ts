@@ -140,7 +140,7 @@ export class DemoBox {
   }
 
   signIn(login: string, password: string): Promise<DemoSession> {
-    return this.#openSession("POST /session", { login, password });
+    return this.#openSession("POST /session", { login, password, ownDevice: true });
   }
 
   /** The visit has the language of this shell, because a kiosk takes on that of a visitor who types their code. */

@@ -8,6 +8,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Core } from "#core.ts";
 import { type NetworkAccess, networkAllows } from "#domain/access/place-networks.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import { isSessionExpired } from "#domain/access/session-lifetime.ts";
 import { defined } from "#domain/defined.ts";
 import type { Tls } from "#runtime/network/tls.ts";
 import type { Language } from "#words/index.ts";
@@ -74,10 +75,10 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
 
   const requestLimit = new RequestLimit(core.clock);
   const owner: Authorize = () => ({ kind: "owner" });
-  const bearer: Authorize = (request, reply, audience, admitsSlip) => {
+  const bearer: Authorize = (request, reply, audience, exceptions) => {
     const principal = identifyByToken(verifier, request, reply, languageFor(request), context.clock.now());
     if (principal.kind !== "anonymous") return principal;
-    const caller = identifyByCookie(context, request, audience, admitsSlip);
+    const caller = identifyByCookie(context, request, audience, exceptions);
     const waitSeconds = caller.kind === "person" ? requestLimit.count(caller.user.id) : undefined;
     if (waitSeconds === undefined) return caller;
     reply.header("retry-after", String(waitSeconds));
@@ -146,25 +147,28 @@ type NameCheck = (name: string) => boolean;
  */
 const createLiveAdmission =
   (context: Core & SessionChecks, webApp: WebApp, isOwnName: NameCheck) =>
-  (request: IncomingMessage): AdmittedListener | number => {
+  (request: IncomingMessage, isSmallWindow: boolean): AdmittedListener | number => {
     const browserRequest = readBrowserRequest(context, request);
     if (detectForeignRequest(context, browserRequest, isOwnName)) return 403;
     if (lacksTls(context, webApp, request)) return 403;
     const allows = (needed: NetworkAccess): boolean =>
       networkAllows(context.accounting.query({ name: "client-network", address: browserRequest.ip }), needed);
     if (!allows("portal")) return 403;
-    const principal = identifyByCookie(context, browserRequest, "person");
+    const identify = (isIdle: boolean): Principal =>
+      identifyByCookie(context, browserRequest, "person", isIdle ? { admitsIdleWindow: true } : {});
+    const principal = identify(isSmallWindow);
     if (principal.kind !== "person") return 401;
-    const { user } = principal;
+    const { user, session } = principal;
+    const isIdle = isSessionExpired(session, context.clock.now());
     return {
+      canAnswer: isSmallWindow && !isIdle,
       user: user.id,
       address: browserRequest.ip,
       who:
-        hasPermission(user, "console.open") && allows("console")
+        !isIdle && hasPermission(user, "console.open") && allows("console")
           ? "all"
           : { user: user.id, address: browserRequest.ip },
-      isStillSignedIn: () =>
-        allows("portal") && identifyByCookie(context, browserRequest, "person").kind === "person",
+      isStillSignedIn: () => allows("portal") && identify(isIdle).kind === "person",
     };
   };
 

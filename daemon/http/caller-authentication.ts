@@ -8,11 +8,12 @@ import type { Core } from "#core.ts";
 import { actorOfKey, actorOfUser } from "#domain/access/actor.ts";
 import { type ApiKey, isKeyExpired, keyPrefix } from "#domain/access/api-key.ts";
 import { hasPermission, type Permission, scopesGrantPermission } from "#domain/access/role-permissions.ts";
-import { type BrowserSession, sessionTouchIntervalMs } from "#domain/access/session-lifetime.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
 import { type Lock, lockedUntil, type TryLimit, withFailedAttempt } from "#domain/access/sign-in-lockout.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isAdministrator, type User } from "#domain/people/user.ts";
+import { hourMs } from "#domain/time-units.ts";
 import { addressGroupOf } from "#runtime/network/address-group.ts";
 import type { Random } from "#runtime/random.ts";
 import type { RouteAudience } from "./route.ts";
@@ -178,7 +179,7 @@ export function findApiKey({ accounting, secrets, clock, log }: Core, token: str
   const hash = secrets.tokenHash(token);
   const key = accounting.query({ name: "api-keys" }).find((each) => each.hash === hash);
   if (!key || isKeyExpired(key, clock.now())) return undefined;
-  if (clock.now() - (key.seenAt ?? 0) >= sessionTouchIntervalMs)
+  if (clock.now() - (key.seenAt ?? 0) >= hourMs)
     accounting
       .execute({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
       .catch((error) => log.debug("the use of an API key was not recorded", { error }));

@@ -5,27 +5,31 @@ import type { Core } from "#core.ts";
 import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
 import {
   type BrowserSession,
+  isMailedLink,
+  isOwnDevice,
   isSessionExpired,
+  isSessionLapsed,
   isSessionOfCurrentStay,
+  isTouchDue,
   mayChoosePassword,
   mustChoosePassword,
-  sessionTouchIntervalMs,
   userOfSession,
 } from "#domain/access/session-lifetime.ts";
+import { usageHeader } from "#domain/access/shared-device.ts";
 import type { UserId } from "#domain/ids.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { isSameSecret } from "#runtime/crypto/same-secret.ts";
 import { type ArrivedRequest, clientAddressOf, clientUsesTls } from "#runtime/network/client-address.ts";
 import type { Principal } from "./caller-authentication.ts";
-import type { RouteAudience } from "./route.ts";
+import type { Route, RouteAudience } from "./route.ts";
 
 /**
  * The kinds of cookie. `sign-in` exists only while the user signs in at an external service. `known` outlasts
  * the session, and tells which users have signed in with this browser. `passkey` ties the challenge of a sign-in
  * to the browser. `signed-out` tells when somebody last signed out in this browser, and `restarted` that a
- * sign-in service has just sent it here unasked.
+ * sign-in service has just sent it here unasked. `window` shows that the small window was opened in this session.
  */
-type Cookie = "session" | "kiosk" | "sign-in" | "known" | "passkey" | "signed-out" | "restarted";
+type Cookie = "session" | "window" | "kiosk" | "sign-in" | "known" | "passkey" | "signed-out" | "restarted";
 
 /** The cookies that open nothing, and are needed also when the browser comes from a sign-in service's page. */
 const crossSiteCookies: readonly Cookie[] = ["signed-out", "restarted"];
@@ -49,9 +53,9 @@ export interface Browser {
   readonly agent: string;
   /**
    * Stores the token in an HttpOnly cookie, which the browser sends with every request and scripts cannot
-   * read.
+   * read. Unless it `isLasting`, closing the browser deletes it.
    */
-  remember(cookie: Cookie, token: string): void;
+  remember(cookie: Cookie, token: string, isLasting?: boolean): void;
   /** Returns the token in this cookie of the request, if there is one. */
   shown(cookie: Cookie): string | undefined;
   forget(cookie: Cookie): void;
@@ -68,6 +72,9 @@ export interface SessionChecks {
   readonly proofs: { isRecent(session: BrowserSession): boolean };
 }
 
+/** The limited sessions that a route admits too. */
+export type SessionExceptions = Pick<Route, "admitsSlip" | "admitsIdleWindow">;
+
 /** The CSRF header, which proves that a request comes from one of the box's own pages. */
 export const csrfHeader = "quoin-csrf";
 /** Length limit of a cookie's value: longer than any token, but cheap to hash. */
@@ -81,13 +88,14 @@ const cookieLifetimeDays = 400;
 /**
  * Identifies the caller from the request's cookies. One browser can have both a kiosk's cookie and a
  * signed-in user's cookie. `audience` (who the route is meant for) decides which of them is read. A browser
- * that has signed in with a slip is anonymous, unless `admitsSlip` is set.
+ * that has signed in with a slip is anonymous, unless `admitsSlip` is set. So is one whose session has expired,
+ * unless `admitsIdleWindow` is set and it had the small window open.
  */
 export function identifyByCookie(
   context: Core & SessionChecks,
   request: BrowserRequest,
   audience: RouteAudience,
-  admitsSlip = false,
+  { admitsSlip, admitsIdleWindow }: SessionExceptions = {},
 ): Principal {
   if (audience === "kiosk") return identifyScreen(context, request);
   const session = findByCookie(context, request, "session", (id) =>
@@ -95,9 +103,13 @@ export function identifyByCookie(
   );
   if (
     !session ||
-    isSessionExpired(session, context.clock.now()) ||
+    isMailedLink(session) ||
+    isSessionLapsed(session, context.clock.now()) ||
     (session.onlyAt ?? context.box) !== context.box
   )
+    return { kind: "anonymous" };
+  const isIdle = isSessionExpired(session, context.clock.now());
+  if (isIdle && !(admitsIdleWindow && hasWindowCookie(context, request, session)))
     return { kind: "anonymous" };
   const storedUser = context.accounting.query({ name: "user", id: session.user });
   if (
@@ -106,6 +118,8 @@ export function identifyByCookie(
     !isSessionOfCurrentStay(session, storedUser)
   )
     return { kind: "anonymous" };
+  if (!isIdle && isUse(request, session) && isTouchDue(session, context.clock.now()))
+    touchSession(context, session.id);
   if (mustChoosePassword(session, storedUser))
     return admitsSlip && mayChoosePassword(session, storedUser, context.clock.now())
       ? { kind: "person", user: storedUser, session }
@@ -119,11 +133,26 @@ export function identifyByCookie(
     storedUser.roles?.length && needsSecondFactor(context, storedUser)
       ? { ...storedUser, roles: [] }
       : admitted;
-  if (Math.abs(context.clock.now() - session.seenAt) >= sessionTouchIntervalMs)
-    touchSession(context, session.id);
-  context.signedInPeople.seen(request.ip, session);
+  if (!isIdle) context.signedInPeople.seen(request.ip, session);
   return { kind: "person", user, session };
 }
+
+/**
+ * A page asks the box by itself all day. So on a shared device, a browser's request counts as use only if the page
+ * says that somebody was there. A script has no page, and does not call itself Mozilla as every browser does.
+ */
+const isUse = ({ headers }: BrowserRequest, session: BrowserSession): boolean =>
+  isOwnDevice(session) || usageHeader in headers || !headers["user-agent"]?.startsWith("Mozilla/");
+
+const deriveWindowToken = ({ secrets }: Core, { id }: BrowserSession): string =>
+  secrets.mac(`small window ${id}`);
+
+/** Lets this browser use the routes with `admitsIdleWindow` after its session has expired. */
+export const rememberSmallWindow = (core: Core, browser: Browser, session: BrowserSession): void =>
+  browser.remember("window", deriveWindowToken(core, session), false);
+
+const hasWindowCookie = (core: Core, request: BrowserRequest, session: BrowserSession): boolean =>
+  isSameSecret(deriveWindowToken(core, session), readCookie(request, "window") ?? "");
 
 export function identifyScreen(context: Core, request: BrowserRequest): Principal {
   const screen = findByCookie(context, request, "kiosk", (id) =>
@@ -217,15 +246,8 @@ function readCookie(request: BrowserRequest, cookie: Cookie): string | undefined
   return undefined;
 }
 
-/**
- * A session's cookie gets no lifetime, so that closing the browser of a shared computer signs out. A phone
- * ("Mobi" in its User-Agent) keeps it, because a phone closes its browser unasked. The box expires sessions
- * itself in both cases.
- */
-function lifetimeSecondsOf(cookie: Cookie, agent: string): number | undefined {
-  if (cookie === "session" && !agent.includes("Mobi")) return undefined;
-  return cookieSeconds[cookie] ?? cookieLifetimeDays * 24 * 60 * 60;
-}
+const lifetimeSecondsOf = (cookie: Cookie): number =>
+  cookieSeconds[cookie] ?? cookieLifetimeDays * 24 * 60 * 60;
 
 /**
  * The browser behind a request: its address, origin and agent, and the means to read, set and delete its
@@ -248,7 +270,8 @@ export function createBrowser(request: FastifyRequest, reply: FastifyReply): Bro
         : `${request.protocol}://${request.headers.host}`,
     pageOrigin: request.headers.origin?.toLowerCase(),
     agent,
-    remember: (cookie, token) => setCookie(cookie, token, lifetimeSecondsOf(cookie, agent)),
+    remember: (cookie, token, isLasting = true) =>
+      setCookie(cookie, token, isLasting ? lifetimeSecondsOf(cookie) : undefined),
     shown: (cookie) => readCookie(request, cookie),
     forget: (cookie) => setCookie(cookie, "", 0),
   };

@@ -29,6 +29,8 @@ export interface AdmittedListener {
   readonly user: UserId;
   readonly address: string;
   readonly who: Listener;
+  /** Set for a small window whose person is signed in, so that a job may wait for their answer. */
+  readonly canAnswer: boolean;
   /** Says whether the user is still signed in. */
   readonly isStillSignedIn: () => boolean;
 }
@@ -47,7 +49,7 @@ interface Connection extends AdmittedListener {
 export function addLive(
   app: FastifyInstance,
   context: Core & Pick<WebApp, "followPrinters" | "addSmallWindow">,
-  admit: (request: IncomingMessage) => AdmittedListener | number,
+  admit: (request: IncomingMessage, isSmallWindow: boolean) => AdmittedListener | number,
 ): void {
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
   const connections = new Set<Connection>();
@@ -107,7 +109,11 @@ export function addLive(
     // Without this listener, a client that disconnects abruptly would crash the process.
     socket.on("error", () => socket.destroy());
     const isSmallWindow = request.url === smallWindowPath;
-    const admitted = closing ? 503 : isSmallWindow || request.url === livePath ? admit(request) : 404;
+    const admitted = closing
+      ? 503
+      : isSmallWindow || request.url === livePath
+        ? admit(request, isSmallWindow)
+        : 404;
     if (typeof admitted === "number" || connections.size >= maxListeners) {
       const status = typeof admitted === "number" ? admitted : 503;
       socket.end(
@@ -119,7 +125,7 @@ export function addLive(
     server.handleUpgrade(request, socket, head, (webSocket) => {
       const connection: Connection = { socket: webSocket, ...admitted, answered: true };
       connections.add(connection);
-      if (isSmallWindow) webSocket.on("close", context.addSmallWindow(admitted.user, admitted.address));
+      if (admitted.canAnswer) webSocket.on("close", context.addSmallWindow(admitted.user, admitted.address));
       webSocket.on("pong", () => (connection.answered = true));
       webSocket.on("close", () => {
         connections.delete(connection);

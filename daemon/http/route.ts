@@ -86,6 +86,11 @@ interface RouteDescription {
   readonly rehearsable?: true;
   /** Also open to a browser that has signed in with a slip, and has yet to choose a password. */
   readonly admitsSlip?: true;
+  /**
+   * Also open to the small window of a session that has expired for lack of use. The next person at the computer
+   * may read the answer, so it must name no person and no document, and the route must change nothing.
+   */
+  readonly admitsIdleWindow?: true;
   /** Serves the head of a budget or an approver, and so is closed while they lack a required second factor. */
   readonly isForHeads?: true;
   /** For a JSON body that may be larger than the usual 64 KiB. */

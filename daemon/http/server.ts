@@ -23,6 +23,7 @@ import {
   passesCsrfCheck,
   readBrowserRequest,
   readSessionToken,
+  type SessionExceptions,
 } from "./cookies-and-csrf.ts";
 import {
   accessProblem,
@@ -71,7 +72,7 @@ export type Authorize = (
   request: FastifyRequest,
   reply: FastifyReply,
   audience: RouteAudience,
-  admitsSlip?: boolean,
+  exceptions?: SessionExceptions,
 ) => Principal | Problem;
 
 /**
@@ -190,7 +191,7 @@ function mountRoute(
     bodyLimit: route.maxBodyBytes ?? bodyLimit,
     // Authorise before reading the body, so that unauthorised requests cost no memory.
     onRequest: async (request, reply) => {
-      const principal = admit(request, reply, route.who, route.admitsSlip);
+      const principal = admit(request, reply, route.who, route);
       if ("status" in principal) return sendProblem(reply, principal);
       noteRequest(request, { principal });
       const permission = permissionOf(request, principal);

@@ -2,7 +2,7 @@
 // sign-in attempts, ended sessions, delegations and more.
 import type { BoxAccounting } from "#accounting.ts";
 import type { Books } from "#books/index.ts";
-import { isSessionExpired } from "#domain/access/session-lifetime.ts";
+import { isSessionLapsed } from "#domain/access/session-lifetime.ts";
 import { hasLapsed } from "#domain/access/shared-address.ts";
 import type { Allowance } from "#domain/boxes/offline-allowance.ts";
 import { dateAt, firstDayOfNextSpan, spans } from "#domain/calendar.ts";
@@ -100,7 +100,7 @@ export async function trimStore({
   const locks = await accounting.trim("/q/lock/", ({ tries }) =>
     tries.every((at) => isOld(at, failedAttemptRetentionMs)),
   );
-  const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now));
+  const sessions = await accounting.trim("/q/session/", (session) => isSessionLapsed(session, now));
   await trimKeptActs({ accounting, clock });
   await trimTaughtNames(accounting);
   if (!isClockRight) return { receipts, locks, sessions };

@@ -4,6 +4,7 @@
 import "#shared/layout/root.tsx"; // First, because styles apply in the order of their imports.
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { renderApp } from "#shared/layout/root.tsx";
+import { smallWindowPath } from "#shared/live.ts";
 import { relayServiceProof } from "#shared/sign-in/service-proof.ts";
 import { SignedIn } from "#shared/sign-in/session.tsx";
 import { findCopierTicket } from "./account/copier-ticket.ts";
@@ -36,6 +37,7 @@ const AddPrinterPage = lazySection(
 );
 
 const WelcomePage = lazySection(() => import("./welcome.tsx").then((file) => file.WelcomePage), 640);
+const IdleWindow = lazySection(() => import("./jobs/idle-window.tsx").then((file) => file.IdleWindow), 260);
 
 function GuestPage() {
   const link = /^#visit=([\w-]+)/.exec(location.hash)?.[1];
@@ -57,7 +59,7 @@ const pages = {
   my: (
     <>
       <InstalledWindowSize />
-      <SignedIn>
+      <SignedIn signedOut={location.pathname === smallWindowPath ? IdleWindow : undefined}>
         <Portal />
       </SignedIn>
     </>

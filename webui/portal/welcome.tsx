@@ -6,13 +6,19 @@ import { callApi, Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { EntryCard } from "#shared/sign-in/entry-card.tsx";
+import { forgetOwnDevice, isOwnDevice, OwnDeviceChoice } from "#shared/sign-in/own-device.tsx";
 import { CodeStep } from "#shared/sign-in/sign-in-steps.tsx";
 
 const signIn = (secondFactor: object) =>
-  callApi("POST /api/v1/session/link", { body: { link: location.hash.slice(1), ...secondFactor } });
+  callApi("POST /api/v1/session/link", {
+    body: { link: location.hash.slice(1), ownDevice: isOwnDevice(), ...secondFactor },
+  });
 
 /** Replaces this page, so that the link does not stay in the browser's history. */
-const openPortal = (): void => location.replace("/me");
+function openPortal(): void {
+  forgetOwnDevice();
+  location.replace("/me");
+}
 
 export function WelcomePage() {
   const { say } = useWords();
@@ -34,6 +40,7 @@ export function WelcomePage() {
           {code !== "slip-ended" && (
             <>
               <Text>{say("welcome.hint")}</Text>
+              <OwnDeviceChoice />
               <Button size="md" loading={isPending || isSuccess} onClick={() => mutate()}>
                 {say("sign-in.enter")}
               </Button>

@@ -4,6 +4,7 @@ import type { Contract, RouteName } from "#contract.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import { defined } from "#words/defined.ts";
 import type { AnyFacts } from "#words/index.ts";
+import { usageHeader } from "#words/shared-device.ts";
 import { withProof } from "./sign-in/reauthentication.ts";
 
 /** An error response from the box (RFC 9457), with a message meant for users. */
@@ -41,16 +42,23 @@ export class UnreachableError extends Error {}
 let csrf = "";
 let language = "";
 let initialRevision: number | undefined;
+/** Opening a page is a use of it. */
+let usedAt = Date.now();
+const useCountsMs = 2_000;
 
 /** Stores the CSRF token received at sign-in. The box refuses any change without it. */
 export const setCsrfToken = (token: string): void => void (csrf = token);
 /** Sets the language of the box's responses. */
 export const setRequestLanguage = (tag: string): void => void (language = tag);
 
-/** Returns the headers of every request: the CSRF token and the language, where they are known. */
+/** Has the next requests tell the box that a person is there. What a page asks by itself keeps no session alive. */
+export const noteUse = (): void => void (usedAt = Date.now());
+
+/** Returns the headers of every request: the CSRF token and the language, where they are known, and any use. */
 export const apiHeaders = (): Record<string, string> => ({
   ...(csrf === "" ? {} : { "quoin-csrf": csrf }),
   ...(language === "" ? {} : { "accept-language": language }),
+  ...(Math.abs(Date.now() - usedAt) < useCountsMs ? { [usageHeader]: "1" } : {}),
 });
 
 /**

@@ -2,10 +2,12 @@
 import type { BoxId, ProviderName, UserId } from "../ids.ts";
 import { hasValidSlip, passwordChoiceMs } from "../people/slip.ts";
 import type { User } from "../people/user.ts";
-import { hourMs } from "../time-units.ts";
+import { mailedAddressPrefix } from "../people/visit.ts";
+import { hourMs, minuteMs } from "../time-units.ts";
 import { withRolesOpenedBy } from "./credential-trust.ts";
 import type { IdentityProvider } from "./identity-provider.ts";
 import { maySignInAt } from "./provider-trust.ts";
+import { isPhoneAgent, sharedIdleTimeoutMs } from "./shared-device.ts";
 
 /** A browser in which a user signed in. */
 export interface BrowserSession {
@@ -13,11 +15,13 @@ export interface BrowserSession {
   readonly id: string;
   readonly user: UserId;
   readonly createdAt: number;
-  /** Time of the last request, updated at most once an hour. */
+  /** Time of the last use. It lags by up to a minute, or an hour on the person's own device. */
   readonly seenAt: number;
   readonly address: string;
   /** User-Agent of the browser. */
   readonly agent: string;
+  /** What the person said at sign-in. If they were not asked, only a phone counts as their own. */
+  readonly ownDevice?: boolean;
   /**
    * Set to a non-voting box if only that box verified the password. No other box then accepts the session.
    */
@@ -35,14 +39,23 @@ export interface BrowserSession {
    * invalidates the session.
    */
   readonly returns?: number;
-  /** The session of a long visit is valid this long, idle or not, because a visitor cannot sign in again. */
+  /** The session of a long visit lasts this long on the visitor's own device, because they cannot sign in again. */
   readonly lastsMs?: number;
 }
 
-/** A session expires after 12 idle hours, and after 30 days in any case. */
+/** On any device, a session lapses after 12 idle hours, and after 30 days in any case. */
 const sessionIdleTimeoutMs = 12 * hourMs;
 const maxSessionAgeMs = 30 * 24 * hourMs;
-export const sessionTouchIntervalMs = hourMs;
+
+export const isOwnDevice = ({ ownDevice, agent }: Pick<BrowserSession, "ownDevice" | "agent">): boolean =>
+  ownDevice ?? isPhoneAgent(agent);
+
+/** Whether a use is worth storing, which costs a commit. */
+export const isTouchDue = (session: BrowserSession, now: number): boolean =>
+  Math.abs(now - session.seenAt) >= (isOwnDevice(session) ? hourMs : minuteMs);
+
+/** Whether the record stands for the link that a visitor got by mail, and not for a browser. */
+export const isMailedLink = ({ address }: BrowserSession): boolean => address.startsWith(mailedAddressPrefix);
 
 /**
  * Whether a browser session began after the user last left the organisation and came back. Earlier sessions
@@ -72,8 +85,13 @@ export const mustChoosePassword = ({ provider }: Pick<BrowserSession, "provider"
 export const mayChoosePassword = ({ createdAt }: BrowserSession, user: User, now: number): boolean =>
   hasValidSlip(user, now) && Math.abs(now - createdAt) < passwordChoiceMs;
 
-/** Whether a session has expired. Setting the clock back does not extend it. */
-export const isSessionExpired = ({ createdAt, seenAt, lastsMs }: BrowserSession, now: number): boolean =>
+/** Whether a session is over even for the small window, so that its record can go. */
+export const isSessionLapsed = ({ createdAt, seenAt, lastsMs }: BrowserSession, now: number): boolean =>
   lastsMs !== undefined
     ? Math.abs(now - createdAt) >= lastsMs
     : Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;
+
+/** Whether a session no longer signs its person in. Setting the clock back does not extend it. */
+export const isSessionExpired = (session: BrowserSession, now: number): boolean =>
+  isSessionLapsed(session, now) ||
+  (!isOwnDevice(session) && !isMailedLink(session) && Math.abs(now - session.seenAt) >= sharedIdleTimeoutMs);

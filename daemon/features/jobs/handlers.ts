@@ -19,6 +19,7 @@ import {
   tryActivityMove,
   tryMove,
 } from "#features/credit/index.ts";
+import { rememberSmallWindow } from "#http/cookies-and-csrf.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
 import { toRefusalField } from "#http/previews.ts";
@@ -56,6 +57,7 @@ import { claimJob, listUnclaimedJobs, toClaimOffer } from "./senders/claims.ts";
 import { buildTaughtNamesView } from "./senders/views.ts";
 import type { JobsContext } from "./service.ts";
 import { uploadDocument } from "./upload-rules.ts";
+import { findWindowNews } from "./window-news.ts";
 
 export const handlers: Handlers<typeof routes, JobsContext> = {
   // Applies one action to many jobs.
@@ -359,6 +361,11 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       ...defined({ lastPrint: query.lastPrint ? await findLastPrint(context, me.id, language) : undefined }),
       ...rest,
     };
+  },
+
+  "GET /api/v1/me/window": (context, { me, session, browser, language }) => {
+    rememberSmallWindow(context, browser, session);
+    return defined({ news: findWindowNews(context, { user: me.id, address: browser.address, language }) });
   },
 
   "GET /api/v1/me/unclaimed": (context, request) => {

@@ -2,7 +2,7 @@
 
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
-import { type BrowserSession, mustChoosePassword } from "#domain/access/session-lifetime.ts";
+import { type BrowserSession, isOwnDevice, mustChoosePassword } from "#domain/access/session-lifetime.ts";
 import type { QueueName } from "#domain/ids.ts";
 import { patronOf } from "#domain/people/patron.ts";
 import type { User } from "#domain/people/user.ts";
@@ -59,7 +59,8 @@ export async function changeOwnPassword(
   const changed = await setPassword(context, me, password, by, session.id);
   // A new password makes all browsers unknown, but this one has just proved itself.
   const token = browser.shown("session");
-  if (!isRefusal(changed) && token) rememberSignedInBrowser(context.secrets, changed, browser, token);
+  if (!isRefusal(changed) && token)
+    rememberSignedInBrowser(context.secrets, changed, browser, token, isOwnDevice(session));
   return changed;
 }
 

@@ -1,6 +1,8 @@
 // The API handlers of the people feature.
 
 import type { Core } from "#core.ts";
+import { isSessionExpired } from "#domain/access/session-lifetime.ts";
+import { isPhoneAgent } from "#domain/access/shared-device.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
@@ -8,7 +10,7 @@ import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts"
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
-import { buildSessionView, openSession } from "#features/sign-in/index.ts";
+import { buildSessionView, openSession, openVisitSession } from "#features/sign-in/index.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "#http/find-user.ts";
 import type { Caller, Handlers } from "#http/handler.ts";
 import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "#http/lists.ts";
@@ -144,6 +146,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "GET /api/v1/me/browsers": (context, { me, session }) => ({
     browsers: context.accounting
       .query({ name: "sessions", user: me.id })
+      .filter((each) => !isSessionExpired(each, context.clock.now()))
       .map(({ user: _user, ...browser }) => ({ ...browser, current: browser.id === session.id })),
   }),
 
@@ -221,9 +224,11 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     registration.begin(body, browser.address, language),
 
   "POST /api/v1/registration/confirmation": async (context, { body, browser, language }) => {
-    const { token, code, password } = body;
+    const { token, code, password, ownDevice } = body;
     const user = await context.registration.finish({ token, code, password }, browser.address, language);
-    return isRefusal(user) ? user : openSession(context, user, browser, { password });
+    return isRefusal(user)
+      ? user
+      : openSession(context, user, browser, { password, ...defined({ ownDevice }) });
   },
 
   // Gives slips and mails links.
@@ -454,10 +459,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "POST /api/v1/visits/link": (context, { browser, body: { link } }) => {
     const user = context.mailedVisits.findByLink(link);
-    if (user?.visit === undefined) return notFound("visit", "");
-    context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
-    browser.remember("session", link);
-    return buildSessionView(context, user, user.visit);
+    return user?.visit === undefined ? notFound("visit", "") : openVisitSession(context, user, browser);
   },
 
   "POST /api/v1/visits": async (context, { browser, language }) => {
@@ -471,7 +473,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     });
     if (isRefusal(user)) return user;
     context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
-    browser.remember("session", token);
+    browser.remember("session", token, isPhoneAgent(browser.agent));
     return buildSessionView(context, user, hash);
   },
 

@@ -1,5 +1,5 @@
 // Visits that begin with a mail. Such a visit's session holds a keyed hash of the sender's address in place of a
-// network address, and is deleted when the visit ends. The link in the answer gives that session to a browser.
+// network address, and is deleted when the visit ends. The link in the answer opens a further session for a browser.
 
 import { type AttemptParts, countOfUnknown, SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { Config } from "#config/index.ts";

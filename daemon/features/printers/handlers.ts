@@ -1,7 +1,9 @@
 // The API handlers of the printers feature.
+import { isOwnDevice } from "#domain/access/session-lifetime.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { isBrowserOfSeveral } from "#features/sign-in/index.ts";
 import type { Handlers } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/say.ts";
@@ -43,7 +45,11 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
   // A user's personal queue addresses. `daemon/features/printers/installers.ts` serves the files that install
   // such an address on a device.
 
-  "GET /api/v1/me/addresses": (context, { me, browser }) => describeMyAddresses(context, me, browser.address),
+  "GET /api/v1/me/addresses": async (context, { me, session, browser }) => {
+    const view = await describeMyAddresses(context, me, browser.address);
+    // A personal address on a computer of several people would put their documents into one person's list.
+    return !isOwnDevice(session) && isBrowserOfSeveral(browser) ? { network: "shared", ...view } : view;
+  },
 
   "POST /api/v1/me/addresses": (context, { me, body, by }) => addPersonalAddress(context, me, body, by),
 

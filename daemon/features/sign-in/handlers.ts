@@ -4,7 +4,6 @@ import { hasSecret } from "#access/record-secrets.ts";
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
-import { mailedAddressPrefix } from "#domain/people/visit.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { completeView } from "#http/complete-view.ts";
@@ -28,7 +27,7 @@ import {
 } from "./second-factor-setup.ts";
 import type { SignInContext } from "./service.ts";
 import { enterFromService } from "./service-entry.ts";
-import { buildSessionView, openSession } from "./sessions.ts";
+import { buildSessionView, endSessions, openSession } from "./sessions.ts";
 import { listOfferedProviders, refreshProvider, removeProvider, setProvider } from "./sign-in-services.ts";
 import { type FindServiceProblem, fetchServiceProblems } from "./ways-in.ts";
 
@@ -131,10 +130,10 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   // Signs browsers in and out.
 
   "POST /api/v1/session": async (context, { body, browser }) => {
-    const { login, password, code, passkey } = body;
+    const { login, password, code, passkey, ownDevice } = body;
     const user = await context.signIn.byPassword(login, password, signInPageOrigin(browser));
     if (isRefusal(user)) return user;
-    return openSession(context, user, browser, { password, ...defined({ code, passkey }) });
+    return openSession(context, user, browser, { password, ...defined({ code, passkey, ownDevice }) });
   },
 
   "POST /api/v1/session/entry": (context, { body, browser }) => enterFromService(context, browser, body),
@@ -163,8 +162,8 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   "DELETE /api/v1/session": async (context, { me, by, session, browser, query }) => {
     browser.forget("session");
     context.recordSecurityEvent({ kind: "sign-out", way: "web", user: me, address: browser.address });
-    // The link in the mail leads to this very session, on each of the visitor's devices.
-    if (query.keepLink && session.address.startsWith(mailedAddressPrefix)) return { done: true };
+    // A visitor's mailed link may be in this browser's history, so it ends too.
+    if (me.visit !== undefined && !query.keepLink) await endSessions(context, me, by, session.id);
     const ended = await context.accounting.execute({ name: "end-session", by, hash: session.id });
     const origin =
       session.provider === undefined || isRefusal(ended) ? undefined : boxOrigin(context, "outside");

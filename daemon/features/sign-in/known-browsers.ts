@@ -37,17 +37,22 @@ export function isKnownBrowser(secrets: Pick<Secrets, "mac">, user: User, origin
   return listTokens(origin.known).some((token) => timingSafeEqual(Buffer.from(token), expected));
 }
 
+/** Says whether several people sign in with this browser. One person has two tokens once they replace a slip. */
+export const isBrowserOfSeveral = (browser: Pick<Browser, "shown">): boolean =>
+  listTokens(browser.shown("known")).length > 2;
+
 /**
  * Sets the cookie of a session, and marks the browser as known to its user. The session's cookie always comes
- * first, because scripts take the first cookie of an answer.
+ * first, because scripts take the first cookie of an answer. It outlasts the browser only on the person's own device.
  */
 export function rememberSignedInBrowser(
   secrets: Pick<Secrets, "mac">,
   user: User,
   browser: Pick<Browser, "remember" | "shown">,
   sessionToken: string,
+  isOwnDevice: boolean,
 ): void {
   const tokens = new Set([deriveToken(secrets, user), ...listTokens(browser.shown("known"))]);
-  browser.remember("session", sessionToken);
+  browser.remember("session", sessionToken, isOwnDevice);
   browser.remember("known", [...tokens].slice(0, maxUsersPerBrowser).join("."));
 }

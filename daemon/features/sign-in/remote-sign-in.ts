@@ -37,7 +37,7 @@ export interface SignInRequest extends SignInProof {
   readonly login: string;
   /** The cookie that tells which users have signed in with this browser. */
   readonly known?: string;
-  readonly session: Pick<Command<"open-session">, "hash" | "address" | "agent" | "oldest">;
+  readonly session: Pick<Command<"open-session">, "hash" | "address" | "agent" | "ownDevice" | "oldest">;
 }
 
 export interface RemoteSignInParts {
@@ -78,7 +78,7 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
       known = "",
       session,
     } = await readJson<SignInRequest>(body);
-    const { hash, address, agent, oldest } = session;
+    const { hash, address, agent, ownDevice, oldest } = session;
     const texts = [
       login,
       password,
@@ -116,7 +116,8 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
     const unspent = link === undefined ? undefined : await spendSlipLink(accounting, user);
     if (unspent) return { body: unspent };
     const by = actorOfUser("user", user);
-    const opened = { hash, address, agent, ...defined({ oldest }), ...proof };
+    const device = typeof ownDevice === "boolean" ? { ownDevice } : {};
+    const opened = { hash, address, agent, ...device, ...defined({ oldest }), ...proof };
     return { body: await accounting.execute({ name: "open-session", by, user: user.id, ...opened }) };
   });
   peers.serve(recoveryPath, async ({ body }) => {

@@ -7,7 +7,7 @@ import { sessionRoutes } from "./routes/session.ts";
 import { signInServiceRoutes } from "./routes/sign-in-services.ts";
 import { userSessionRoutes } from "./routes/user-sessions.ts";
 
-export { sessionView } from "./routes/session.ts";
+export { ownDeviceAnswer, sessionView } from "./routes/session.ts";
 
 export const routes = {
   ...secondFactorRoutes,

@@ -7,12 +7,17 @@ import type { Assertion } from "./routes/passkey-shapes.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SignInContext } from "./service.ts";
 import { openSession } from "./sessions.ts";
-import { findSignOut, rememberAuthentication } from "./signed-out-browsers.ts";
+import { findSignOut, rememberAuthentication, rememberSignOut } from "./signed-out-browsers.ts";
 
 export async function enterFromService(
   context: SignInContext,
   browser: Browser,
-  shown: { readonly proof: string; readonly code?: string; readonly passkey?: Assertion },
+  shown: {
+    readonly proof: string;
+    readonly code?: string;
+    readonly passkey?: Assertion;
+    readonly ownDevice?: boolean;
+  },
 ): Promise<SessionView | Refusal> {
   const reject = (refusal: Refusal): Refusal => {
     recordRefusedAnswer(context, refusal, browser.address);
@@ -31,6 +36,8 @@ export async function enterFromService(
   const session = await openSession(context, entry.user, browser, { token, signIn: entry.signIn, ...shown });
   if (isRefusal(session)) return session;
   browser.forget("sign-in");
-  rememberAuthentication(context, browser, answer.provider);
+  // On a shared device the person may just walk away, or close a browser that keeps the service's cookie.
+  if (session.ownDevice) rememberAuthentication(context, browser, answer.provider);
+  else rememberSignOut(context, browser);
   return session;
 }

@@ -4,7 +4,15 @@ import type { Core } from "#core.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { opens, rolesOf, withRolesOpenedBy } from "#domain/access/credential-trust.ts";
 import { permissionsOf } from "#domain/access/role-permissions.ts";
-import { isSessionExpired, mustChoosePassword } from "#domain/access/session-lifetime.ts";
+import {
+  type BrowserSession,
+  isMailedLink,
+  isOwnDevice,
+  isSessionExpired,
+  isSessionLapsed,
+  mustChoosePassword,
+} from "#domain/access/session-lifetime.ts";
+import { isPhoneAgent } from "#domain/access/shared-device.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
@@ -14,7 +22,7 @@ import { printerTitles } from "#http/printer-titles.ts";
 import type { SecurityProof } from "#runtime/logs/security-events.ts";
 import { rememberSignedInBrowser, signInPageOrigin } from "./known-browsers.ts";
 import { askForSecondFactor, readSignInAnswer } from "./passkeys/sign-in-step.ts";
-import type { SignInProof } from "./remote-sign-in.ts";
+import type { SignInProof, SignInRequest } from "./remote-sign-in.ts";
 import type { Assertion } from "./routes/passkey-shapes.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";
@@ -34,6 +42,8 @@ interface SignInCredentials extends Pick<SignInProof, "password" | "link" | "tok
   /** Identifies the stored record of the provider's response. */
   readonly signIn?: string;
   readonly passkey?: Assertion;
+  /** What the person says of the device, if they were asked. */
+  readonly ownDevice?: boolean;
 }
 
 /**
@@ -47,20 +57,10 @@ export async function openSession(
   proof?: SignInCredentials,
 ): Promise<SessionView | Refusal> {
   const token = context.secrets.newToken();
-  const id = context.secrets.tokenHash(token);
-  const now = context.clock.now();
-  const sessions = context.accounting.query({ name: "sessions", user: user.id });
-  const oldest =
-    sessions.find((session) => isSessionExpired(session, now)) ??
-    (sessions.length >= maxSessionsPerUser ? sessions[0] : undefined);
   const by = actorOfUser("user", user);
-  const session = {
-    hash: id,
-    address: browser.address,
-    agent: browser.agent,
-    ...(oldest ? { oldest: oldest.id } : {}),
-  };
-  const { signIn, passkey: assertion, ...credentials } = proof ?? {};
+  const { signIn, passkey: assertion, ownDevice, ...credentials } = proof ?? {};
+  const session = describeNewSession(context, user, browser, { token, ownDevice });
+  const id = session.hash;
   const passkey = assertion && readSignInAnswer(context, browser, assertion);
   if (isRefusal(passkey)) return passkey;
   const shownByBrowser = defined({ known: browser.shown("known"), passkey });
@@ -86,7 +86,7 @@ export async function openSession(
       : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
   );
   if (isRefusal(outcome)) return outcome;
-  rememberSignedInBrowser(context.secrets, user, browser, token);
+  rememberSignedInBrowser(context.secrets, user, browser, token, isOwnDevice(session));
   context.recordSecurityEvent({
     kind: "sign-in",
     way: "web",
@@ -96,6 +96,43 @@ export async function openSession(
   });
   return buildSessionView(context, signIn === undefined ? withRolesOpenedBy(user, "password") : user, id);
 }
+
+/** Signs a browser in to a visit by its mailed link. Each browser has a session of its own, which ends on its own. */
+export async function openVisitSession(
+  context: Core & SessionService,
+  user: User,
+  browser: Browser,
+): Promise<SessionView | Refusal> {
+  const token = context.secrets.newToken();
+  const session = describeNewSession(context, user, browser, { token, ownDevice: undefined });
+  const by = actorOfUser("user", user);
+  const outcome = await context.accounting.execute({ name: "open-session", by, user: user.id, ...session });
+  if (isRefusal(outcome)) return outcome;
+  context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
+  browser.remember("session", token, isOwnDevice(session));
+  return buildSessionView(context, user, session.hash);
+}
+
+function describeNewSession(
+  { accounting, secrets, clock }: Core,
+  user: User,
+  { address, agent }: Browser,
+  { token, ownDevice }: { readonly token: string; readonly ownDevice: boolean | undefined },
+): SignInRequest["session"] {
+  const others = accounting.query({ name: "sessions", user: user.id }).filter((each) => !isMailedLink(each));
+  const oldest = findSessionToEnd(others, clock.now())?.id;
+  // The previous release does not store the answer. Without its agent, a borrowed phone still counts as shared.
+  const device = accounting.query({ name: "every-box-updated" })
+    ? { agent, ...defined({ ownDevice }) }
+    : { agent: ownDevice === false && isPhoneAgent(agent) ? "" : agent };
+  return { hash: secrets.tokenHash(token), address, ...device, ...defined({ oldest }) };
+}
+
+/** An expired session may still serve a small window, so it stays while there is room. */
+const findSessionToEnd = (sessions: readonly BrowserSession[], now: number): BrowserSession | undefined =>
+  sessions.length < maxSessionsPerUser
+    ? sessions.find((session) => isSessionLapsed(session, now))
+    : (sessions.find((session) => isSessionExpired(session, now)) ?? sessions[0]);
 
 function nameProof(proof: SignInCredentials | undefined): SecurityProof {
   if (proof === undefined) return "setup-code";
@@ -123,7 +160,7 @@ export const buildSessionView = (
   // roles that require a second factor.
   const storedUser = context.accounting.query({ name: "user", id: user.id }) ?? user;
   const lacksSecondFactor = needsSecondFactor(context, storedUser);
-  const storedSession = context.accounting.query({ name: "session", id: session }) ?? {};
+  const storedSession = context.accounting.query({ name: "session", id: session });
   return {
     login,
     name,
@@ -143,7 +180,8 @@ export const buildSessionView = (
     ...(!user.roles?.length && !opens(storedUser.setWith?.password, rolesOf(storedUser))
       ? { needsNewPassword: true }
       : {}),
-    ...(mustChoosePassword(storedSession, storedUser) ? { mustChangePassword: true } : {}),
+    ...(mustChoosePassword(storedSession ?? {}, storedUser) ? { mustChangePassword: true } : {}),
+    ...(storedSession && isOwnDevice(storedSession) ? { ownDevice: true } : {}),
     ...(user.visit === undefined ? {} : { visit: true }),
     ...defined({ language }),
     csrf: deriveCsrfToken(context, session),

@@ -1,7 +1,7 @@
 // Remembers in a cookie that somebody signed out in this browser. The provider's own session may have outlived
 // that, so the next sign-in at each service has to be a new authentication.
 import type { Core } from "#core.ts";
-import { isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import { isOwnDevice, isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
 
@@ -30,14 +30,15 @@ export function rememberAuthentication(parts: Parts, browser: Browser, service: 
 
 /**
  * Says whether the service has to authenticate anew. A session that was ended from elsewhere, such as from its
- * owner's phone, counts as a sign-out too.
+ * owner's phone, counts as a sign-out too, and so does one that was left unused on a shared device.
  */
 export function needsNewAuthentication(parts: Parts, browser: Browser, service: ProviderName): boolean {
-  const { accounting, secrets } = parts;
+  const { accounting, secrets, clock } = parts;
   const token = browser.shown("session");
   const session = token && accounting.query({ name: "session", id: secrets.tokenHash(token) });
   const user = session && accounting.query({ name: "user", id: session.user });
-  if (token === undefined || (session && user && isSessionOfCurrentStay(session, user)))
+  const isAbandoned = session && !isOwnDevice(session) && isSessionExpired(session, clock.now());
+  if (token === undefined || (session && user && isSessionOfCurrentStay(session, user) && !isAbandoned))
     return findSignOut(parts, browser, service) !== undefined;
   browser.forget("session");
   rememberSignOut(parts, browser);

@@ -47,9 +47,12 @@ export const pages = {
   "sign-in.add-printer": "Add a printer to this device",
   "sign-in.trust": "The browser warned you? Trust this box",
 
-  "sign-in.other": "Not you?",
+  "sign-in.own-device": "This is my own device",
+  "sign-in.own-device.yes": "You stay signed in.",
+  "sign-in.own-device.no": "Otherwise you are signed out after 15 minutes without use.",
+  "sign-in.ending": "Are you still there? Press a key or touch the page to stay signed in.",
   "sign-in.ended": "Your session has ended",
-  "sign-in.ended.hint": "Sign in again to continue where you were.",
+  "sign-in.ended.hint": "Sign in again to continue.",
 
   "portal.tabs": "Pages of your account",
   "portal.account": "Account",

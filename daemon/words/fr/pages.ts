@@ -49,9 +49,12 @@ export const pages: Translation<typeof english> = {
   "sign-in.add-printer": "Ajouter une imprimante à cet appareil",
   "sign-in.trust": "Le navigateur vous a averti ? Faire confiance à ce boîtier",
 
-  "sign-in.other": "Ce n'est pas vous ?",
+  "sign-in.own-device": "Cet appareil est à moi",
+  "sign-in.own-device.yes": "Votre session reste ouverte.",
+  "sign-in.own-device.no": "Sinon, votre session se ferme après 15 minutes d'inactivité.",
+  "sign-in.ending": "Êtes-vous toujours là ? Appuyez sur une touche ou touchez la page pour continuer.",
   "sign-in.ended": "Votre session est terminée",
-  "sign-in.ended.hint": "Reconnectez-vous pour reprendre où vous en étiez.",
+  "sign-in.ended.hint": "Reconnectez-vous pour continuer.",
 
   "portal.tabs": "Pages de votre compte",
   "portal.account": "Compte et crédit",

@@ -35,7 +35,7 @@ export const ownComputer = "127.0.9.1";
 
 export async function signIn(box: TestBox, login: string, from?: string): Promise<Caller> {
   const browser = new Caller(box, "browser", from);
-  await browser.call("POST /session", { body: { login, password } });
+  await browser.call("POST /session", { body: { login, password, ownDevice: true } });
   return browser;
 }
 

@@ -146,7 +146,8 @@ export async function signInBrowser(
   };
   box.world.must({ name: "change-user", by, user: user.id, change });
   const response = await requestApi({ url: api.addresses.http }, "POST", "/api/v1/session", {
-    body: { login, password },
+    // On its own device a session outlasts the hours that a test skips.
+    body: { login, password, ownDevice: true },
   });
   return {
     url: api.addresses.http,

@@ -88,6 +88,7 @@ export const myRouteCallers = {
   "DELETE /api/v1/me/messages/{message}": "pm",
   "GET /api/v1/me/notices": "pm",
   "PUT /api/v1/me/notices": "pm",
+  "GET /api/v1/me/window": "pm",
   "GET /api/v1/me/unclaimed": "pm",
   "POST /api/v1/me/unclaimed/{job}": "pm",
   "GET /api/v1/me/quote": "pm",

@@ -46,7 +46,11 @@ export async function startWithTwoAdministrators() {
     return json.code;
   };
   const signIn = async (login: string): Promise<Caller> => {
-    const response = await ask({ url }, "POST /session", { login, password: chosenPassword });
+    const response = await ask({ url }, "POST /session", {
+      login,
+      password: chosenPassword,
+      ownDevice: true,
+    });
     return { url, headers: { cookie: cookieOf(response), "quoin-csrf": response.json.csrf } };
   };
   return {

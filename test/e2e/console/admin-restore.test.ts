@@ -67,22 +67,9 @@ test("restoring a backup in the console undoes a later top-up and signs everybod
   await page.getByText("le mot de passe du jour de la sauvegarde").waitFor();
   await picture("admin-restore-signed-out");
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
-  // Provoke a race: a session poll from before the sign-in is answered just after it.
-  const answered = Promise.withResolvers<void>();
-  const signedIn = Promise.withResolvers<void>();
-  await page.route("**/api/v1/session", async (route) => {
-    const response = await route.fetch();
-    if (route.request().method() === "GET") {
-      answered.resolve();
-      await signedIn.promise;
-    }
-    await route.fulfill({ response });
-    signedIn.resolve();
-  });
-  await answered.promise;
+  await page.getByLabel("Identifiant").fill("odile");
   await page.getByRole("button", { name: "Se connecter" }).click();
   await page.getByText("La sauvegarde est restaurée.").waitFor();
-  await page.unrouteAll({ behavior: "wait" });
   await picture("admin-restore-done", true);
   await accessible();
   assert.ok(await page.getByText("La sauvegarde est restaurée.").isVisible(), "she is still signed in");

@@ -105,7 +105,7 @@ export class FormBrowser {
     const [, outcome, proof] = /#sign-in=([\w-]+)(?:&proof=([\w-]+))?$/.exec(url) ?? [];
     assert.ok(outcome, `the browser is still at ${url}: ${text.slice(0, 6_000)}`);
     if (proof === undefined) return outcome;
-    const session = await this.call("POST", "session/entry", { proof });
+    const session = await this.call("POST", "session/entry", { proof, ownDevice: true });
     return session.login ?? session.code;
   }
 

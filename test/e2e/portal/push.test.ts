@@ -66,7 +66,7 @@ test("after a print, the user's browser gets a push notification with the price,
   t.after(() => context.close());
   await context.grantPermissions(["notifications"], { origin: new URL(box.ready.http).origin });
   const page = await context.newPage();
-  await signIn(page, box.ready.http);
+  await signIn(page, box.ready.http, "fr", true);
   await tab(page, "portal.account").click();
   await expandSections(page, "portal.notices");
   await page.getByRole("switch", { name: say("fr", "portal.push") }).click();

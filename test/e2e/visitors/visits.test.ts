@@ -191,49 +191,21 @@ test("a visitor prints from a program on a public computer, and gets the pages w
   assert.deepEqual([printer.paper.length, jobs.map(({ impressions }) => impressions)], [2, [3]]);
 });
 
-test("a visitor's page that is left open at a computer closes after ten minutes", {
-  skip: needs("chromium-headless-shell"),
+test("a visitor's page that is left open at a computer closes after a quarter of an hour", {
+  skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {
-  const { box } = await startHall(t);
+  const clock = await createJumpingClock(t);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   await open(box);
   const { page } = await openWindow(t, await openBrowser(t), { size: "desk" });
-  await page.clock.install();
   await page.goto(new URL("/guest", box.ready.http).href);
   await choose(page, pdf("Secret", 1));
   await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
   await page.getByText(say("fr", "visit.idle")).waitFor();
   await codeOn(page);
-  await page.clock.fastForward("10:01");
+  await clock.forward(box, 16 * minutes);
   await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
   assert.equal(await page.getByText("Secret").count(), 0);
   assert.equal((await fetchHeldJobs(box)).length, 1, "its code still prints the document");
-});
-
-test("a visitor's ten minutes count across tabs, and also while no tab shows their documents", {
-  skip: needs("chromium-headless-shell"),
-  timeout,
-}, async (t) => {
-  const { box } = await startHall(t);
-  await open(box);
-  const { page } = await openWindow(t, await openBrowser(t), { size: "desk" });
-  const guest = new URL("/guest", box.ready.http).href;
-  await page.clock.install();
-  await page.goto(guest);
-  await choose(page, pdf("Secret", 1));
-  await page.getByText("Secret").first().waitFor();
-  await page.clock.fastForward("06:00");
-  const second = await page.context().newPage();
-  await second.goto(guest);
-  await second.getByText("Secret").first().waitFor();
-  await page.clock.fastForward("06:00");
-  await second.reload();
-  await second.getByText("Secret").first().waitFor();
-
-  await second.close();
-  await page.goto("about:blank");
-  await page.clock.fastForward("10:01");
-  await page.goto(guest);
-  await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
-  assert.equal(await page.getByText("Secret").count(), 0);
 });

@@ -76,7 +76,7 @@ export class School {
 
   async signIn(login: string, turn = 0): Promise<Caller> {
     const browser = new Caller(this.box(turn), "browser");
-    await insist(browser, "POST /session", { body: { login, password } });
+    await insist(browser, "POST /session", { body: { login, password, ownDevice: true } });
     return browser;
   }
 

@@ -145,7 +145,15 @@ export class ClusterSimulation {
     // this session to prove that it too is allowed to take payments.
     const observer = this.#branches.at(-1) as SimClusterBox;
     say({ name: "claim-box", by, user: "u-desk" as UserId, login: desk, displayName: desk, password: "-" });
-    say({ name: "open-session", by, user: "u-desk" as UserId, hash: desk, address: "", agent: "" });
+    say({
+      name: "open-session",
+      by,
+      user: "u-desk" as UserId,
+      hash: desk,
+      address: "",
+      agent: "",
+      ownDevice: true,
+    });
     say({ name: "report-box", by, box: observer.box, role: "observer" });
     for (const user of people)
       say({ name: "add-user", by, user, login: user.slice(2), displayName: user, limited: true });

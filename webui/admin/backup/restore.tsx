@@ -22,8 +22,9 @@ export function RestoreSection() {
   const { data } = useApi("GET /api/v1/restore");
   const [since, setSince] = useState<number>();
   const isRestarting = useRestarting(since);
-  useRestoreMark(isRestarting);
+  const wasMarked = useRestoreMark(isRestarting);
   const uploadedBackup = data?.brought;
+  const hasRestarted = !isRestarting && (since !== undefined || (wasMarked && uploadedBackup === undefined));
   return (
     <Section title={say("backup.restore")}>
       {data?.failure !== undefined && !isRestarting && (
@@ -34,7 +35,7 @@ export function RestoreSection() {
           </Text>
         </ErrorAlert>
       )}
-      {since !== undefined && !isRestarting && data !== undefined && data.failure === undefined && (
+      {hasRestarted && data !== undefined && data.failure === undefined && (
         <SuccessAlert>{say("restore.done")}</SuccessAlert>
       )}
       {isRestarting ? (
@@ -54,14 +55,19 @@ export function RestoreSection() {
   );
 }
 
-/** Marks the URL until the next sign-in, whose page then says which password applies, also after a reload. */
-function useRestoreMark(isRestarting: boolean): void {
+/**
+ * Marks the URL until the next sign-in, whose page then says which password applies, also after a reload. Returns
+ * whether the page was opened with that mark.
+ */
+function useRestoreMark(isRestarting: boolean): boolean {
   const [search, setSearch] = useSearchParams();
   const isMarked = search.has("restored");
+  const [wasMarked] = useState(isMarked);
   useEffect(() => {
     if (isMarked !== isRestarting)
       setSearch({ open: "restore", ...(isRestarting && { restored: "1" }) }, { replace: true });
   }, [isMarked, isRestarting, setSearch]);
+  return wasMarked;
 }
 
 function BackupUploadForm() {

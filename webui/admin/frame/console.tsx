@@ -8,7 +8,7 @@ import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { PageTitleContext } from "#shared/layout/page-title.ts";
 import { RefusalLinkContext } from "#shared/layout/states.tsx";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
-import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
+import { signOut, useSession } from "#shared/sign-in/session.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
 import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
@@ -65,7 +65,6 @@ function ConsoleLayout() {
 function NoAccessNotice() {
   const { say } = useWords();
   const { name, needsNewPassword } = useSession();
-  const signOut = useSignOut();
   return (
     <LonePage title={say("admin.not-yours", { name })}>
       <Text>{say(needsNewPassword ? "roles.needs-new-password" : "admin.not-yours.hint")}</Text>

@@ -6,7 +6,7 @@ import type { MeView } from "#features/people/routes/me.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
-import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
+import { signOut, useSession } from "#shared/sign-in/session.tsx";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 import { CreditSummary } from "../credit/credit.tsx";
 import { MyBudgetStatements } from "../credit/my-budget-statements.tsx";
@@ -44,7 +44,6 @@ const hasNoUseForCredit = ({ balance, payer, offered }: MeView): boolean =>
 export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
   const { say, charges } = useWords();
   const { name, needsSecondFactor } = useSession();
-  const signOut = useSignOut();
   return (
     <Stack component="section" gap="sm">
       <Title order={1} size="h3" dir="auto" lineClamp={2} className="wraps">

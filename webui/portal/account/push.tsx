@@ -1,17 +1,21 @@
-// Switch for push notifications on this device. Browsers allow them only in a secure context.
+// Switch for push notifications on the person's own device. Browsers allow them only in a secure context.
 import { useEffect, useState } from "react";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
 
 const canPush = (): boolean =>
   window.isSecureContext && "serviceWorker" in navigator && "PushManager" in window;
 
 export function PushNotifications() {
-  return canPush() ? <PushSwitch /> : null;
+  const { say } = useWords();
+  const { ownDevice } = useSession();
+  if (!canPush()) return null;
+  return ownDevice ? <PushSwitch /> : <Hint>{say("portal.push.own-device")}</Hint>;
 }
 
 function PushSwitch() {

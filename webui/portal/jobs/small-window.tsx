@@ -37,6 +37,8 @@ export function SmallWindow() {
   const { data, error, dataUpdatedAt } = useApi("GET /api/v1/me/jobs", {
     query: { limit: jobsPerPage, lastPrint: true },
   });
+  // Asking now is what lets this window go on once the session has expired.
+  useApi("GET /api/v1/me/window");
   const [postponed, postpone] = useDeclinedJobs();
   useDocumentTitle([say("window.title"), me?.name].filter(Boolean).join(" · "));
   const notifications = useBrowserNotifications(messages);

@@ -7,15 +7,12 @@ import { useWords } from "#shared/languages/words.tsx";
 import { PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
 import { placeCharges } from "#words/place-usage.ts";
 import { VisitFrame } from "./visit-frame.tsx";
-import { EndedVisit, forgetLastUse } from "./visit-memory.tsx";
+import { EndedVisit } from "./visit-memory.tsx";
 
 export function VisitLinkPage({ link }: { readonly link: string }) {
   const { say } = useWords();
   const { mutate, error } = useApiAction("POST /api/v1/visits/link", () => ({ body: { link } }), {
-    onSuccess: () => {
-      forgetLastUse();
-      location.replace("/guest");
-    },
+    onSuccess: () => location.replace("/guest"),
     refetch: false,
   });
   useEffect(() => mutate(), [mutate]);

@@ -3,12 +3,12 @@ import { Alert, Anchor, Button, Stack } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
 import { IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useEffect, useState } from "react";
+import { useEffect } from "react";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
+import { signOut, useSession } from "#shared/sign-in/session.tsx";
 import classes from "../portal.module.css";
 
 const useKeptKey = () => useLocalStorage({ key: "quoin-visit-receipt", defaultValue: "" });
@@ -30,56 +30,15 @@ export function useVisitMemory(): void {
   }, [key, keep]);
 }
 
-const idleMs = 10 * 60_000;
-const idleCheckMs = 5_000;
-const inputEvents = ["keydown", "pointermove", "pointerdown", "wheel"];
-/** Holds a visit's login and the time of its last use. All tabs share it, and it outlasts them. */
-const lastUseKey = "quoin-visit-last-use";
-
-export const forgetLastUse = (): void => localStorage.removeItem(lastUseKey);
-const isComputer = (): boolean => matchMedia("(pointer: fine)").matches;
-
-function isUnused(login: string): boolean {
-  const [of, at] = localStorage.getItem(lastUseKey)?.split(" ") ?? [];
-  return isComputer() && of === login && Date.now() - Number(at) >= idleMs;
-}
-
-/** Signs a visitor out of a computer that they have walked away from, and says whether they have. */
-export function useIdleSignOut(): boolean {
-  const { login } = useSession();
-  // Paying on the provider's page may take longer.
-  const [isLeft, setLeft] = useState(() => location.search !== "?paid=back" && isUnused(login));
-  useEffect(() => {
-    const noteUse = (): void => localStorage.setItem(lastUseKey, `${login} ${Date.now()}`);
-    const signOut = (): void =>
-      void callApi("DELETE /api/v1/session", { query: { keepLink: true } }).then(
-        () => location.reload(),
-        () => undefined, // it is tried again
-      );
-    if (isLeft) signOut();
-    else {
-      noteUse();
-      for (const event of inputEvents) addEventListener(event, noteUse);
-    }
-    const timer = setInterval(isLeft ? signOut : () => setLeft(isUnused(login)), idleCheckMs);
-    return () => {
-      clearInterval(timer);
-      for (const event of inputEvents) removeEventListener(event, noteUse);
-    };
-  }, [isLeft, login]);
-  return isLeft;
-}
-
 export function IdleHint() {
   const { say } = useWords();
-  return isComputer() && <Hint ta="center">{say("visit.idle")}</Hint>;
+  return !useSession().ownDevice && <Hint ta="center">{say("visit.idle")}</Hint>;
 }
 
 /** Makes a shared computer forget the visit. `code` is given where the page does not show it already. */
 export function LeaveDevice({ code }: { readonly code?: string | undefined }) {
   const { say } = useWords();
   const [, , forget] = useKeptKey();
-  const signOut = useSignOut();
   const leave = (): void => {
     forget();
     // The address may hold the key of the receipt, or a mailed link.

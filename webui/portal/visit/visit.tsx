@@ -25,7 +25,7 @@ import { UploadCards } from "../upload/upload-cards.tsx";
 import { VisitCheckout, VisitEnd } from "./visit-checkout.tsx";
 import { VisitDocument } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { IdleHint, LeaveDevice, ReceiptButton, useIdleSignOut, useVisitMemory } from "./visit-memory.tsx";
+import { IdleHint, LeaveDevice, ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
 export function VisitPage() {
@@ -46,8 +46,6 @@ function VisitDocuments() {
   const picker = useFilePicker(me);
   // The browser remembers the step, so the code is there after a payment, and the next day at the desk.
   const [atCheckout, setAtCheckout] = useLocalStorage({ key: "quoin-visit-at-checkout", defaultValue: "" });
-  const isLeft = useIdleSignOut();
-  if (isLeft) return <PageSpinner />;
   if (error && !data) return <UnreachableNotice />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   if (visit && visit.bill.documents > 0 && atCheckout === login)

@@ -31,7 +31,7 @@ self.addEventListener("fetch", (event) => {
   const { pathname, origin } = new URL(request.url);
   if (request.method !== "GET" || origin !== self.location.origin) return;
   if (pathname.startsWith("/pages/assets/")) event.respondWith(keptOrAsked(request));
-  else if (request.mode === "navigate" && !/^\/(help|panel|sign-in)(\/|$)/.test(pathname))
+  else if (request.mode === "navigate" && !/^\/(api|help|panel|sign-in)(\/|$)/.test(pathname))
     event.respondWith(askedOrKept(request, faceOf(pathname)));
 });
 
@@ -56,7 +56,9 @@ async function askedOrKept(request, face) {
   const pages = await caches.open(shelf);
   try {
     const answer = await fetch(request);
-    if (answer.ok) await pages.put(face, answer.clone());
+    // A link can also lead to a download, such as a script with a personal address.
+    if (answer.ok && !answer.headers.get("cache-control")?.includes("no-store"))
+      await pages.put(face, answer.clone());
     return answer;
   } catch (error) {
     const kept = await pages.match(face);

@@ -9,6 +9,7 @@ import { Form, FormFoot, PasswordField, TextField } from "../forms/form.tsx";
 import { useWords } from "../languages/words.tsx";
 import { newPasswordProps } from "../limits.ts";
 import { useApi } from "../queries.ts";
+import { isOwnDevice, OwnDeviceChoice } from "./own-device.tsx";
 
 interface Props {
   readonly entered: (session: SessionView) => void;
@@ -117,7 +118,7 @@ function ConfirmationForm({
   const { code, password } = form.values;
   const confirm = useApiAction(
     "POST /api/v1/registration/confirmation",
-    { body: { token: sent.token, code: code.trim(), password } },
+    () => ({ body: { token: sent.token, code: code.trim(), password, ownDevice: isOwnDevice() } }),
     { onSuccess: entered, refetch: false },
   );
   return (
@@ -142,6 +143,7 @@ function ConfirmationForm({
         {...newPasswordProps}
         {...fieldLook}
       />
+      <OwnDeviceChoice />
       <FormFoot label={say("register.make")} size="md" row={false} />
       <Anchor component="button" type="button" onClick={back}>
         {say("register.back")}

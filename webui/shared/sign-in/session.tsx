@@ -1,11 +1,13 @@
-// Provides the signed-in user's session, or shows the sign-in form. When a session expires, the page is
-// hidden but stays mounted, so that the same user can continue after signing in again.
+// Provides the signed-in user's session, or shows the sign-in form. When a session ends, the page keeps nothing
+// of it, because the next person may already sit there.
 import { Alert } from "@mantine/core";
 import { IconCloudOff } from "@tabler/icons-react";
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query";
 import {
   type ComponentType,
   createContext,
+  Fragment,
+  type PropsWithChildren,
   type ReactNode,
   useContext,
   useEffect,
@@ -21,11 +23,14 @@ import { lazyComponent } from "../layout/lazy-component.tsx";
 import { PageSpinner, UnreachableNotice } from "../layout/states.tsx";
 import { useLiveUpdates } from "../live.ts";
 import { derivedKey } from "../queries.ts";
+import { endNotifications } from "./end-notifications.ts";
+import { forgetOwnDevice } from "./own-device.tsx";
 import { SignInPage } from "./sign-in.tsx";
 
 const ChoosePasswordPage = lazyComponent(() =>
   import("./choose-password.tsx").then((file) => file.ChoosePasswordPage),
 );
+const IdleWatch = lazyComponent(() => import("./idle-watch.tsx").then((file) => file.IdleWatch));
 
 const SessionContext = createContext<SessionView | undefined>(undefined);
 const sessionKey = derivedKey("GET /api/v1/session");
@@ -60,6 +65,8 @@ export const sessionQuery = {
 interface SignedInProps {
   readonly why?: string | undefined;
   readonly start?: ComponentType<{ readonly entered: (session: SessionView) => void }>;
+  /** Wraps the sign-in form, and may show something else in its place. */
+  readonly signedOut?: ComponentType<PropsWithChildren> | undefined;
   /**
    * Set on a page that restarts the box and tells the user so. The notice of a lost connection is then
    * hidden.
@@ -69,48 +76,61 @@ interface SignedInProps {
 }
 
 /**
- * Shows its children to a signed-in user, and the sign-in form otherwise. After a session expires, the
- * children stay mounted but hidden. `why` is a notice to show above the sign-in form. `start` is a component
- * to show instead of that form.
+ * Shows its children to a signed-in user, and the sign-in form otherwise. `why` is a notice to show above the
+ * sign-in form. `start` is a component to show instead of that form.
  */
-export function SignedIn({ why, start: Start, expectsRestarts = false, children }: SignedInProps) {
+export function SignedIn(props: SignedInProps) {
+  const { why, start: Start, signedOut: SignedOut = Fragment, expectsRestarts = false, children } = props;
   const client = useQueryClient();
-  const { data, error, isPending } = useQuery(sessionQuery);
-  const [lastSession, setLastSession] = useState<SessionView>();
+  const { data, isPending } = useQuery(sessionQuery);
   // Somebody who arrives from a sign-in service must not land in a session that another person left open.
   const [isArriving, setIsArriving] = useState(
     () => location.hash.startsWith("#sign-in=done") && !location.search.includes("trial="),
   );
-  const signOut = useSignOut();
-  if (data?.mustChangePassword && !isArriving) return <ChoosePasswordPage session={data} signOut={signOut} />;
-  if (data && data !== lastSession && !data.mustChangePassword) setLastSession(data);
-  if (isPending) return <PageSpinner />;
-  if (error && !lastSession) return <UnreachableNotice />;
-  const current = data ?? lastSession;
-  const enter = (session: SessionView): void => {
-    setCsrfToken(session.csrf);
-    void switchSession(client, session, session.login === current?.login).then(() => setIsArriving(false));
+  const session = isArriving ? null : data;
+  const [shownLogin, setShownLogin] = useState<string>();
+  const [hasEnded, setEnded] = useState(false);
+  const isOver = shownLogin !== undefined && (hasEnded || session?.login !== shownLogin);
+  // Only a fresh page is rid of all that the last session left in memory, such as its uploads.
+  const needsReload = isOver && (Boolean(session) || Start !== undefined);
+  useEffect(() => {
+    if (!isOver) return;
+    client.removeQueries(personalQueries);
+    forgetPerson();
+    setEnded(true);
+    if (needsReload) reloadPage();
+  }, [isOver, needsReload, client]);
+  if (session && shownLogin === undefined) setShownLogin(session.login);
+  if (isPending || needsReload || isOver !== hasEnded) return <PageSpinner />;
+  if (data === undefined) return <UnreachableNotice />;
+  const enter = (entered: SessionView): void => {
+    setCsrfToken(entered.csrf);
+    forgetOwnDevice();
+    void switchSession(client, entered).then(() => setIsArriving(false));
   };
-  if (isArriving && current) return <SignInPage entered={enter} why={why} />;
-  if (!current) return Start ? <Start entered={enter} /> : <SignInPage entered={enter} why={why} />;
-  if (Start && !data) return <Start entered={enter} />;
+  if (!session)
+    return (
+      <SignedOut>
+        {Start ? <Start entered={enter} /> : <SignInPage entered={enter} why={why} hasEnded={hasEnded} />}
+      </SignedOut>
+    );
   return (
     <>
-      {data === null && (
-        <SignInPage entered={enter} why={why} ended={{ login: current.login, leave: leaveEndedSession }} />
-      )}
-      <CurrencyContext value={current.currency}>
-        <div key={current.login} style={{ display: data === null ? "none" : "contents" }}>
-          <TimeZoneContext value={current.zone}>
-            <LanguageSync language={current.visit ? undefined : current.language} />
-            <PrinterTitlesContext value={current.printerTitles}>
-              {data && <LiveUpdates key={String(expectsRestarts)} isSilent={expectsRestarts} />}
+      {!session.ownDevice && <IdleWatch end={dropSession} />}
+      {session.mustChangePassword ? (
+        <ChoosePasswordPage session={session} signOut={signOut} />
+      ) : (
+        <CurrencyContext value={session.currency}>
+          <TimeZoneContext value={session.zone}>
+            <LanguageSync language={session.visit ? undefined : session.language} />
+            <PrinterTitlesContext value={session.printerTitles}>
+              <LiveUpdates key={String(expectsRestarts)} isSilent={expectsRestarts} />
               <CutOffNotice />
-              <SessionContext value={current}>{children}</SessionContext>
+              <SessionContext value={session}>{children}</SessionContext>
             </PrinterTitlesContext>
           </TimeZoneContext>
-        </div>
-      </CurrencyContext>
+        </CurrencyContext>
+      )}
     </>
   );
 }
@@ -158,31 +178,44 @@ export function useSession(): SessionView {
   return session;
 }
 
-/**
- * Switches to a new session. If the same user signed in again, the cached data is refreshed; if it is another
- * user, the cached data is discarded.
- */
-async function switchSession(client: QueryClient, session: SessionView, isSameUser: boolean): Promise<void> {
+/** Switches to a new session, and discards the cached data of any earlier one. */
+async function switchSession(client: QueryClient, session: SessionView): Promise<void> {
   // Cancel any session request from before the sign-in, because its response would sign the user out again.
   await client.cancelQueries({ queryKey: sessionKey, exact: true });
-  if (isSameUser) void client.invalidateQueries(nonSessionQueries);
-  else client.removeQueries(personalQueries);
+  client.removeQueries(personalQueries);
   client.setQueryData(sessionKey, session);
 }
+
+const dropSession = (client: QueryClient): void => void client.setQueryData(sessionKey, null);
 
 /** Reloads the page, which discards all of its state, including running uploads. */
 const reloadPage = (): void => location.reload();
 
-/** Tells the box that the last person has left, so that their sign-in service asks the next for a password. */
-const leaveEndedSession = (): void => void callApi("DELETE /api/v1/session").then(reloadPage, reloadPage);
+const firstTitle = document.title;
 
-/** Returns a function that signs out, then goes to the URL that the box returns, or reloads the page. */
-export const useSignOut = (): (() => Promise<void>) => async () => {
+/** Removes what a session has left outside the page's own content, such as unsaved settings. */
+function forgetPerson(): void {
+  sessionStorage.clear();
+  document.title = firstTitle;
+}
+
+// "Back" can show a page as it was left, although its session has ended since.
+addEventListener("pageshow", ({ persisted }) => {
+  if (!persisted) return;
+  document.body.replaceChildren();
+  reloadPage();
+});
+
+/** Signs out, then goes to the URL that the box returns, or reloads the page. */
+export async function signOut(): Promise<void> {
   // If the box did not get the request, the user is still signed in, and the page must show that.
   const result = await callApi("DELETE /api/v1/session").catch((error: unknown) => {
     if (error instanceof Problem && error.status === 401) return { next: undefined };
     return undefined;
   });
-  if (result?.next !== undefined) location.assign(result.next);
-  else if (result) reloadPage();
-};
+  if (!result) return;
+  forgetPerson();
+  await endNotifications();
+  if (result.next === undefined) reloadPage();
+  else location.assign(result.next);
+}

@@ -9,6 +9,7 @@ import { Form, FormFoot, TextField } from "../forms/form.tsx";
 import { useWords } from "../languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "../layout/states.tsx";
 import { maxLengthOf } from "../limits.ts";
+import { isOwnDevice } from "./own-device.tsx";
 import { PasskeyButton } from "./passkey-button.tsx";
 import { consumeSignInResult, restoreReturnUrl } from "./sign-in-return.ts";
 import { signWithPasskey } from "./webauthn.ts";
@@ -29,7 +30,9 @@ export function SignInReturnStep({ entered, children }: SignInReturnStepProps) {
   });
   const proof = result?.proof;
   const openSession = (answer: FactorAnswer) =>
-    callApi("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...answer } });
+    callApi("POST /api/v1/session/entry", {
+      body: { proof: proof ?? "", ownDevice: isOwnDevice(), ...answer },
+    });
   const { mutate, error } = useAction(() => openSession({}), { onSuccess: entered, refetch: false });
   const begin = useEffectEvent(() => {
     if (proof !== undefined) mutate();

@@ -14,6 +14,7 @@ import { lazyComponent } from "../layout/lazy-component.tsx";
 import { Hint, SuccessAlert } from "../layout/states.tsx";
 import { useApi } from "../queries.ts";
 import { TrustLink } from "../trust-link.tsx";
+import { isOwnDevice, OwnDeviceChoice } from "./own-device.tsx";
 
 const SignInReturnStep = lazyComponent(() =>
   import("./sign-in-steps.tsx").then((file) => file.SignInReturnStep),
@@ -32,29 +33,22 @@ interface Props {
   readonly entered: (session: SessionView) => void;
   /** Notice that explains why the user must sign in. */
   readonly why?: string | undefined;
-  /**
-   * Set when a session has expired. The expired session's page stays mounted but hidden, so that its user can
-   * continue after signing in again. `login` is that user's login, and `leave` discards the hidden page.
-   */
-  readonly ended?: { readonly login: string; readonly leave: () => void };
+  /** Set if a session has ended on this page. */
+  readonly hasEnded: boolean;
 }
 
-export function SignInPage({ entered, why, ended }: Props) {
+export function SignInPage({ entered, why, hasEnded }: Props) {
   const { say } = useWords();
   const [isReturning] = useState(() => location.hash.startsWith("#sign-in="));
   const [isRecovering, setRecovering] = useState(false);
   const isConsole = location.pathname.startsWith("/admin");
-  const form = isRecovering ? (
-    <AccountRecovery entered={entered} />
-  ) : (
-    <SignInForm entered={entered} login={ended?.login ?? ""} />
-  );
+  const form = isRecovering ? <AccountRecovery entered={entered} /> : <SignInForm entered={entered} />;
   return (
     <Center mih="var(--quoin-screen-height)" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <EstablishmentMark size={56} isStacked as="h1" />
-        {why !== undefined && !ended && <SuccessAlert>{why}</SuccessAlert>}
-        {ended && (
+        {why !== undefined && !hasEnded && <SuccessAlert>{why}</SuccessAlert>}
+        {hasEnded && (
           <Alert color="yellow" icon={<IconDoorExit aria-hidden />} role="alert">
             <Text fw={650}>{say("sign-in.ended")}</Text>
             {why ?? say("sign-in.ended.hint")}
@@ -63,16 +57,11 @@ export function SignInPage({ entered, why, ended }: Props) {
         <Card shadow="sm" p="lg">
           {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
         </Card>
-        {!ended && <Registration entered={entered} />}
-        {!ended && !isConsole && <PublicLinks />}
+        <Registration entered={entered} />
+        {!isConsole && <PublicLinks />}
         {isConsole && (
           <Button variant="subtle" color="gray" onClick={() => setRecovering(!isRecovering)}>
             {say(isRecovering ? "recovery.back" : "recovery.lost")}
-          </Button>
-        )}
-        {ended && (
-          <Button variant="subtle" color="gray" onClick={ended.leave}>
-            {say("sign-in.other")}
           </Button>
         )}
         <Group justify="center">
@@ -88,21 +77,15 @@ export function SignInPage({ entered, why, ended }: Props) {
 const needsCode = (error: unknown): error is Problem =>
   error instanceof Problem && error.code === "second-factor-needed";
 
-function SignInForm({
-  entered,
-  login: initialLogin,
-}: {
-  readonly entered: (session: SessionView) => void;
-  readonly login: string;
-}) {
+function SignInForm({ entered }: Pick<Props, "entered">) {
   const { say } = useWords();
   const takesCards =
     useApi("GET /api/v1/session/services").data?.libraryCards && !location.pathname.startsWith("/admin");
-  const [login, setLogin] = useState(initialLogin);
+  const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");
   const signIn = useApiAction(
     "POST /api/v1/session",
-    { body: { login, password } },
+    () => ({ body: { login, password, ownDevice: isOwnDevice() } }),
     {
       onSuccess: entered,
       onError: (signInError) => {
@@ -115,7 +98,9 @@ function SignInForm({
     return (
       <CodeStep
         asked={signIn.error}
-        send={(answer) => callApi("POST /api/v1/session", { body: { login, password, ...answer } })}
+        send={(answer) =>
+          callApi("POST /api/v1/session", { body: { login, password, ownDevice: isOwnDevice(), ...answer } })
+        }
         entered={entered}
       />
     );
@@ -133,7 +118,7 @@ function SignInForm({
         size="md"
         required
         withAsterisk={false}
-        autoFocus={initialLogin === ""}
+        autoFocus
       />
       <PasswordField
         label={say(takesCards ? "sign-in.card-pin" : "sign-in.password")}
@@ -144,6 +129,7 @@ function SignInForm({
         required
         withAsterisk={false}
       />
+      <OwnDeviceChoice />
       <FormFoot label={say("sign-in.enter")} size="md" row={false} />
       <Hint>{say("sign-in.hint")}</Hint>
       <SignInServiceButtons />

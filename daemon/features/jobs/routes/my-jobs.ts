@@ -148,6 +148,15 @@ const wayView = z.object({
 });
 export type WayView = z.output<typeof wayView>;
 
+const windowNews = z.object({
+  job: z.string(),
+  tone: z.enum(["ready", "waiting", "needs"]),
+  status: z.string(),
+  figure: z.string(),
+  reason: z.string().exactOptional(),
+});
+export type WindowNews = z.output<typeof windowNews>;
+
 const params = z.object({ job: jobRef });
 
 /** Maximum number of jobs in one quote, more than anybody selects at once. */
@@ -170,6 +179,15 @@ export const myJobRoutes = defineRoutes("me", {
       lastPrint: lastPrintView.exactOptional(),
       ...optionalPageView,
     }),
+  },
+  "GET /api/v1/me/window": {
+    summary: {
+      en: "What became of my latest job, without its title. A browser that asked while signed in may go on asking after a pause",
+      fr: "Le sort de ma dernière impression, sans son titre. Un navigateur qui l'a demandé une fois connecté peut continuer après une pause",
+    },
+    who: "person",
+    admitsIdleWindow: true,
+    answer: z.object({ news: windowNews.exactOptional() }),
   },
   "GET /api/v1/me/unclaimed": {
     summary: {

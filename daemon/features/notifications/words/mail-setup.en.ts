@@ -72,5 +72,6 @@ export const mail = {
   "portal.notice.mail": "Also by mail",
   "portal.notice.mail.to": "Mails go to {email}.",
 
+  "portal.push.own-device": "To get messages on this device, sign in again and say that it is your own.",
   "portal.push": "Show messages on this device",
 } as const;

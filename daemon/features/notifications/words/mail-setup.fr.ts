@@ -77,5 +77,7 @@ export const mail: Translation<typeof english> = {
   "portal.notice.mail": "Aussi par e-mail",
   "portal.notice.mail.to": "Les e-mails arrivent à {email}.",
 
+  "portal.push.own-device":
+    "Pour recevoir les messages sur cet appareil, reconnectez-vous en indiquant qu'il est à vous.",
   "portal.push": "Afficher les messages sur cet appareil",
 };

@@ -76,6 +76,7 @@ export const messages = {
   "window.offer.free.what": "Keep a small window open. It shows your pages and any question.",
   "window.open": "Open the small window",
   "window.title": "Printing",
+  "window.idle": "Sign in to see documents or answer a question.",
   "window.ready": "Ready",
   "window.printed": "Printed at {printer}",
   "window.stopped": "Stopped at {printer}",

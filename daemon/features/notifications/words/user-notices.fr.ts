@@ -85,6 +85,7 @@ export const messages: Translation<typeof english> = {
     "Gardez une petite fenêtre ouverte. Elle affiche vos pages et vous pose les questions.",
   "window.open": "Ouvrir la petite fenêtre",
   "window.title": "Impressions",
+  "window.idle": "Connectez-vous pour voir vos documents ou répondre.",
   "window.ready": "Prêt",
   "window.printed": "Imprimé à {printer}",
   "window.stopped": "Interrompu à {printer}",

@@ -1,6 +1,6 @@
 // API routes for self-registration: the user receives a code by mail, and confirms it to create the account.
 import { z } from "zod";
-import { sessionView } from "#features/sign-in/routes.ts";
+import { ownDeviceAnswer, sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { login, longText, newPassword, text } from "#http/schemas/shapes.ts";
 
@@ -36,6 +36,7 @@ export const registrationRoutes = defineRoutes("session", {
       token: longText,
       code: z.string().trim().min(1).max(16),
       password: newPassword,
+      ownDevice: ownDeviceAnswer,
     }),
     answer: sessionView,
   },

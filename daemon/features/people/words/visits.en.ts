@@ -73,7 +73,7 @@ export const visits = {
   "visit.options": "Options",
   "visit.unused": "Not printed in time? Keep this code to get your money back.",
   "visit.leave.hint": "On a shared computer, write your code down first. It stays valid.",
-  "visit.idle": "This page closes after ten minutes without use.",
+  "visit.idle": "This page closes after 15 minutes without use.",
   "visit.open-until": "Open until {time}",
   "visit.closed": "Closed now",
   "visit.receipt": "Get receipt",

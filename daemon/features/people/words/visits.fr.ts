@@ -76,7 +76,7 @@ export const visits: Translation<typeof english> = {
   "visit.options": "Options",
   "visit.unused": "Pas imprimé à temps ? Gardez ce code pour récupérer votre argent.",
   "visit.leave.hint": "Sur un ordinateur partagé, notez d'abord votre code. Il reste valable.",
-  "visit.idle": "Cette page se ferme après dix minutes d'inactivité.",
+  "visit.idle": "Cette page se ferme après 15 minutes d'inactivité.",
   "visit.open-until": "Ouvert jusqu'à {time}",
   "visit.closed": "Fermé en ce moment",
   "visit.receipt": "Obtenir le reçu",

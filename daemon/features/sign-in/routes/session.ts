@@ -22,6 +22,9 @@ export const sessionView = z
     mustChangePassword: optionalFlag.describe(
       "The user has signed in with a slip or a link. Nothing else works before `PUT /api/v1/me/password`.",
     ),
+    ownDevice: optionalFlag.describe(
+      "The device is the user's own, so the session does not end after a quarter of an hour without use.",
+    ),
     permissions: z
       .array(z.enum(permissions))
       .describe("The user's administrative permissions, which decide the pages that the console shows."),
@@ -53,6 +56,13 @@ export const factorCode = z
   .max(40)
   .describe("A code from an authenticator app, or a recovery code.");
 
+export const ownDeviceAnswer = z
+  .boolean()
+  .exactOptional()
+  .describe(
+    "Whether the device is the user's own. If not, the session ends after a quarter of an hour without use. By default only a phone is.",
+  );
+
 export const sessionRoutes = defineRoutes("session", {
   "POST /api/v1/session": {
     summary: {
@@ -64,6 +74,7 @@ export const sessionRoutes = defineRoutes("session", {
     body: z.strictObject({
       login: typedLogin,
       password: z.string().min(1).max(256),
+      ownDevice: ownDeviceAnswer,
       code: factorCode.exactOptional(),
       passkey: assertion
         .exactOptional()
@@ -83,6 +94,7 @@ export const sessionRoutes = defineRoutes("session", {
     body: z
       .strictObject({
         proof: z.string().min(1).max(100),
+        ownDevice: ownDeviceAnswer,
         code: factorCode.exactOptional(),
         passkey: assertion.exactOptional(),
       })
@@ -99,6 +111,7 @@ export const sessionRoutes = defineRoutes("session", {
     body: z
       .strictObject({
         link: z.string().max(200),
+        ownDevice: ownDeviceAnswer,
         code: factorCode.exactOptional(),
         passkey: assertion.exactOptional(),
       })

@@ -1,5 +1,6 @@
 // Browser sessions, and the failed attempts that lock a sign-in.
 
+import { isMailedLink } from "#domain/access/session-lifetime.ts";
 import {
   countOf,
   isUserLock,
@@ -25,7 +26,15 @@ export interface SignInCommands {
   /** At the per-user session limit, the session that the caller names as `oldest` is ended. */
   /** `signIn` is the identity provider's response that authenticates the user. It opens only one session. */
   "open-session": {
-    input: { user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string };
+    input: {
+      user: UserId;
+      hash: string;
+      address: string;
+      agent: string;
+      ownDevice?: boolean;
+      oldest?: string;
+      signIn?: string;
+    };
     answer: Done;
   };
   "see-session": { input: { hash: string }; answer: Done };
@@ -97,7 +106,7 @@ const maxUserAgentLength = 200;
 export function openSession(command: Command<"open-session">, view: View): Done | Refusal {
   const user = findOpenUser(view, command.user);
   if ("refused" in user || !isUserActive(user, view.at)) return refuse("account-closed");
-  const { hash: id, address, agent, oldest, signIn } = command;
+  const { hash: id, address, agent, ownDevice, oldest, signIn } = command;
   const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: view.at });
   if ("refused" in origin) return origin;
   if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
@@ -107,10 +116,14 @@ export function openSession(command: Command<"open-session">, view: View): Done 
     seenAt: view.at,
     address,
     agent: agent.slice(0, maxUserAgentLength),
+    ...defined({ ownDevice }),
   };
+  // Every box can derive a visitor's mailed link, so a voter would have nothing more to check.
+  const visit = user.visit === undefined ? undefined : view.get(keys.session(user.visit));
+  const isUnchecked = isObserverBox(view) && !(visit && isMailedLink(visit));
   const validity = {
     ...defined({ returns: user.returns }),
-    ...(isObserverBox(view) ? { onlyAt: view.box } : {}),
+    ...(isUnchecked ? { onlyAt: view.box } : {}),
   };
   view.put(keys.session(id), { id, user: user.id, ...sessionFields, ...origin, ...validity });
   if (isAdministrator(user)) appendAuditRow(view, command, "signed in", user.login, address);
@@ -119,7 +132,9 @@ export function openSession(command: Command<"open-session">, view: View): Done 
 
 export function seeSession({ hash: id }: Command<"see-session">, view: View): Done {
   const session = view.get(keys.session(id));
-  if (session) view.put(keys.session(id), { ...session, seenAt: view.at });
+  // A use that is reported late, after an outage, does not hide a later one at another box.
+  const isOutdated = session && view.stamp.bookedAt !== undefined && view.at < session.seenAt;
+  if (session && !isOutdated) view.put(keys.session(id), { ...session, seenAt: view.at });
   return done;
 }
 

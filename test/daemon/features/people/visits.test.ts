@@ -29,7 +29,8 @@ const minute = 60_000;
 
 async function visitAt({ api }: ServedBox): Promise<Extract<Endpoint, { url: string }>> {
   const url = api.addresses.http;
-  const begun = await requestApi({ url }, "POST", "/api/v1/visits", { body: {} });
+  const phone = { url, headers: { "user-agent": "Mozilla/5.0 (iPhone) Mobile/15E148" } };
+  const begun = await requestApi(phone, "POST", "/api/v1/visits", { body: {} });
   assert.equal(begun.status, 200, begun.text);
   return { url, headers: { cookie: cookieOf(begun), "quoin-csrf": begun.json.csrf } };
 }

@@ -159,7 +159,7 @@ test("five wrong PINs lock the card, and leave the login alone", async () => {
 function knownTo(...users: User[]): TryOrigin {
   const cookies = new Map<string, string>();
   const browser = { remember: cookies.set.bind(cookies), shown: cookies.get.bind(cookies) };
-  for (const user of users) rememberSignedInBrowser(secrets, user, browser, "token");
+  for (const user of users) rememberSignedInBrowser(secrets, user, browser, "token", false);
   return { at: "sign-in-page", address: "10.0.0.1", known: cookies.get("known") };
 }
 

@@ -31,6 +31,20 @@ async function signIn(
   return outcome === "done" ? (await enter(visitor)).json : { code: outcome };
 }
 
+test("at a shared computer the service is asked for a password again, although nobody signed out", async (t) => {
+  await using here = await setUp();
+  const saml = await startSamlProvider({ amelie: {} });
+  t.after(() => saml.close());
+  await here.offer("idp", { kind: "saml", metadataAddress: `${saml.address}/metadata` });
+  const visitor = here.visitor();
+  const { action, form } = saml.answer(await visitor.leave("idp"), "amelie");
+  await visitor.back(new URL(action), form);
+  assert.equal((await enter(visitor, false)).json.login, "amelie");
+  assert.match(messageIn(await visitor.leave("idp")), /ForceAuthn="true"/);
+  saml.flaws = { authenticationAge: 3_600_000 };
+  assert.equal((await signIn(visitor, saml)).code, "provider-still-signed-in");
+});
+
 test("SAML sign-in and sign-out work with encryption, signed requests and automatic key rollover", async (t) => {
   await using here = await setUp();
   const crowded = Object.fromEntries(Array.from({ length: 1_600 }, (_, i) => [`a${i}`, ""]));

@@ -13,7 +13,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 const isSignedIn = async (browser: Endpoint): Promise<boolean> =>
   (await requestApi(browser, "GET", "/api/v1/session")).status === 200;
 
-test("a session ends after 12 hours without use, and after 30 days of use", async () => {
+test("on one's own device a session ends after 12 hours without use, and after 30 days of use", async () => {
   const clock = new ManualClock();
   await using it = await startFurnishedApi(clock);
   const [idle, busy] = [await signInBrowser(it, "ann"), await signInBrowser(it, "ann")];

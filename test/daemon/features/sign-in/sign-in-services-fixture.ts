@@ -99,5 +99,5 @@ export async function setUp(): Promise<Fixture> {
   };
 }
 
-export const enter = (visitor: Visitor): Promise<ApiAnswer> =>
-  visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof } });
+export const enter = (visitor: Visitor, ownDevice = true): Promise<ApiAnswer> =>
+  visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof, ownDevice } });

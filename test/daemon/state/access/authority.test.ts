@@ -41,7 +41,7 @@ function createCluster(): World {
     [ann, "of-ann"],
     [amelie, "of-amelie"],
   ] as const)
-    world.must({ name: "open-session", by, user, hash, address: "", agent: "" });
+    world.must({ name: "open-session", by, user, hash, address: "", agent: "", ownDevice: true });
   world.must({ name: "add-join-token", by, hash: "secret" });
   const facts = {
     boxName: "away",

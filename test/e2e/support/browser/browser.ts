@@ -163,6 +163,7 @@ export async function openWindow(
 
 /**
  * Signs a window in through the API, because loading the sign-in form costs as much as the page under test.
+ * The device counts as their own, so that the session outlasts the hours that a test skips.
  */
 export async function signInDirectly(
   { page }: Window,
@@ -172,7 +173,7 @@ export async function signInDirectly(
   // Send the browser's user agent, because the box records it with each sign-in.
   const headers = { "user-agent": await page.evaluate<string>("navigator.userAgent") };
   const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, {
-    data: { login, password },
+    data: { login, password, ownDevice: true },
     headers,
   });
   assert.ok(answer.ok(), await answer.text());

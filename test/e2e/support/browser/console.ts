@@ -59,6 +59,8 @@ export async function followToMainBox(page: Page, box: TestBox): Promise<TestBox
 export async function submitSignIn(page: Page, login: string, language: "fr" | "en" = "fr"): Promise<void> {
   await page.getByLabel(language === "fr" ? "Identifiant" : "Login").fill(login);
   await page.getByLabel(language === "fr" ? "Mot de passe" : "Password", { exact: true }).fill(password);
+  // On one's own device a session outlasts the hours that a test skips.
+  await page.getByRole("checkbox").check();
   await page.getByRole("button", { name: language === "fr" ? "Se connecter" : "Sign in" }).click();
 }
 

@@ -54,12 +54,13 @@ export function sharePortal(
   };
 }
 
-export async function signIn(page: Window["page"], url: string, language: "fr" | "en" = "fr"): Promise<void> {
+export async function signIn(page: Window["page"], url: string, language: "fr" | "en" = "fr", isOwnDevice = false): Promise<void> {
   const [login, secret, enter] =
     language === "fr" ? ["Identifiant", "Mot de passe", "Se connecter"] : ["Login", "Password", "Sign in"];
   await page.goto(url);
   await page.getByLabel(login).fill("amelie");
   await page.getByLabel(secret, { exact: true }).fill(password);
+  if (isOwnDevice) await page.getByRole("checkbox").check();
   await page.getByRole("button", { name: enter }).click();
 }
 

@@ -25,7 +25,15 @@ import { atTill, takePayment } from "./tills.ts";
 /** Opens a browser session for the person, without which the non-voting box refuses their commands. */
 export async function signIn(site: Site, { id: user, login }: Person): Promise<void> {
   const hash = site.nextId<string>("session");
-  await site.execute({ name: "open-session", by: admin, user, hash, address: "", agent: "" });
+  await site.execute({
+    name: "open-session",
+    by: admin,
+    user,
+    hash,
+    address: "",
+    agent: "",
+    ownDevice: true,
+  });
   site.sessions.set(login, hash);
 }
 

@@ -12,7 +12,7 @@ import { type Language, languages, useWords } from "#shared/languages/words.tsx"
 import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { Logo } from "#shared/layout/logo.tsx";
 import { PageLink } from "#shared/links.tsx";
-import { useSignOut } from "#shared/sign-in/session.tsx";
+import { signOut } from "#shared/sign-in/session.tsx";
 import { Allowed } from "../permissions.tsx";
 import { SettingsDrawer } from "../settings/settings-drawer.tsx";
 import { Aside } from "./drawer.tsx";
@@ -69,7 +69,6 @@ export function Shell({ menu, search, help, children }: Props) {
 
 function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => void }) {
   const { say } = useWords();
-  const signOut = useSignOut();
   return (
     <div className={classes.foot}>
       {/* The portal is a separate app, which the router does not know. */}
