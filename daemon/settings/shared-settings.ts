@@ -129,7 +129,8 @@ export class SharedSettings {
 
   /**
    * Changes settings in the state, and local ones in this box's file. If the box is cut off, or is an observer that
-   * cannot prove who is asking, the change holds at this box only.
+   * cannot prove who is asking, the change holds at this box only. A cut-off box refuses a password instead, since
+   * the other boxes would go on with the old one.
    */
   change(request: SettingsChange): Promise<SettingsRefusal | undefined> {
     const { settings, secrets, box: here } = this.#parts;
@@ -137,6 +138,7 @@ export class SharedSettings {
     const local = Object.entries(values).filter(([name]) =>
       allSettings.some((each) => each.name === name && each.scope === "local"),
     );
+    const hasSecret = allSettings.some(({ name, secret }) => secret !== undefined && name in values);
     return this.#enqueue(async () => {
       if (box !== here && local[0]) return refuse("setting-local", { setting: local[0][0] });
       if (local.length < Object.keys(values).length) {
@@ -144,10 +146,10 @@ export class SharedSettings {
           planChange(state, secrets, { box, settings: await this.of(box) }, request),
         ).catch((error: unknown) => {
           // If the change did arrive, the override that follows equals the site's value and is removed.
-          if (isFault(error, "store-ambiguous") && this.#mayKeepHere(request)) return refuse("box-cut-off");
+          if (isFault(error, "store-ambiguous") && !hasSecret && this.#mayKeepHere(request)) return refuse("box-cut-off");
           throw error;
         });
-        const isOutOfReach = refusal?.refused === "box-cut-off" || refusal?.refused === "browser-needed";
+        const isOutOfReach = (refusal?.refused === "box-cut-off" && !hasSecret) || refusal?.refused === "browser-needed";
         if (refusal) return isOutOfReach && this.#mayKeepHere(request) ? this.#keepHere(request) : refusal;
       }
       return local.length === 0

@@ -50,6 +50,9 @@ const maxSessionAgeMs = 30 * 24 * hourMs;
 export const isOwnDevice = ({ ownDevice, agent }: Pick<BrowserSession, "ownDevice" | "agent">): boolean =>
   ownDevice ?? isPhoneAgent(agent);
 
+/** Tells one password of a user from another. */
+export const passwordMarkOf = ({ password = "" }: User): string => password.slice(-8);
+
 /** Whether a use is worth storing, which costs a commit. */
 export const isTouchDue = (session: BrowserSession, now: number): boolean =>
   Math.abs(now - session.seenAt) >= (isOwnDevice(session) ? hourMs : minuteMs);

@@ -11,6 +11,7 @@ import {
   isSessionExpired,
   isSessionLapsed,
   mustChoosePassword,
+  passwordMarkOf,
 } from "#domain/access/session-lifetime.ts";
 import { isPhoneAgent } from "#domain/access/shared-device.ts";
 import { defined } from "#domain/defined.ts";
@@ -77,13 +78,18 @@ export async function openSession(
   const unspent =
     proof?.link === undefined || voterResult ? undefined : await spendSlipLink(context.accounting, user);
   if (unspent) return unspent;
+  const mayBeOutdated =
+    credentials.password !== undefined &&
+    context.cutOff.since() !== undefined &&
+    context.accounting.query({ name: "every-box-updated" });
+  const passwordMark = mayBeOutdated ? passwordMarkOf(user) : undefined;
   // If a voting box opened the session, mark the session as seen with a command from this box. Once that
   // command completes, this box's copy of the state contains the session, in time for the browser's next
   // request.
   const outcome = await context.accounting.execute(
     voterResult
       ? { name: "see-session", by, hash: id }
-      : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
+      : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn, passwordMark }) },
   );
   if (isRefusal(outcome)) return outcome;
   rememberSignedInBrowser(context.secrets, user, browser, token, isOwnDevice(session));

@@ -185,6 +185,7 @@ test("a cut-off box starts with the server and password that it last had, and ch
   const b = await site.start("b", { role: "observer" });
   assert.deepEqual([b.config.mail.server, b.config.mail.password], Object.values(mail));
   assert.equal((await b.set({ "box.name": "x" }, { box: a.id }))?.refused, "box-cut-off");
+  assert.equal((await b.set({ "mail.password": "third secret" }))?.refused, "box-cut-off");
   assert.equal(b.settings.waits, false);
   assert.equal(await b.set({ "cluster.address": "hall" }), undefined);
   site.cutOff.clear();

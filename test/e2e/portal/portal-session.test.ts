@@ -6,13 +6,25 @@ import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { screenshotFolder } from "#test/setup/pictures.ts";
-import { takesPictures } from "../support/browser/shared-browser.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { printJob } from "../support/box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "../support/browser/browser.ts";
-import { expandSections, openPortalAsAmelie, password, signIn, tab } from "../support/browser/portal-person.ts";
-import { fetchHeldJobs, releaseWithCard, startHall, startHallInOwnProcess, waitForPricedJobs } from "../support/hall.ts";
+import {
+  expandSections,
+  openPortalAsAmelie,
+  password,
+  signIn,
+  tab,
+} from "../support/browser/portal-person.ts";
+import { takesPictures } from "../support/browser/shared-browser.ts";
+import {
+  fetchHeldJobs,
+  releaseWithCard,
+  startHall,
+  startHallInOwnProcess,
+  waitForPricedJobs,
+} from "../support/hall.ts";
 import { createJumpingClock } from "../support/jumping-clock.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -58,9 +70,15 @@ test("at a shared computer reading keeps a session, and a pause leaves only a sm
 }, async (t) => {
   const clock = await createJumpingClock(t);
   const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Lettre à l'infirmière");
-  const { page, picture, assertAccessible } = await openWindow(t, await openBrowser(t), { size: "desk", worker: true });
+  const { page, picture, assertAccessible } = await openWindow(t, await openBrowser(t), {
+    size: "desk",
+    worker: true,
+  });
   await page.clock.install();
   const pass = async (minutes: number): Promise<void> => {
     await clock.forward(box, minutes * 60);
@@ -85,7 +103,7 @@ test("at a shared computer reading keeps a session, and a pause leaves only a sm
   await reported;
   await warning.waitFor({ state: "hidden" });
   await pass(10);
-  assert.equal((await page.evaluate<number>("fetch('/api/v1/me/jobs').then(({ status }) => status)")), 200);
+  assert.equal(await page.evaluate<number>("fetch('/api/v1/me/jobs').then(({ status }) => status)"), 200);
 
   await pass(6);
   await page.getByText("Votre session est terminée").waitFor();
@@ -103,5 +121,9 @@ test("at a shared computer reading keeps a session, and a pause leaves only a sm
   if (takesPictures) await small.screenshot({ path: join(screenshotFolder, "small-window-idle.png") });
   assert.match((await small.getByRole("heading").textContent()) ?? "", /^0,30\s€ · 3 pages$/);
   assert.doesNotMatch(await small.content(), /infirmière|am[eé]lie|4,70/i);
-  assert.deepEqual(requests.filter((url) => url.includes("/api/")), [], "the page has stopped asking");
+  assert.deepEqual(
+    requests.filter((url) => url.includes("/api/")),
+    [],
+    "the page has stopped asking",
+  );
 });

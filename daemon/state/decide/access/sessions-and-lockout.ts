@@ -1,6 +1,6 @@
 // Browser sessions, and the failed attempts that lock a sign-in.
 
-import { isMailedLink } from "#domain/access/session-lifetime.ts";
+import { isMailedLink, passwordMarkOf } from "#domain/access/session-lifetime.ts";
 import {
   countOf,
   isUserLock,
@@ -32,6 +32,8 @@ export interface SignInCommands {
       address: string;
       agent: string;
       ownDevice?: boolean;
+      /** The password that a cut-off box checked. If it was replaced meanwhile, the cluster drops the session. */
+      passwordMark?: string;
       oldest?: string;
       signIn?: string;
     };
@@ -106,6 +108,7 @@ const maxUserAgentLength = 200;
 export function openSession(command: Command<"open-session">, view: View): Done | Refusal {
   const user = findOpenUser(view, command.user);
   if ("refused" in user || !isUserActive(user, view.at)) return refuse("account-closed");
+  if ((command.passwordMark ?? passwordMarkOf(user)) !== passwordMarkOf(user)) return refuse("sign-in-failed");
   const { hash: id, address, agent, ownDevice, oldest, signIn } = command;
   const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: view.at });
   if ("refused" in origin) return origin;

@@ -32,7 +32,9 @@ test("any other session ends after a quarter of an hour, and only a phone is pre
   ];
   for (const [fields, ends] of cases)
     assert.deepEqual(
-      [15 * minuteMs - 1, 15 * minuteMs, -15 * minuteMs].map((now) => isSessionExpired({ ...session, ...fields }, now)),
+      [15 * minuteMs - 1, 15 * minuteMs, -15 * minuteMs].map((now) =>
+        isSessionExpired({ ...session, ...fields }, now),
+      ),
       [false, ends, ends],
       JSON.stringify(fields),
     );

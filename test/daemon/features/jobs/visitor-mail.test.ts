@@ -139,9 +139,17 @@ test("the link outlasts a page that closes by itself, and ends when the visitor 
   const closed = await requestApi(browser, "DELETE", "/api/v1/session?keepLink=true");
   assert.match(cookieOf(closed), /=$/);
   assert.deepEqual([closed.status, (await follow()).status], [200, 200]);
-  assert.equal((await requestApi(browser, "GET", "/api/v1/me/jobs")).status, 401, "the link revives no browser");
+  assert.equal(
+    (await requestApi(browser, "GET", "/api/v1/me/jobs")).status,
+    401,
+    "the link revives no browser",
+  );
   const again = await follow();
-  await requestApi({ url, headers: { cookie: cookieOf(again), "quoin-csrf": again.json.csrf } }, "DELETE", "/api/v1/session");
+  await requestApi(
+    { url, headers: { cookie: cookieOf(again), "quoin-csrf": again.json.csrf } },
+    "DELETE",
+    "/api/v1/session",
+  );
   assert.equal((await follow()).status, 404);
 });
 

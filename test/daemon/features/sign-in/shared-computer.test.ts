@@ -24,8 +24,18 @@ async function startLibrary() {
     let csrf = "";
     const ask = async (route: string, more: object = {}, body?: object) => {
       const [method = "", path = ""] = route.split(" ");
-      const headers = { "user-agent": agent, cookie: [...cookies.values()].join("; "), "quoin-csrf": csrf, ...more };
-      const answer = await requestApi({ url: it.api.addresses.http, headers }, method, path, body && { body });
+      const headers = {
+        "user-agent": agent,
+        cookie: [...cookies.values()].join("; "),
+        "quoin-csrf": csrf,
+        ...more,
+      };
+      const answer = await requestApi(
+        { url: it.api.addresses.http, headers },
+        method,
+        path,
+        body && { body },
+      );
       for (const [cookie = ""] of [answer.headers["set-cookie"] ?? []].flat().map((each) => each.split(";")))
         cookies.set(cookie.split("=")[0] ?? "", cookie);
       csrf = answer.json?.csrf ?? csrf;
@@ -50,7 +60,11 @@ test("a page's polling keeps no session alive, but a person's use and a script's
     library.pass(10 * minuteMs);
     seen.push([await left.isSignedIn(), await busy.isSignedIn(used), await script.isSignedIn()]);
   }
-  assert.deepEqual(seen, [[true, true, true], [false, true, true], [false, true, true]]);
+  assert.deepEqual(seen, [
+    [true, true, true],
+    [false, true, true],
+    [false, true, true],
+  ]);
   assert.equal(await left.isSignedIn(used), false, "the next person's use comes too late");
   assert.equal((await busy.ask("GET /api/v1/me/browsers")).json.browsers.length, 3, "it is no longer listed");
 });
@@ -91,7 +105,12 @@ test("a browser in which several people sign in is not offered a personal print 
   await using library = await startLibrary();
   const browser = library.openBrowser();
   const obstacles: unknown[] = [];
-  for (const [login, answer] of [["ann", {}], ["ben", {}], ["cleo", {}], ["cleo", { ownDevice: true }]] as const) {
+  for (const [login, answer] of [
+    ["ann", {}],
+    ["ben", {}],
+    ["cleo", {}],
+    ["cleo", { ownDevice: true }],
+  ] as const) {
     await signInBrowser(library.it, login);
     await browser.signIn(answer, login);
     obstacles.push((await browser.ask("GET /api/v1/me/addresses")).json.network);

@@ -54,7 +54,12 @@ export function sharePortal(
   };
 }
 
-export async function signIn(page: Window["page"], url: string, language: "fr" | "en" = "fr", isOwnDevice = false): Promise<void> {
+export async function signIn(
+  page: Window["page"],
+  url: string,
+  language: "fr" | "en" = "fr",
+  isOwnDevice = false,
+): Promise<void> {
   const [login, secret, enter] =
     language === "fr" ? ["Identifiant", "Mot de passe", "Se connecter"] : ["Login", "Password", "Sign in"];
   await page.goto(url);
