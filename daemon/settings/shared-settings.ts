@@ -146,10 +146,12 @@ export class SharedSettings {
           planChange(state, secrets, { box, settings: await this.of(box) }, request),
         ).catch((error: unknown) => {
           // If the change did arrive, the override that follows equals the site's value and is removed.
-          if (isFault(error, "store-ambiguous") && !hasSecret && this.#mayKeepHere(request)) return refuse("box-cut-off");
+          if (isFault(error, "store-ambiguous") && !hasSecret && this.#mayKeepHere(request))
+            return refuse("box-cut-off");
           throw error;
         });
-        const isOutOfReach = (refusal?.refused === "box-cut-off" && !hasSecret) || refusal?.refused === "browser-needed";
+        const isOutOfReach =
+          (refusal?.refused === "box-cut-off" && !hasSecret) || refusal?.refused === "browser-needed";
         if (refusal) return isOutOfReach && this.#mayKeepHere(request) ? this.#keepHere(request) : refusal;
       }
       return local.length === 0

@@ -9,6 +9,7 @@ import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { KioskScanView, routes } from "./routes.ts";
+import { likelyOwnerOf } from "./rules/scan-owner.ts";
 import { defaultScanTarget, isCountedByCopier, listScanners } from "./scanners.ts";
 import type { ScansContext } from "./service.ts";
 import type { TerminalScan } from "./terminal-scans.ts";
@@ -76,7 +77,7 @@ function buildUploadStatus(
   if (senders.length === 0) return {};
   const last = scans
     .all()
-    .find((scan) => scan.owner === user && senders.some(({ name }) => name === scan.scanner));
+    .find((scan) => likelyOwnerOf(scan) === user && senders.some(({ name }) => name === scan.scanner));
   const isCut = last?.cutReason === "transfer" && clock.now() - last.at < recentUploadMs;
   return { uploads: true, ...(isCut ? { cutUpload: last.id } : {}) };
 }

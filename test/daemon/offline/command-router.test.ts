@@ -1,8 +1,8 @@
 // Tests a box that has lost contact with its cluster, one outage per test: what users can and cannot do
 // there, and the state afterwards.
 import assert from "node:assert/strict";
-import { passwordMarkOf } from "#domain/access/session-lifetime.ts";
 import { test } from "node:test";
+import { passwordMarkOf } from "#domain/access/session-lifetime.ts";
 import type { BoxId, CommandId, JobId, PriceName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -376,9 +376,22 @@ test("a session that an offline box opened with a password that was replaced mea
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
-  await cluster.must({ name: "change-user", by: operator, user: amelie, change: { password: "hash of a new one" } });
+  await cluster.must({
+    name: "change-user",
+    by: operator,
+    user: amelie,
+    change: { password: "hash of a new one" },
+  });
   const passwordMark = passwordMarkOf(place.offline.replica.get(keys.user(amelie)) ?? assert.fail());
-  await place.must({ name: "open-session", by: operator, user: amelie, hash: "h", address: "", agent: "", passwordMark });
+  await place.must({
+    name: "open-session",
+    by: operator,
+    user: amelie,
+    hash: "h",
+    address: "",
+    agent: "",
+    passwordMark,
+  });
   assert.ok(place.offline.replica.get(keys.session("h")));
   await place.heal();
   assert.equal(place.offline.replica.get(keys.session("h")), undefined);

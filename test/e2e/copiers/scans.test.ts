@@ -22,6 +22,7 @@ import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
 import { fetchHeldJobs, pressKeys, startHall, waitForEndedJobs, waitForScreen } from "../support/hall.ts";
+import { giveScansToAmelie } from "../support/scans.ts";
 
 const scansIn = async (box: TestBox) => (await box.client.call("GET /api/v1/scans", {})).scans;
 
@@ -31,7 +32,7 @@ const tapCard = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
     body: { number },
   });
 
-test("scans received while the file server is down reach the signed-in user's folder once the server is back", {
+test("scans received while the file server is down reach their owner's folder once the server is back", {
   skip: needs("curl", "smbd", "smbclient", "root"),
 }, async (t) => {
   await using server = await startFileServer({ password: "secret" });
@@ -67,6 +68,7 @@ test("scans received while the file server is down reach the signed-in user's fo
   const transport = createTransport({ host: "127.0.0.1", port: smtp, tls: { rejectUnauthorized: false } });
   const to = { from: "copier@school.example", to: "documents@school.example", subject: "Scan" };
   await transport.sendMail({ ...to, attachments: [{ filename: "Scan0002.pdf", content: document }] });
+  await giveScansToAmelie(box, 2);
   const waiting = await until("both scans to wait", async () => {
     const found = await scansIn(box);
     return found.length >= 2 && found.every(({ problem }) => problem === "folder-away") ? found : undefined;
@@ -334,6 +336,7 @@ test("an incomplete scan is flagged on the touch screen, in the portal and in it
   await screen.page.getByRole("alertdialog").waitFor({ state: "detached" });
 
   const { page, picture } = await openPortalAsAmelie(t, box, { size: "phone" });
+  await page.getByRole("button", { name: say("fr", "portal.scans.claim") }).click();
   await page.getByText(say("fr", "scan.cut.jam")).waitFor();
   await page.getByText(say("fr", "scan.cut.transfer")).waitFor();
   await picture("scans-cut-phone", true);

@@ -29,6 +29,7 @@ import { openSession } from "../support/browser/cookie-session.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { expandSections, openPortalAsAmelie, tab } from "../support/browser/portal-person.ts";
 import { startHall, startHallInOwnProcess, waitForEndedJobs } from "../support/hall.ts";
+import { giveScansToAmelie } from "../support/scans.ts";
 
 const skip = needs("tesseract", "tessdata/fra.traineddata", "gs", "pdftoppm", "bwrap", "apache2", "rclone");
 /** Recognition gives way to every other process, and so to all other tests. */
@@ -194,6 +195,7 @@ mail: { server: 127.0.0.1, port: ${mails.port}, encryption: none, sender: print@
       to: "documents@school.example",
       attachments: [{ filename: "Lettre.jpg", content: scanSheet(letterLines) }],
     });
+    await giveScansToAmelie(first, 2);
     await until("a recognition", async () =>
       (await readdir(join(first.data, "scans"))).find((name) => name.endsWith(".searchable")),
     );
@@ -210,6 +212,7 @@ mail: { server: 127.0.0.1, port: ${mails.port}, encryption: none, sender: print@
       await box.quoin("scan", "allow", "--webdav", "");
       await tapCard(box);
       await sendScan(copier, "Devis.jpg", scanSheet(letterLines));
+      await giveScansToAmelie(box, 1);
       await waitForScans(box, 1, ({ problem }) => problem === "cloud-server");
       await t.test("a user whose cloud server is no longer allowed mails the scan instead", async (step) => {
         const portal = await openPortalAsAmelie(step, box, { size: "phone" });

@@ -26,8 +26,8 @@ export async function* useCopier(day: Day, maker: Person, copier: Copier): Visit
   );
   while (occupants.has(copier)) yield day.seconds(1, 5);
   occupants.set(copier, maker);
-  // Only somebody who types their own address ignores the terminal, and so a session that was left open there.
-  if (signsIn || addressing === "without a name") signOuts.get(copier)?.();
+  // Whoever does not sign in ignores the terminal, and so a session that was left open there.
+  if (signsIn) signOuts.get(copier)?.();
   const signOut = signsIn ? box.signInAtCopier(maker, copier) : undefined;
   if (signOut) signOuts.set(copier, signOut);
   day.tell(`${maker.login} comes to ${copier.name}${signsIn ? " and signs in" : ""}`);

@@ -1,11 +1,13 @@
 // The virtual folder that a scanner sees over FTP. It shows the files that the scanner sent in the last few
 // minutes, across connections. A scan is stored at once but briefly stays provisional, which means that the
 // scanner can still rename, extend or delete it. Test and lock files are kept in memory only.
+
 import { posix } from "node:path";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { ScanId, ScannerName } from "#domain/ids.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { likelyOwnerOf } from "../rules/scan-owner.ts";
 import { hasEndMark } from "../scan-receiving.ts";
 import type { Scan } from "../scan-store.ts";
 import type { IncomingScan, Scans } from "../scans.ts";
@@ -155,7 +157,7 @@ export class FtpFolder {
     if (stored === undefined) return "stored";
     if (isRefusal(stored)) return stored;
     // Replace an earlier scan only if it was truncated, because copiers reuse names for different scans.
-    if (earlier?.isCut && earlier.owner === stored.owner) await this.#discard(earlier.id);
+    if (earlier?.isCut && likelyOwnerOf(earlier) === likelyOwnerOf(stored)) await this.#discard(earlier.id);
     return "stored";
   }
 

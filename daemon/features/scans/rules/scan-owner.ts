@@ -85,10 +85,11 @@ export function findScanOwner(evidence: ScanEvidence): ScanVerdict {
   const [recipient, ...copyFor] = recipients;
   if (recipient) return { owner: recipient, isMakerUnknown: true, copyFor, near };
   if (evidence.mayBeFor) return { doubt: "several", near, claimants: evidence.mayBeFor };
-  if (maker && maker === sender) return { owner: maker, copyFor: [], near };
-  if (maker && !isClockAhead && arrivedAt <= (session?.to ?? arrivedAt)) return { owner: maker, near };
-
-  if (maker) return { doubt: "clock", near, claimants: [maker] };
+  // A session alone gives nobody a scan: its person may have walked away, and the next one made it.
+  if (maker) {
+    const isOnTime = maker === sender || (!isClockAhead && arrivedAt <= (session?.to ?? arrivedAt));
+    return { doubt: isOnTime ? "several" : "clock", near, claimants: [maker] };
+  }
   if (sender)
     return {
       doubt: "sender",
@@ -131,6 +132,10 @@ export function joinScanVerdicts(verdicts: readonly ScanVerdict[], hasFirstPart:
 
 export const makerOf = ({ owner, isMakerUnknown }: ScanVerdict): UserId | undefined =>
   isMakerUnknown ? undefined : owner;
+
+/** Returns the owner, or else whoever may claim the scan. */
+export const likelyOwnerOf = ({ owner, claimants }: ScanVerdict): UserId | undefined =>
+  owner ?? claimants?.[0];
 
 /** Lists who was signed in at any time of a span. */
 const listUsers = (sessions: readonly ScannerSession[], from: number, to: number): (UserId | undefined)[] => [

@@ -108,7 +108,8 @@ const maxUserAgentLength = 200;
 export function openSession(command: Command<"open-session">, view: View): Done | Refusal {
   const user = findOpenUser(view, command.user);
   if ("refused" in user || !isUserActive(user, view.at)) return refuse("account-closed");
-  if ((command.passwordMark ?? passwordMarkOf(user)) !== passwordMarkOf(user)) return refuse("sign-in-failed");
+  if ((command.passwordMark ?? passwordMarkOf(user)) !== passwordMarkOf(user))
+    return refuse("sign-in-failed");
   const { hash: id, address, agent, ownDevice, oldest, signIn } = command;
   const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: view.at });
   if ("refused" in origin) return origin;

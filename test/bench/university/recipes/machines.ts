@@ -91,7 +91,7 @@ async function sendScanOfNobody(
   };
 }
 
-/** A scan that comes after its maker's sign-out may be claimed, once a prompt one has shown that the clock is right. */
+/** A scan without a recipient is offered to whoever was signed in while it was made. */
 const offerScan: Recipe = (campus) =>
   sendScanOfNobody(campus, { terminal: terminalOf(0) }, async (send) => {
     await openList(campus);
@@ -101,7 +101,6 @@ const offerScan: Recipe = (campus) =>
     // The date is rounded down, and the session has to outlast that second.
     await systemClock.sleep(1_000);
     await leaveTerminal(campus, { willShowCard: false });
-    await send(dated);
   });
 
 const format = "application/postscript";

@@ -62,8 +62,9 @@ async function startSite(t: TestContext, more: Partial<FtpListenerParts> = {}) {
     ]);
     return JSON.parse(stdout || "[]");
   };
-  /** Advances the clock, and returns the attachment names of the first `count` mails. */
+  /** Has her claim her scans, advances the clock, and returns the attachment names of the first `count` mails. */
   const mailedAfter = async (ms: number, count: number): Promise<unknown> => {
+    await made.claim();
     clock.advance(ms);
     await until(
       () => made.mails.length >= count && made.scans.all().filter(({ arrived }) => arrived).length >= count,
@@ -202,7 +203,7 @@ test("a scan under a temporary name waits to be renamed, and two scans with one 
   assert.deepEqual(await mailedAfter(30_000, 4), ["Left.pdf", "Report.pdf", "Same.pdf", "Same.pdf"]);
 });
 
-test("a scan uploaded in pieces is one scan, owned by whoever was signed in when it began", {
+test("a scan uploaded in pieces is one scan, offered to whoever was signed in when it began", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, made, clock, leave } = await startSite(t);
@@ -219,8 +220,11 @@ answer(wrong, ftp.size("a.pdf"))`);
   assert.deepEqual(seen, ["554", pdf.length]);
   const scans = made.scans.all();
   assert.equal(scans.length, 2);
-  for (const { id, owner, isCut } of scans)
-    assert.deepEqual([await readBodyText(made.scans.read(id)), owner, isCut], [`${pdf}`, amelie, undefined]);
+  for (const { id, claimants, isCut } of scans)
+    assert.deepEqual(
+      [await readBodyText(made.scans.read(id)), claimants, isCut],
+      [`${pdf}`, [amelie], undefined],
+    );
   assert.deepEqual(await mailedAfter(3_000, 2), ["a.pdf", "b.pdf"]);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });
@@ -256,6 +260,7 @@ test("an FTP scan not yet finalised at shutdown is charged and delivered after t
 }, async (t) => {
   const { python, made } = await startSite(t);
   await python(`put("Scan.pdf", pdf)`);
+  await made.claim();
   await made.scans.close();
   const after = await made.again();
   await until(() => after.all()[0]?.arrived);

@@ -60,6 +60,7 @@ test("a late scan is offered to its maker after a restart, and her sign-in is fo
   const { site, clock, restartForHugo } = await signInAmelie(t);
   const mail = mailOf("Subject: Scan", datedPdf(clock.now()));
   await site.post(mail);
+  await site.claim();
   clock.advance(5_000);
   await restartForHugo();
   await site.post(mail);
@@ -131,6 +132,7 @@ test("if one scan in a mail exceeds the storage space, none is kept, so that the
   assert.equal(await site.post(mailOf("Subject: Scan", large, large, large)), "later");
   assert.deepEqual([site.scans.all(), site.store.unbooked()], [[], []]);
   assert.equal(await site.post(mailOf("Subject: Scan", large, large)), "done");
+  await site.claim();
   await untilEqual("the unbooked scans", () => site.store.unbooked().length, 2);
 });
 
@@ -140,6 +142,7 @@ test("parts that come out of order, twice and across a restart are one scan of t
   assert.deepEqual(site.scans.all(), []);
   await restartForHugo();
   for (const number of [2, 1, 2, 3]) assert.equal(await site.post(partOf(number)), "done");
+  await site.claim();
   const { id, owner } = await until(() => site.store.unbooked()[0]);
   assert.deepEqual([owner, await buffer(site.scans.read(id))], [amelie, pdf]);
   assert.deepEqual([site.scans.all().length, site.store.listParts()], [1, []]);
@@ -149,6 +152,7 @@ test("a scan that lacks a part is in the end shown as incomplete, and costs noth
   const { site, waitOutParts } = await signInAmelie(t);
   for (const number of [1, 3]) await site.post(partOf(number));
   await waitOutParts();
+  await site.claim();
   await until(() => site.scans.of(amelie)[0]?.to);
   assert.deepEqual([site.scans.of(amelie)[0]?.cutReason, site.store.unbooked()], ["transfer", []]);
 });
@@ -169,6 +173,7 @@ test("numbered mails with whole files become one PDF, in their order", async (t)
   await site.post(mailOf("Subject: [3/3] Scan", Buffer.from(buildCalibrationPdf("Scan"))));
   await site.post(mailOf("Subject: [2/3] Scan", second));
   await site.post(mailOf("Subject: [1/3] Scan", first));
+  await site.claim();
   const { id } = await until(() => site.store.unbooked()[0]);
   const joined = await buffer(site.scans.read(id));
   assert.deepEqual([site.scans.all().length, listScannedPages(openScan(joined)).length], [1, 5]);
@@ -192,6 +197,7 @@ test("last pages that were made in his session are neither joined to hers nor gi
   await restartForHugo();
   await site.post(mailOf("Subject: Scan (2/2)", datedPdf(clock.now())));
   await waitOutParts();
+  await site.claim();
   await until(() => site.scans.all().every(({ pages }) => pages));
   assert.deepEqual(
     [site.scans.all().length, site.scans.of(amelie)[0]?.isCut, site.scans.of(hugo)],
@@ -226,7 +232,7 @@ test("a scan that a copier's address book sends to a leaver does not become thei
   site.changes.set(hugo, { leavingSince: 1 });
   assert.equal(await site.post(mailOf("To: u-hugo@school.example", pdf)), "done");
   assert.deepEqual(
-    site.scans.all().map(({ owner }) => owner),
-    [amelie],
+    site.scans.all().map(({ owner, claimants }) => [owner, claimants]),
+    [[undefined, [amelie]]],
   );
 });

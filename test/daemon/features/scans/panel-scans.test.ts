@@ -20,7 +20,7 @@ async function signInAtPanel(t: TestContext, locked: boolean, box = "here") {
   const scan = async () => {
     const taken = await site.scans.take({ scanner, document: Readable.from([pdf]), isProvisional: true });
     assert.ok(!isRefusal(taken));
-    return [taken.owner, taken.near];
+    return [taken.owner ?? taken.claimants?.[0], taken.near];
   };
   return { site, scan };
 }

@@ -71,6 +71,8 @@ export interface ScanFixture {
   readonly time: FakeMachineTime;
   /** Mails to the latest start, as the scanner. */
   post(text: string): Promise<MailOutcome>;
+  /** Has Amélie press "It's mine" on each scan that is offered to her. */
+  claim(): Promise<void>;
   /** Stops, and starts with nobody signed in. */
   restart(): Promise<void>;
   again(): Promise<Scans>;
@@ -167,6 +169,9 @@ export async function createScanFixture(
         mail,
         clues: { arrivedAt: clock.now(), from, to, date },
       });
+    },
+    async claim(): Promise<void> {
+      for (const { id } of made.scans.claimable(amelie)) await made.scans.assign(id, amelie);
     },
     async restart(): Promise<void> {
       await stop();

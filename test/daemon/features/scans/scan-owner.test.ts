@@ -43,12 +43,16 @@ const stories: readonly (readonly [string, Partial<ScanEvidence>, string])[] = [
   ["to an address of nobody", { mayBeFor: [], ...made(128) }, "several"],
   ["from him to Zoé", { sender: paul, recipients: [zoe] }, "zoe gets it"],
   ["from somebody absent to Zoé", { sender: amelie, recipients: [zoe], ...made(128) }, "zoe gets it"],
-  ["from her, made in her session", { sender: amelie, ...made(20) }, "amelie pays"],
+  ["from her, made in her session", { sender: amelie, ...made(20) }, "several, amelie may claim"],
   ["from her, without a time", { sender: amelie }, "sender, amelie may claim"],
   ["from her, made in his session", { sender: amelie, ...made(128) }, "sender"],
   ["from Zoé, with nobody signed in", { sender: zoe, sessions: [] }, "sender, zoe may claim"],
-  ["made in his session", made(128), "paul pays"],
-  ["made in the second of his sign-in", { ...made(119.5), arrivedAt: 120_100, lags: [100] }, "paul pays"],
+  ["made in his session, which he may have left open", made(128), "several, paul may claim"],
+  [
+    "made in the second of his sign-in",
+    { ...made(119.5), arrivedAt: 120_100, lags: [100] },
+    "several, paul may claim",
+  ],
   ["made in her session", made(20), "clock, amelie may claim"],
   ["made in her session by an unknown clock", { ...made(20), lags: [] }, "clock"],
   ["made just after her sign-out", { ...afterHer, ...made(41) }, "nobody"],
@@ -61,7 +65,7 @@ const stories: readonly (readonly [string, Partial<ScanEvidence>, string])[] = [
   ["without a time", {}, "several"],
   ["without a time, hours after her session", { arrivedAt: 30_000_000 }, "several"],
   ["without a time, after an erased person", { sessions: [{ from: 0, to: 40_000 }, his] }, "several"],
-  ["of the day's only user", { sessions: [his] }, "paul pays"],
+  ["of the day's only user", { sessions: [his] }, "several, paul may claim"],
   [
     "of the day's only user, by a clock that is ahead",
     { sessions: [his], ...made(900) },
@@ -85,7 +89,7 @@ test("a scan in parts has a maker only if no part may be another's, and always r
   };
   assert.deepEqual(
     [join([125, 128], []), join([20, 25], []), join([20, 128], []), join([125, 128], [], false)],
-    ["paul pays", "clock, amelie may claim", "clock", "several"],
+    ["several, paul may claim", "clock, amelie may claim", "clock", "several"],
   );
   assert.deepEqual(
     [join([128, 20], [paul]), join([125, 128], [paul], false), join([128], [zoe], false)],

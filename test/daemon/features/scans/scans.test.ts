@@ -36,8 +36,12 @@ async function* pieces(...all: readonly Uint8Array[]): AsyncGenerator<Uint8Array
   yield* all;
 }
 
+/** Sends a scan without a recipient, which whoever is offered it claims. */
 async function take(scans: Scans, document = pdf): Promise<Scan> {
-  const scan = await scans.take({ scanner, name: "Scan.pdf", document: pieces(document) });
+  const sent = await scans.take({ scanner, name: "Scan.pdf", document: pieces(document) });
+  assert(!isRefusal(sent), JSON.stringify(sent));
+  const [claimant] = sent.claimants ?? [];
+  const scan = claimant ? await scans.assign(sent.id, claimant) : sent;
   assert(!isRefusal(scan), JSON.stringify(scan));
   return scan;
 }
@@ -52,7 +56,18 @@ async function assertEncryptedOnDisk(directory: string): Promise<void> {
 
 const documentOf = async (scans: Scans, { id }: Scan): Promise<string> => readBodyText(scans.read(id));
 
-test("a scan belongs to the user signed in at the scanner, and is stored encrypted across restarts", async (t) => {
+test("whoever is still signed in at the scanner is neither sent nor charged a scan without a recipient", async (t) => {
+  const made = await createScanFixture(t);
+  made.scanning = { ...made.scanning, to: "mail" };
+  made.visits.begin(hall, amelie);
+  await made.scans.take({ scanner, document: pieces(pdf) });
+  await until(() => made.scans.all()[0]?.pages);
+  assert.deepEqual([made.scans.of(amelie), made.mails, made.store.unbooked()], [[], [], []]);
+  await made.claim();
+  await untilEqual("the mails", () => made.mails.length, 1);
+});
+
+test("a claimed scan belongs to the user signed in at the scanner, and is stored encrypted across restarts", async (t) => {
   const { scans, visits, directory, again } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const scan = await take(scans);
@@ -69,9 +84,8 @@ test("a scan belongs to the user signed in at the scanner, and is stored encrypt
 test("a scan interrupted by a shutdown during page counting is processed after the restart", async (t) => {
   const made = await createScanFixture(t);
   made.scanning = { ...made.scanning, to: "mail" };
-  made.visits.begin(hall, amelie);
   made.isCountStuck = true;
-  const scan = await take(made.scans);
+  const scan = await made.scans.take({ scanner, owner: amelie, document: pieces(pdf) });
   await made.scans.close();
   assert.deepEqual(made.store.list(), [scan], "as a kill leaves it");
   made.isCountStuck = false;
