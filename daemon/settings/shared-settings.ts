@@ -138,7 +138,7 @@ export class SharedSettings {
     const local = Object.entries(values).filter(([name]) =>
       allSettings.some((each) => each.name === name && each.scope === "local"),
     );
-    const hasSecret = allSettings.some(({ name, secret }) => secret !== undefined && name in values);
+    const hasSecret = allSettings.some(({ name, secret }) => secret && name in values);
     return this.#enqueue(async () => {
       if (box !== here && local[0]) return refuse("setting-local", { setting: local[0][0] });
       if (local.length < Object.keys(values).length) {

@@ -51,7 +51,7 @@ export const isOwnDevice = ({ ownDevice, agent }: Pick<BrowserSession, "ownDevic
   ownDevice ?? isPhoneAgent(agent);
 
 /** Tells one password of a user from another. */
-export const passwordMarkOf = ({ password = "" }: User): string => password.slice(-8);
+export const passwordMarkOf = ({ password = "" }: Pick<User, "password">): string => password.slice(-8);
 
 /** Whether a use is worth storing, which costs a commit. */
 export const isTouchDue = (session: BrowserSession, now: number): boolean =>

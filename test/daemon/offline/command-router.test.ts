@@ -374,15 +374,13 @@ test("sessions opened and failed sign-ins at an offline box are stored in the cl
 
 test("a session that an offline box opened with a password that was replaced meanwhile ends at reconnection", async (t) => {
   const cluster = await new Cluster().found();
+  const setPassword = (password: string) =>
+    cluster.must({ name: "change-user", by: operator, user: amelie, change: { password } });
+  await setPassword("hash of the first");
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
-  await cluster.must({
-    name: "change-user",
-    by: operator,
-    user: amelie,
-    change: { password: "hash of a new one" },
-  });
-  const passwordMark = passwordMarkOf(place.offline.replica.get(keys.user(amelie)) ?? assert.fail());
+  await setPassword("hash of the second");
+  const passwordMark = passwordMarkOf({ password: "hash of the first" });
   await place.must({
     name: "open-session",
     by: operator,
