@@ -2,7 +2,7 @@
 
 import { hourMs } from "#domain/time-units.ts";
 import type { MailSplit } from "#runtime/mail/received/split-mails.ts";
-import { makerOf } from "./rules/scan-owner.ts";
+import { likelyMakerOf } from "./rules/scan-owner.ts";
 import type { ScanPart, StoredPart } from "./scan-store.ts";
 
 /** The parts of one scan that have come, by their numbers. */
@@ -34,8 +34,8 @@ export function findPartSet(
 ): PartSet | undefined {
   const open = sets.filter((set) => set.every(({ part }) => part.key === key && part.number !== number));
   if (by === "bytes") return open[0];
-  const maker = makerOf(verdict);
-  const makerOfSet = (set: PartSet) => set.map(({ part }) => makerOf(part.verdict)).find(Boolean);
+  const maker = likelyMakerOf(verdict);
+  const makerOfSet = (set: PartSet) => set.map(({ part }) => likelyMakerOf(part.verdict)).find(Boolean);
   const own = maker && open.find((set) => makerOfSet(set) === maker);
   const fitting = open.filter((set) => !maker || !makerOfSet(set));
   return own ?? (fitting.length === 1 ? fitting[0] : undefined);

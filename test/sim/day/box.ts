@@ -204,8 +204,12 @@ export class DayBox implements AsyncDisposable {
     );
   }
 
-  async signIn({ login }: Person, address: string): Promise<Session> {
-    const answer = await this.browse(address, {}, "POST", "session", { login, password });
+  async signIn({ login, device }: Person, address: string): Promise<Session> {
+    const answer = await this.browse(address, {}, "POST", "session", {
+      login,
+      password,
+      ownDevice: address === device.address,
+    });
     return { cookie: cookieOf(answer), "quoin-csrf": answer.json.csrf };
   }
 

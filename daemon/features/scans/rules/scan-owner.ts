@@ -121,7 +121,7 @@ function findScanTime({ stated, arrivedAt, lags }: ScanEvidence) {
 export function joinScanVerdicts(verdicts: readonly ScanVerdict[], hasFirstPart: boolean): ScanVerdict {
   const [first = {}] = verdicts;
   const near = [...new Set(verdicts.flatMap(({ near = [] }) => near))];
-  const maker = makerOf(first) ?? first.claimants?.[0];
+  const maker = likelyMakerOf(first);
   const agrees = (part: ScanVerdict): boolean =>
     (makerOf(part) ? [part.owner] : (part.near ?? [])).every((user) => user === maker);
   // Pages that name nobody and lack their beginning may be the late rest of somebody else's scan.
@@ -132,6 +132,9 @@ export function joinScanVerdicts(verdicts: readonly ScanVerdict[], hasFirstPart:
 
 export const makerOf = ({ owner, isMakerUnknown }: ScanVerdict): UserId | undefined =>
   isMakerUnknown ? undefined : owner;
+
+export const likelyMakerOf = (verdict: ScanVerdict): UserId | undefined =>
+  makerOf(verdict) ?? verdict.claimants?.[0];
 
 /** Returns the owner, or else whoever may claim the scan. */
 export const likelyOwnerOf = ({ owner, claimants }: ScanVerdict): UserId | undefined =>
