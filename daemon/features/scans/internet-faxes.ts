@@ -25,9 +25,9 @@ export async function acceptFax(
   faxTo: string,
 ): Promise<FaxOutcome> {
   const fax = findFaxFile(mail);
-  // Without recipients only a session gives an owner, so a typed sender's address lends nobody's right to fax.
   const verdict = scans.evidence.judge(scanner, { ...clues, to: [], edges: fax && edgesOf(fax.content) });
-  const { owner } = verdict;
+  // A fax cannot wait for a claim. Only a session counts, so a typed sender's address lends nobody's right to fax.
+  const owner = verdict.doubt === "several" ? verdict.claimants?.[0] : undefined;
   if (owner === undefined) return "no-sender";
   if (!maySendFaxes(accounting, owner, scanner)) return "no-right";
   if (!fax) return "no-tiff";
@@ -36,7 +36,7 @@ export async function acceptFax(
     scanner,
     name: fax.title || "Fax",
     document: [fax.content],
-    verdict,
+    verdict: { owner, near: verdict.near ?? [] },
     faxTo,
   });
   return !isRefusal(outcome) ? "done" : outcome.refused === "document-too-large" ? "too-large" : "later";
