@@ -1,5 +1,5 @@
 // Section of the queues page: the devices that cannot encrypt, and who still prints without.
-import { Box, Button, Group, Table, Text } from "@mantine/core";
+import { Box, Button, Group, Stack, Table, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { PlainPrintingView } from "#features/jobs/routes/encryption.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -44,11 +44,19 @@ export function PlainPrinting() {
           {toButton(address, "ignore")}
         </DeviceLine>
       ))}
-      {allowed.map(({ address, allowedAt }) => (
-        <DeviceLine key={address} address={address} sentence={say("plain.allowed", { at: when(allowedAt) })}>
-          {toButton(address, "remove")}
-        </DeviceLine>
-      ))}
+      {allowed.length > 0 && (
+        <Stack gap="xs" mah={360} style={{ overflow: "auto" }}>
+          {allowed.map(({ address, allowedAt }) => (
+            <DeviceLine
+              key={address}
+              address={address}
+              sentence={say("plain.allowed", { at: when(allowedAt) })}
+            >
+              {toButton(address, "remove")}
+            </DeviceLine>
+          ))}
+        </Stack>
+      )}
       <ProblemNotice error={allow.error ?? remove.error} />
       <Text>{say(senders.length === 0 ? "plain.none" : "plain.since", { since: when(data.since) })}</Text>
       {senders.length > 0 && <SenderTable senders={senders} />}
@@ -64,13 +72,15 @@ interface DeviceLineProps {
 
 function DeviceLine({ address, sentence, children }: DeviceLineProps) {
   return (
-    <Group justify="space-between">
+    <Group justify="space-between" wrap="nowrap">
       <div>
         <Text className="figures wraps">{address}</Text>
         <Hint>{sentence}</Hint>
       </div>
       <Allowed to="settings.change">
-        <Group gap="xs">{children}</Group>
+        <Group gap="xs" wrap="nowrap" flex="none">
+          {children}
+        </Group>
       </Allowed>
     </Group>
   );
