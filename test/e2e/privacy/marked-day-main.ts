@@ -247,7 +247,7 @@ try {
   process.stdout.write(JSON.stringify(await liveDay(box, printer, browser)));
 } catch (error) {
   const page = browser.contexts().at(-1)?.pages()[0];
-  throw new Error(`the last page, ${page?.url()}, says: ${await page?.locator("body").innerText()}`, {
+  throw new Error(`the last page, ${page?.url()}, says: ${await page?.locator("body").ariaSnapshot()}`, {
     cause: error,
   });
 } finally {
