@@ -42,6 +42,9 @@ const createHider =
 /** For each query whose answer has titles of documents, the function that hides them. */
 type TitledQueries = { readonly [N in QueryName]?: (answer: Answer<N>, query: Query<N>) => Answer<N> };
 
+const isJob = (answer: unknown): answer is Job =>
+  typeof answer === "object" && answer !== null && "sender" in answer && "title" in answer;
+
 function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf): Accounting {
   const hideJob = (job: Job): Job =>
     hidesTitlesOf(job.sender.user) ? withHiddenTitle(job) : withoutConfidentialTitle(job);
@@ -57,7 +60,10 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
     messages: (messages) => messages.map(withHiddenTitle),
   };
   return {
-    execute: (command) => accounting.execute(command),
+    execute: async (command) => {
+      const answer = await accounting.execute(command);
+      return isJob(answer) ? { ...answer, title: hideJob(answer).title } : answer;
+    },
     query: <N extends QueryName>(query: Query<N>): Answer<N> => {
       const hide: TitledQueries[N] = titled[query.name as N];
       return hide ? hide(accounting.query(query), query) : accounting.query(query);

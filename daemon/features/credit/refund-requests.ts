@@ -3,6 +3,7 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, ReservationId, UserId } from "#domain/ids.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { isMixed, orderOfCharge, priceOfPages } from "#domain/money/refund-amount.ts";
@@ -126,7 +127,7 @@ export async function decideRefund(
     // A computed amount of 0 (a free job) still grants the request; only an explicit 0 from the operator
     // refuses it.
     ...(amount === 0 && body.amount === undefined ? { granted: true } : {}),
-    ...(before.title === "" ? {} : { title: before.title }),
+    ...(before.title === "" || before.title === hiddenTitle ? {} : { title: before.title }),
   });
   return isRefusal(decided) ? decided : (toRequestView(core, decided) ?? before);
 }

@@ -125,15 +125,19 @@ export function readName({ named, address }: Origin, state: State, { isTrusted =
   const fits = [match.user.id];
   const found = { user: match.user.id, fits, steps: [`by-${match.by}`] } as const;
   if (isTrusted) return { ...found, isVouchedFor: true };
-  if (!match.isBare) return found;
+  const { carriesLogins } = state.query({ name: "sending-address", address });
+  const marked = { ...found, steps: [...found.steps, "name-not-believed"] } as const;
+  if (!match.isBare) return carriesLogins ? found : marked;
   if (isDeviceName(named)) return { steps: ["generic-name"] };
   if (match.mayBeAnothers) return readTaughtName(named, state) ?? { fits, steps: ["name-of-several"] };
-  if (state.query({ name: "sending-address", address }).carriesLogins) return { ...found, isBare: true };
+  if (carriesLogins) return { ...found, isBare: true };
   const taught = readTaughtName(named, state);
   if (taught) return taught;
-  return isDistinctiveLogin(named, match.user)
-    ? { ...found, isBare: true, steps: [...found.steps, "name-not-believed"] }
-    : { fits, steps: ["name-not-believed"] };
+  // `jdupont` may be the account of another J. Dupont's own laptop.
+  const isUnmistakable =
+    isDistinctiveLogin(named, match.user) &&
+    (isNumbered(named) || state.query({ name: "is-own-name", user: match.user.id, named }));
+  return isUnmistakable ? { ...marked, isBare: true } : { fits, steps: ["name-not-believed"] };
 }
 
 /** A person typed this name, so it needs no network that carries logins. */

@@ -173,6 +173,8 @@ test("a title under “Only I can print it” is its owner's alone, while it wai
   }
   for (const caller of [ada, await openKey(box, "administrator")])
     assert.deepEqual(await findTitledPaths(caller, listPaths(jobs)), []);
+  const unmoved = await mustRequest(ada, `POST jobs/${jobs[3]}/queue`, { queue: "school" });
+  assert.equal(unmoved.title, "•••");
   for (const query of ["search=dismissal", "ended=true&search=dismissal"])
     assert.deepEqual((await mustRequest(ada, `GET jobs?${query}`)).jobs, [], query);
   const own = ["me/jobs", "me/history", "me/statement", "me/messages"];

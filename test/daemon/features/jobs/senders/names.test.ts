@@ -101,3 +101,24 @@ test("the next person at a common account can neither see nor cancel a job that 
     [false, false],
   );
 });
+
+test("where no logins are believed, a login that a namesake's laptop could send leads to nobody", () => {
+  const site = new Site();
+  site.add("jdupont", "Jean Dupont");
+  site.add("jdupont2", "Julie Dupont");
+  site.describeNetwork({ logins: true }, { loginsElsewhere: false });
+  assert.deepEqual(
+    ["jdupont", "jdupont2"].map((named) => site.whose(site.send(named, away))),
+    ["nobody", "jdupont2 named"],
+  );
+});
+
+test("where no logins are believed, a name with the site's domain is marked as typed too", () => {
+  const site = new Site();
+  const change = { windowsNames: "SCHOOL\\odile" };
+  site.add("noe@school.example", "Noé Garcin");
+  site.box.world.must({ name: "change-user", by, user: "odile" as UserId, change });
+  site.describeNetwork({ logins: true }, { loginsElsewhere: false });
+  for (const named of ["SCHOOL\\odile", "noe@school.example"])
+    assert.deepEqual([site.send(named), site.send(named, away)].map(hasOnlyTypedName), [false, true], named);
+});
