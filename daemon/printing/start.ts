@@ -77,7 +77,7 @@ export interface Printing extends UnreadableDocuments, Omit<PrinterServices, "co
 export async function startPrinting(
   parts: PrintingParts & { readonly inspection?: Inspection | undefined },
 ): Promise<Printing> {
-  const { box, config, accounting, clock, log, shutdown } = parts;
+  const { box, config, accounting, clock, log, shutdown, others } = parts;
   const spool = await openSpool(parts);
   const { conversion, ...printers } = await startPrinters(parts, spool);
   const { monitor, delivery } = printers;
@@ -100,6 +100,8 @@ export async function startPrinting(
     clock,
     box,
     deliver: withResending({ accounting, habits: monitor.habits }, deliverOnce),
+    expect: delivery.expect,
+    ...(others ? { isAnswering: (id) => others.neighbours.of(id)?.silent === false } : {}),
     monitor,
     habits: monitor.habits,
     unconfirmed: await followUnconfirmedPrints(parts, spool, delivery),
@@ -151,7 +153,7 @@ export async function startPrinting(
     printed,
     kept: startReprints(parts, intake, printed),
     unreachableBox,
-    follow: followBoth(monitor, parts.others?.neighbours),
+    follow: followBoth(monitor, others?.neighbours),
     selfTest: () => runDocumentSelfTest(inspection, conversion),
     pagePictures: createPagePictures(spool, inspection, clock),
     giveWay: () => pauseForUpload(inspection, clock),

@@ -71,6 +71,7 @@ import {
   applyToBackgroundRuns,
   dropQueuedJob,
   isDeserted,
+  isMendingOrWaking,
   releasingMoves,
   resultEndOf,
 } from "./transitions/printing-transitions.ts";
@@ -237,8 +238,8 @@ function applyInput(turn: Transition, state: State, input: Input): State {
   if (input.name === "key" && isSignedIn(next) && next.name !== "opening" && state.name !== "countdown")
     return isDeserted(state, turn.now) ? next : markActive(next, turn.now);
   if (state.name !== "countdown" || input.name === "key") return next;
-  // A stopped printer cancels the sign-out countdown, because fixing it takes minutes. A result has its own.
-  const isCancelled = !isSignedIn(next) || next.name === "stopped" || next.name === "result";
+  // A result has its own countdown.
+  const isCancelled = !isSignedIn(next) || isMendingOrWaking(next) || next.name === "result";
   return isCancelled ? next : { ...state, under: next };
 }
 
@@ -285,7 +286,7 @@ const markActive = (state: SignedInState, now: number): SignedInState => ({
 /** Returns when an inactive user times out, or undefined in states that wait for something else. */
 function inactivityDeadline(state: SignedInState): number | undefined {
   // No inactivity timeout in these states; while paying, the card reader has its own.
-  if (state.name === "opening" || state.name === "stopped" || state.name === "paying") return undefined;
+  if (state.name === "opening" || state.name === "paying" || isMendingOrWaking(state)) return undefined;
   if (state.name === "receipt" || (state.name === "copying" && state.card)) return undefined;
   if (state.name === "deleting" && state.waiting.length > 0) return undefined;
   if (state.name === "result") return resultEndOf(state);
@@ -329,7 +330,7 @@ function deadlineOf(state: State, now: number): number | undefined {
     case "secret":
       return state.waiting === undefined ? inactivityDeadline(state) : state.since + unlockMs;
     case "stopped":
-      return state.since + stopGiveUpMs;
+      return Math.min(state.since + stopGiveUpMs, inactivityDeadline(state) ?? Number.POSITIVE_INFINITY);
     case "paying":
       return state.since + cardPayMs;
     case "copying":

@@ -1,8 +1,9 @@
-// Reads each device that has no reading of today, and has the cluster record it.
+// Reads each device that has no reading of today, and has the cluster record it. The box whose reading counted
+// goes on reading the device, so that it has a closing reading when the machine is swapped, reset or removed.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
-import type { MeterReading, MeterValues } from "#domain/printers/meter-reading.ts";
+import type { MeterValues } from "#domain/printers/meter-reading.ts";
 import type { MeteredDevice } from "#domain/printers/metered-device.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { minuteMs } from "#domain/time-units.ts";
@@ -13,7 +14,7 @@ import { dayAt } from "#runtime/days.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
-import { loadWaitingReadings, maxWaitingReadings, saveWaitingReadings } from "./waiting-readings.ts";
+import { maxWaitingReadings, ReadingsFile, type WaitingReading } from "./waiting-readings.ts";
 
 interface RoundParts extends Core {
   readonly printers: Pick<PrintersService["printers"], "condition" | "verify">;
@@ -27,6 +28,9 @@ const maxRoundMs = 10_000;
 /** The pause after a device did not answer doubles from the first to the longest. */
 const firstPauseMs = 10_000;
 const longestPauseMs = 10 * minuteMs;
+
+/** A machine that is taken away is seldom used in its last minutes. */
+const rereadMs = 5 * minuteMs;
 
 interface Silence {
   /** The device's address, credentials and reachability then. A change of them ends the pause. */
@@ -43,12 +47,21 @@ export class MeterRounds {
   /** The devices that are known to have a reading of `#day`. */
   #done = new Set<string>();
   #day = "";
-  #waiting: MeterReading[] = [];
-  /** The readings in the file. Undefined until the file is read. */
-  #saved: readonly MeterReading[] | undefined;
+  #waiting: WaitingReading[] = [];
+  /**
+   * The latest reading of each device that this box goes on reading, with `isClosing` if it is newer than the recorded
+   * one, and when the box last asked (monotonic ms).
+   */
+  readonly #latest = new Map<string, WaitingReading>();
+  readonly #askedAt = new Map<string, number>();
+  readonly #waitingFile: ReadingsFile;
+  readonly #latestFile: ReadingsFile;
+  #isLoaded = false;
 
   constructor(parts: RoundParts) {
     this.#parts = parts;
+    this.#waitingFile = new ReadingsFile(parts.data, "meter-readings.json");
+    this.#latestFile = new ReadingsFile(parts.data, "latest-meter-readings.json");
   }
 
   close(): void {
@@ -56,16 +69,29 @@ export class MeterRounds {
   }
 
   async run(): Promise<void> {
-    const { clock, time } = this.#parts;
+    const { clock, time, log } = this.#parts;
     // A clock that is behind would give today's counters to a day that is over.
     const trust = time.trust();
     if (!trust.trusted && (trust.byMs ?? 0) < 0) return;
-    if (!this.#saved) {
-      this.#saved = await loadWaitingReadings(this.#parts);
-      this.#waiting = [...this.#saved];
+    if (!this.#isLoaded) {
+      this.#waiting = await this.#waitingFile.load(log);
+      for (const reading of await this.#latestFile.load(log)) {
+        this.#latest.set(reading.printer, reading);
+        this.#askedAt.set(reading.printer, clock.monotonic());
+      }
+      this.#isLoaded = true;
     }
     const devices = listDevices(this.#parts).filter(({ host }) => host !== "");
-    const due = (await this.#listDue(devices)).values();
+    const names = new Set(devices.map(({ name }) => name));
+    for (const name of this.#latest.keys()) if (!names.has(name)) this.#close(name);
+    const daily = await this.#listDue(devices);
+    const again = devices.filter(
+      ({ name }) =>
+        this.#done.has(name) &&
+        this.#latest.has(name) &&
+        clock.monotonic() - (this.#askedAt.get(name) ?? 0) >= rereadMs,
+    );
+    const due = [...daily, ...again].values();
     const end = clock.monotonic() + maxRoundMs;
     const readNext = async (): Promise<void> => {
       for (const device of due)
@@ -73,7 +99,8 @@ export class MeterRounds {
     };
     await Promise.all(Array.from({ length: maxConcurrentReads }, readNext));
     await this.#record(devices);
-    await this.#saveWaiting();
+    await this.#waitingFile.save([...this.#waiting]);
+    await this.#latestFile.save([...this.#latest.values()]);
   }
 
   /** Lists the devices to read now, those that were not asked yet first. */
@@ -112,6 +139,9 @@ export class MeterRounds {
     if (this.#waiting.length >= maxWaitingReadings) return;
     const situation = this.#situationOf(device);
     const answer = await read(device, AbortSignal.any([this.#closing.signal, clock.timeout(readTimeoutMs)]));
+    this.#askedAt.set(name, clock.monotonic());
+    if (answer) this.#follow(name, answer);
+    if (this.#done.has(name)) return;
     const values = answer && (await this.#attribute(name as PrinterName, answer));
     if (!values) {
       const before = this.#silences.get(name);
@@ -125,8 +155,28 @@ export class MeterRounds {
       ? values.supplies
       : (printers.condition(name as PrinterName).supplies ?? values.supplies);
     const at = clock.now();
-    this.#waiting.push({ ...values, supplies, printer: name, day: dayAt(at, zone), at });
+    const reading = { ...values, supplies, printer: name, day: dayAt(at, zone), at };
+    this.#waiting.push(reading);
+    this.#latest.set(name, reading);
     this.#done.add(name);
+  }
+
+  /** Keeps a device's newest counters of the day, or closes its readings if they do not go on from the last ones. */
+  #follow(name: string, { supplies: _, ...values }: MeterValues): void {
+    const latest = this.#latest.get(name);
+    if (!latest) return;
+    const at = this.#parts.clock.now();
+    const isOther = (values.serial ?? values.model) !== (latest.serial ?? latest.model);
+    if (isOther || values.source !== latest.source || values.total < latest.total) this.#close(name);
+    else if (dayAt(at, this.#parts.zone) !== latest.day) this.#latest.delete(name);
+    else if (values.total > latest.total)
+      this.#latest.set(name, { ...latest, ...values, at, isClosing: true });
+  }
+
+  #close(name: string): void {
+    const latest = this.#latest.get(name);
+    if (latest?.isClosing) this.#waiting.push(latest);
+    this.#latest.delete(name);
   }
 
   /**
@@ -150,16 +200,24 @@ export class MeterRounds {
   async #record(devices: readonly MeteredDevice[]): Promise<void> {
     const { accounting, box, cutOff, log } = this.#parts;
     if (this.#waiting.length === 0 || cutOff.since() !== undefined) return;
-    for (const reading of [...this.#waiting]) {
+    for (const { isClosing, ...reading } of [...this.#waiting]) {
       if (this.#closing.signal.aborted) return;
       const mail = this.#mayOrderToner(devices, reading.printer) ? ({ ordersToner: true } as const) : {};
       try {
         const by = { kind: "box", name: box } as const;
-        const outcome = await accounting.execute({ name: "record-meter", by, box, reading, ...mail });
+        const outcome = await accounting.execute({
+          name: "record-meter",
+          by,
+          box,
+          reading,
+          ...mail,
+          ...defined({ isClosing }),
+        });
         if (isRefusal(outcome)) {
           if (outcome.refused !== "no-such-thing" && outcome.refused !== "bad-input") return;
           log.warn("a meter reading was refused", { printer: reading.printer, refused: outcome.refused });
-        }
+        } else if (!outcome.recorded && this.#latest.get(reading.printer)?.at === reading.at)
+          this.#latest.delete(reading.printer);
       } catch (error) {
         if (isFault(error)) return;
         throw error;
@@ -182,12 +240,5 @@ export class MeterRounds {
     return mailer.isSetUp
       ? findIncidentRecipients(this.#parts, `toner ${printer}`).length > 0
       : accounting.query({ name: "boxes" }).length > 1;
-  }
-
-  async #saveWaiting(): Promise<void> {
-    const waiting = [...this.#waiting];
-    if (waiting.length === this.#saved?.length && waiting[0] === this.#saved[0]) return;
-    await saveWaitingReadings(this.#parts.data, waiting);
-    this.#saved = waiting;
   }
 }

@@ -38,7 +38,7 @@ export interface ArrivalsDeps extends QuestionDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: Pick<Spool, "read" | "keepPicture"> & Partial<Pick<Spool, "keepPdf">>;
   readonly inspect: Inspection["inspect"];
-  readonly releases: Pick<Releases, "release">;
+  readonly releases: Pick<Releases, "release" | "expect">;
   /** Chooses a printer for queues that have several. If omitted, such a queue prints at its first printer. */
   readonly pools?: Pick<Pools, "release" | "hasPrinterFor" | "isWorking" | "pollStopped">;
   /**
@@ -401,12 +401,19 @@ export class Arrivals {
   /** Releases a job once the documents that its client sent before it have printed. */
   async #releaseInTurn(job: Job): Promise<void> {
     if (job.partOf === undefined) return this.#askAndRelease(job);
-    await this.#processingOrder.waitForEarlier(job);
-    await this.#printingOrder.waitForEarlier(job);
-    const current = this.#deps.accounting.query({ name: "job", id: job.id });
-    if (!current || !mayAutoPrint(this.#deps, current) || this.#stopped) return;
-    if (this.#isBehindStalled(current)) this.#stalled.add(job.id);
-    else await this.#askAndRelease(current);
+    const { accounting, releases } = this.#deps;
+    const printers = accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
+    const places = printers.map((printer) => releases.expect(job, printer, this.#actor));
+    try {
+      await this.#processingOrder.waitForEarlier(job);
+      await this.#printingOrder.waitForEarlier(job);
+      const current = accounting.query({ name: "job", id: job.id });
+      if (!current || !mayAutoPrint(this.#deps, current) || this.#stopped) return;
+      if (this.#isBehindStalled(current)) this.#stalled.add(job.id);
+      else await this.#askAndRelease(current);
+    } finally {
+      for (const leave of places) leave();
+    }
   }
 
   /** Releases a job, unless its owner is asked something first and has the last word. */

@@ -100,6 +100,8 @@ export interface Delivery {
    * not waiting there.
    */
   next(printer: PrinterName, job: JobId, after?: JobId): boolean;
+  /** Keeps a place for a confirmed document in its person's pile, until the returned function is called. */
+  expect(printer: PrinterName, person: string, job: JobId): () => void;
   /** The number of jobs that are printing at or waiting for this printer. */
   waitingAt(printer: PrinterName): number;
 }
@@ -169,6 +171,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
       };
       // A job that the printer holds back lets the next one pass, and is watched on.
       const progress = (update: Progress): void => {
+        if (update.held && hasPrinter) queues.giveWay(printer);
         if (update.held) leavePrinter();
         else if (hasPrinter) noteProgress(printer, update);
         observer.progress(update);
@@ -200,6 +203,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
         () => action(deviceFor(printer)),
       ),
     next: (printer, job, after) => queues.next(printer, job, after),
+    expect: (printer, person, job) => queues.expect(printer, person, job),
     waitingAt: (printer) => queues.length(printer),
   };
 }

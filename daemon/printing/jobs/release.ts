@@ -26,8 +26,9 @@ import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.
 import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { ApprovalRequest } from "./approval-request.ts";
 import { batchReferenceOf, printBatches } from "./batches.ts";
-import type { DeliveryObserver } from "./delivery.ts";
+import type { Delivery, DeliveryObserver } from "./delivery.ts";
 import { DocumentOrder } from "./document-order.ts";
+import { collectorOf, listOtherBoxesPiles, type PileDeps, waitForPiles } from "./piles.ts";
 import { handleRefusal, tellOfConfirmedJob } from "./refused-release.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 import { ReservationClosed, type SettlementDeps, Settlements } from "./settlements.ts";
@@ -106,9 +107,10 @@ export interface ReleaseSpool {
   clearDelivery(id: JobId): Promise<void>;
 }
 
-export interface ReleaseDeps extends SettlementDeps {
+export interface ReleaseDeps extends SettlementDeps, Pick<PileDeps, "isAnswering"> {
   readonly spool: ReleaseSpool;
   readonly deliver: Deliver;
+  readonly expect?: Delivery["expect"];
   /** Says whether the job still needs a PIN or password at this box. */
   readonly locked?: (job: Job) => boolean;
   /**
@@ -167,6 +169,14 @@ export class Releases {
    */
   knows(job: JobId): boolean {
     return this.#running.has(firstPartOf(job)) || this.#jobLocks.has(firstPartOf(job));
+  }
+
+  /**
+   * Keeps a document's place in its person's pile, until the returned function is called. A release does so itself;
+   * this is for a confirmed document that is released only once the one before it has printed.
+   */
+  expect(job: Job, printer: PrinterName, by: Actor): () => void {
+    return this.#deps.expect?.(printer, collectorOf(job, by), job.id) ?? (() => undefined);
   }
 
   /**
@@ -377,6 +387,8 @@ export class Releases {
       () => this.#deps.spool.read(firstPartOf(job.id), job.document?.pdf),
       () => (isDamaged = true),
     );
+    const leavePile = this.expect(job, reservation.printer, reservation.by);
+    const earlierPiles = listOtherBoxesPiles(this.#deps, reservation, collectorOf(job, reservation.by));
     const evidence = await printBatches(
       reservation,
       controls.progress,
@@ -385,6 +397,8 @@ export class Releases {
           if (turn) await turn.then(() => firstBatch ?? controls.signal.throwIfAborted());
           if (!firstBatch) await this.#deps.documents?.bring(job, reservation, controls.signal);
           if (job.partOf !== undefined) await this.#order.waitForEarlier(job, controls.signal);
+          if (earlierPiles.length > 0)
+            await waitForPiles(this.#deps, earlierPiles, { ...controls, progress });
           checkDevice?.({}); // by what is known already, since not every driver asks the device
           const order = { ...this.#orderFor(job, batch, document, firstBatch), ...defined({ checkDevice }) };
           return await this.#deps.deliver(order, job, batch, { ...controls, progress });
@@ -395,7 +409,7 @@ export class Releases {
           return { source: "quote", final: "aborted", sent: false, reasons };
         }
       },
-    );
+    ).finally(leavePile);
     const settled = await this.#settlements.settle(job.id, reservation, withStop(evidence, stopOf()));
     if (isDamaged && settled.heldAgain && job.document) await this.#markDamaged(job.id, job.document);
     return settled;

@@ -1,4 +1,5 @@
-// Runs one job at a time at each printer, first come first served, with a limit on those that wait.
+// Runs one job at a time at each printer, first come first served, with a limit on those that wait. One person's
+// documents form a pile, which keeps the printer until its last page.
 import type { Clock } from "#runtime/clock.ts";
 import { Fault, printerFault } from "#runtime/faults.ts";
 
@@ -16,6 +17,13 @@ export interface PrinterQueues<Name> {
     jobId?: string,
   ): Promise<T>;
   /**
+   * Notes that a person has confirmed a document for this printer, until the returned function is called. Once one
+   * of their documents has had the printer, nobody else's begins before this one.
+   */
+  expect(name: Name, person: string, jobId: string): () => void;
+  /** Ends the running job's pile, so that the next job need not wait for it. */
+  giveWay(name: Name): void;
+  /**
    * Moves a waiting job to the front, or directly behind `after`. Returns false if the job is not waiting at
    * this printer.
    */
@@ -31,104 +39,185 @@ export const maxWaitingPerPrinter = 50;
  */
 export const maxPrinterWaitMs = 30 * 60_000;
 
+/** The longest that a printer stands idle for the next document of a pile, which may be waiting for an answer. */
+export const maxPileGapMs = 2 * 60_000;
+/** A document that is confirmed this long after its owner's pile began waits its turn, so that every pile ends. */
+export const pileOpenMs = 60_000;
+
 const abortedFault = (): Fault => printerFault("given up while waiting for the printer", "later");
 
 interface QueueEntry {
-  readonly who: string | undefined;
+  readonly jobId: string | undefined;
   ahead: number;
+  /** Set if an operator has put it first, or behind such a job. */
+  isMoved?: boolean;
   readonly onPosition: (ahead: number) => void;
   readonly begin: () => void;
 }
 
-/** Creates the queues. A printer's queue exists only while a job is running or waiting there. */
+interface ExpectedJob {
+  readonly jobId: string;
+  readonly person: string;
+  readonly at: number;
+}
+
+class PrinterQueue {
+  readonly #clock: Clock;
+  readonly expected = new Set<ExpectedJob>();
+  readonly waiting: QueueEntry[] = [];
+  running: QueueEntry | undefined;
+  #pile: { readonly person: string; readonly since: number } | undefined;
+  #stopGapTimer: (() => void) | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Puts a job behind the others of its person. */
+  add(entry: QueueEntry): void {
+    const person = this.#personOf(entry);
+    const isBefore = this.#goesFirst(entry)
+      ? (other: QueueEntry) => this.#goesFirst(other)
+      : (other: QueueEntry) =>
+          person !== undefined && this.#personOf(other) === person && !this.#goesFirst(other);
+    const place = this.waiting.findLastIndex(isBefore) + 1;
+    this.waiting.splice(place > 0 || this.#goesFirst(entry) ? place : this.waiting.length, 0, entry);
+  }
+
+  /** Moves a waiting job to the front, or behind the job `after`, which may be the running one. */
+  move(jobId: string, after: string | undefined): boolean {
+    const entry = this.waiting.find((each) => each.jobId === jobId);
+    const before = this.waiting.find((each) => each !== entry && each.jobId === after);
+    const isFirst = after === undefined || after === this.running?.jobId;
+    if (!entry || !(isFirst || before)) return false;
+    this.waiting.splice(this.waiting.indexOf(entry), 1);
+    this.waiting.splice(isFirst || !before ? 0 : this.waiting.indexOf(before) + 1, 0, entry);
+    entry.isMoved = isFirst || before?.isMoved === true;
+    return true;
+  }
+
+  /** Begins the next job if it may, and tells the others their places. */
+  advance(): void {
+    const [first] = this.waiting;
+    const isPileOpen = this.#countAwaited() > 0;
+    if (!this.running && first && (!isPileOpen || this.#goesFirst(first))) this.#begin(first);
+    if (this.running || !isPileOpen) this.#endGap();
+    else this.#stopGapTimer ??= this.#clock.after(maxPileGapMs, () => this.endPile());
+    if (!this.running && !isPileOpen) this.#pile = undefined;
+    const awaited = this.#countAwaited();
+    for (const [place, each] of this.waiting.entries()) {
+      const ahead = place + (this.running ? 1 : 0) + (this.#goesFirst(each) ? 0 : awaited);
+      if (ahead !== each.ahead) each.onPosition((each.ahead = ahead));
+    }
+  }
+
+  #begin(entry: QueueEntry): void {
+    const person = this.#personOf(entry);
+    if (!this.#listPile().some(({ jobId }) => jobId === entry.jobId))
+      this.#pile = person === undefined ? undefined : { person, since: this.#clock.monotonic() };
+    this.running = this.waiting.shift();
+    entry.begin();
+  }
+
+  #endGap(): void {
+    this.#stopGapTimer?.();
+    this.#stopGapTimer = undefined;
+  }
+
+  endPile(): void {
+    this.#pile = undefined;
+    this.advance();
+  }
+
+  #personOf({ jobId }: QueueEntry): string | undefined {
+    return this.expected.values().find((each) => each.jobId === jobId)?.person;
+  }
+
+  #listPile(): ExpectedJob[] {
+    const pile = this.#pile;
+    return [...this.expected].filter(
+      ({ person, at }) => person === pile?.person && at <= pile.since + pileOpenMs,
+    );
+  }
+
+  #goesFirst(entry: QueueEntry): boolean {
+    return entry.isMoved === true || this.#listPile().some(({ jobId }) => jobId === entry.jobId);
+  }
+
+  /** Counts the documents of the pile that have not reached the queue yet. */
+  #countAwaited(): number {
+    const present = new Set([this.running, ...this.waiting].map((entry) => entry?.jobId));
+    return new Set(this.#listPile().flatMap(({ jobId }) => (present.has(jobId) ? [] : jobId))).size;
+  }
+}
+
+const busyFault = (why: string): Fault =>
+  new Fault("overloaded", why, { retry: "later", trouble: "printer-busy" });
+
+/** Creates the queues. A printer's queue exists only while a job is running, waiting or expected there. */
 export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
-  /** The first entry of each queue is the running job. */
-  const queues = new Map<Name, QueueEntry[]>();
+  const queues = new Map<Name, PrinterQueue>();
 
-  const notifyPositions = (queue: readonly QueueEntry[]): void => {
-    for (const [ahead, each] of queue.entries())
-      if (ahead > 0 && ahead !== each.ahead) each.onPosition((each.ahead = ahead));
+  const change = (name: Name, apply: (queue: PrinterQueue) => void): void => {
+    const queue = queues.get(name) ?? new PrinterQueue(clock);
+    queues.set(name, queue);
+    apply(queue);
+    queue.advance();
+    if (!queue.running && queue.waiting.length === 0 && queue.expected.size === 0) queues.delete(name);
   };
 
-  const leave = (name: Name, entry: QueueEntry): void => {
-    const queue = queues.get(name) ?? [];
-    const at = queue.indexOf(entry);
-    queue.splice(at, 1);
-    if (queue.length === 0) queues.delete(name);
-    if (at === 0) queue[0]?.begin();
-    notifyPositions(queue);
-  };
-
-  const enqueue = (
+  const waitForTurn = (
     name: Name,
     signal: AbortSignal,
-    onWaiting: (ahead: number) => void,
-    jobId?: string,
-  ): { entry: QueueEntry; reached: Promise<void> } => {
-    const queue = queues.get(name) ?? [];
-    if (queue.length > maxWaitingPerPrinter)
-      throw new Fault("overloaded", `${maxWaitingPerPrinter} jobs wait for this printer already`, {
-        retry: "later",
-        trouble: "printer-busy",
-      });
-    queues.set(name, queue);
-    let begin = (): void => undefined;
-    const turn = new Promise<void>((resolve, reject) => {
-      const giveUp = (fault: Fault): void => {
+    onPosition: (ahead: number) => void,
+    jobId: string | undefined,
+  ): Promise<void> =>
+    new Promise((resolve, reject) => {
+      const stopWaiting = (): void => {
         stopTimer();
-        leave(name, entry);
+        signal.removeEventListener("abort", abort);
+      };
+      const giveUp = (fault: Fault): void => {
+        stopWaiting();
+        change(name, ({ waiting }) => waiting.splice(waiting.indexOf(entry), 1));
         reject(fault);
       };
-      const abort = (): void => giveUp(abortedFault());
-      const stopTimer = clock.after(maxPrinterWaitMs, () => {
-        signal.removeEventListener("abort", abort);
-        giveUp(
-          new Fault("overloaded", "the printer did not become free in time", {
-            retry: "later",
-            trouble: "printer-busy",
-          }),
-        );
-      });
-      signal.addEventListener("abort", abort, { once: true });
-      begin = () => {
-        stopTimer();
-        signal.removeEventListener("abort", abort);
+      const begin = (): void => {
+        stopWaiting();
         resolve();
       };
+      const abort = (): void => giveUp(abortedFault());
+      const stopTimer = clock.after(maxPrinterWaitMs, () =>
+        giveUp(busyFault("the printer did not become free in time")),
+      );
+      signal.addEventListener("abort", abort);
+      const entry: QueueEntry = { jobId, ahead: 0, onPosition, begin };
+      change(name, (queue) => queue.add(entry));
     });
-    const entry: QueueEntry = {
-      who: jobId,
-      ahead: queue.length,
-      onPosition: onWaiting,
-      begin: () => begin(),
-    };
-    queue.push(entry);
-    if (entry.ahead === 0) entry.begin();
-    else onWaiting(entry.ahead);
-    return { entry, reached: turn };
-  };
 
   return {
     async runExclusive(name, signal, onWaiting, action, jobId) {
       if (signal.aborted) throw abortedFault();
-      const { entry, reached: turn } = enqueue(name, signal, onWaiting, jobId);
-      await turn;
+      if ((queues.get(name)?.waiting.length ?? 0) >= maxWaitingPerPrinter)
+        throw busyFault(`${maxWaitingPerPrinter} jobs wait for this printer already`);
+      await waitForTurn(name, signal, onWaiting, jobId);
       try {
         return await action();
       } finally {
-        leave(name, entry);
+        change(name, (queue) => (queue.running = undefined));
       }
     },
-    next(name, jobId, after) {
-      const queue = queues.get(name) ?? [];
-      const before = after === undefined ? 0 : queue.findIndex((entry) => entry.who === after);
-      const at = queue.findIndex((entry, i) => i > 0 && entry.who === jobId);
-      const [entry] = at < 0 || before < 0 || at === before ? [] : queue.splice(at, 1);
-      if (!entry) return false;
-      queue.splice(at < before ? before : before + 1, 0, entry);
-      notifyPositions(queue);
-      return true;
+    expect(name, person, jobId) {
+      const job = { jobId, person, at: clock.monotonic() };
+      change(name, ({ expected }) => expected.add(job));
+      return () => change(name, ({ expected }) => expected.delete(job));
     },
-    length: (name) => queues.get(name)?.length ?? 0,
+    giveWay: (name) => queues.get(name)?.endPile(),
+    next(name, jobId, after) {
+      let isMoved = false;
+      change(name, (queue) => (isMoved = queue.move(jobId, after)));
+      return isMoved;
+    },
+    length: (name) => (queues.get(name)?.waiting.length ?? 0) + (queues.get(name)?.running ? 1 : 0),
   };
 }

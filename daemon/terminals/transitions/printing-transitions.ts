@@ -8,7 +8,7 @@ import { hasStrength } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
 import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
-import { isStuck } from "#domain/printers/state-reasons.ts";
+import { isStuck, waitsForTrouble } from "#domain/printers/state-reasons.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { ConfirmedJob } from "../confirmed-job.ts";
 import { withFoundActivities } from "../found-activities.ts";
@@ -217,6 +217,16 @@ export const isDeserted = (state: State, now: number): state is StateNamed<"stop
   state.name === "stopped" && now >= state.visit.touchedAt + inactivityMsFor(state.visit);
 
 /**
+ * Whether the user may be clearing the jam of their own print, or is waiting for the printer to wake up. Inactivity
+ * then signs nobody out. Behind any other trouble it does, and so stops a print that would come out unattended.
+ */
+export function isMendingOrWaking(state: State): boolean {
+  if (state.name !== "stopped") return false;
+  const { state: printState, reasons = [], ahead } = state.run.current?.progress ?? {};
+  return printState !== "waiting" || (ahead === undefined && reasons.includes("printer-unreachable"));
+}
+
+/**
  * Cancels the print. If the job's owner seems to have left the terminal, the person who cancels sees only how
  * this job ends, and none of the owner's other data.
  */
@@ -382,6 +392,14 @@ export const releasingMoves: TransitionTable<
   },
 };
 
+/** Stops a run whose user is gone if it waits behind a jam, because nobody can tell when it would come out. */
+function stopIfBehindJam(turn: Transition, run: PrintRun): PrintRun {
+  const { progress, stopping } = run.current ?? {};
+  if (stopping || progress?.ahead === undefined || !waitsForTrouble(progress)) return run;
+  turn.tell(run, run.left.map(toKept));
+  return turn.stop(run);
+}
+
 /**
  * Users can leave the terminal while their jobs are still printing. This passes a job's progress or result to
  * those background print runs. Returns true if the input belonged to one of them.
@@ -393,7 +411,7 @@ export function applyToBackgroundRuns(turn: Transition, input: Input): boolean {
   if (!found || !after) return false;
   if (!found.current?.stopping || found.current.isUnasked)
     turn.tell(after, after.ended.slice(found.ended.length).filter(isLeftWaiting));
-  const next = after.current ? after : turn.advance(after);
+  const next = after.current ? stopIfBehindJam(turn, after) : turn.advance(after);
   if (next && !after.current) turn.unwatched(next);
   turn.background = turn.background.flatMap((run) => (run !== found ? [run] : next ? [next] : []));
   return true;

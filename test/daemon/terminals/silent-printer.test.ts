@@ -75,6 +75,34 @@ test("behind somebody else's jam, the screen shows neither name nor title, and l
   assert.ok(isStoppedBy(back));
 });
 
+const behindJam: Progress = { state: "waiting", reasons: ["media-jam"], ahead: 1 };
+
+test("somebody who walks away from another's jam is signed out as usual, which stops their print", () => {
+  for (const trouble of [behindJam, { state: "waiting", reasons: ["media-empty-error"] } as const]) {
+    const { life, report } = startPrint(trouble);
+    for (let seconds = 0; seconds < 45; seconds += 5) {
+      life.wait(5_000);
+      report(trouble);
+    }
+    const { state, background } = life.session;
+    assert.deepEqual(
+      [state.name, background.map(({ current, left }) => [current?.stopping, left.length])],
+      ["idle", [[true, 0]]],
+    );
+  }
+});
+
+test("a print whose owner has gone is stopped when the print before it jams, and they are told", () => {
+  const { life } = startPrint({ state: "waiting", ahead: 1 });
+  life.rest();
+  const id = life.session.background[0]?.current?.id ?? assert.fail();
+  const effects = life.receive({ name: "progress", id, progress: behindJam });
+  assert.deepEqual(
+    effects.map(({ name }) => name),
+    ["tell", "stop"],
+  );
+});
+
 test("leaving does not stop a print that waits behind one that is printing, or for a busy printer", () => {
   const waits: Progress[] = [
     { state: "waiting", ahead: 1 },

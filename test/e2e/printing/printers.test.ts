@@ -46,7 +46,15 @@ test("a job at a stalled printer with no page count can be canceled for free, an
   // out the idle user.
   const stopped = await waitForScreen(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
-  await clock.forward(box, 125);
+  await clock.forward(box, 45);
+  await untilEqual(
+    "his to be held again, since he has walked away",
+    async () => (await fetchUser(box, "bruno")).reserved,
+    0,
+  );
+  await clock.forward(box, 80);
+  await waitForEndedJobs(box);
+  await releaseWithCard(box, "B0B0");
   await waitForScreen(box, /1 wait 2 stop and get a refund/);
   await pressKeys(box, "2");
   const result = await waitForScreen(box, /The printer didn't confirm your document\. Nothing was charged/);

@@ -88,7 +88,7 @@ export class DayBox implements AsyncDisposable {
         ? reservation
         : partial<RunningRelease>({ done: new Promise(() => undefined) });
     };
-    const releases = { release, running: () => undefined };
+    const releases = { release, expect: () => () => undefined, running: () => undefined };
     const spool = { ...this.#spool, keepPicture: async () => undefined };
     const intake = createIntake({
       ...parts,

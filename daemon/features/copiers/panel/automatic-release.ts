@@ -27,7 +27,7 @@ import { listAutomaticRows, toUnpricedOrders } from "#terminals/transitions/prin
 export interface ReleaseParts {
   readonly accounting: Pick<Accounting, "query">;
   readonly terminalService: TerminalService;
-  readonly releases: Pick<Releases, "release">;
+  readonly releases: Pick<Releases, "release" | "expect">;
   readonly clock: Clock;
 }
 
@@ -44,7 +44,13 @@ interface PanelRelease {
 export async function releaseAutomaticJobs(parts: ReleaseParts, request: PanelRelease): Promise<void> {
   const { user, ended } = request;
   const by = actorOfUser("user", user);
-  for (const { job, printer, ticket } of await chooseJobs(parts, request)) {
+  const chosen = await chooseJobs(parts, request);
+  using places = new DisposableStack();
+  for (const { job: id, printer } of chosen) {
+    const job = parts.accounting.query({ name: "job", id });
+    if (job) places.defer(parts.releases.expect(job, printer, by));
+  }
+  for (const { job, printer, ticket } of chosen) {
     if (ended.aborted || parts.terminalService.outlook(job, printer, ticket).stopped) return;
     if (!isUnprotected(parts, job)) continue;
     const running = await parts.releases.release({ job, printer, ticket, by });

@@ -1,4 +1,5 @@
 // Records meter readings. Every box that reaches a device may read it; the first reading of a day counts.
+// Only a machine's closing reading takes the place of that day's first.
 
 import { addDays } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
@@ -12,12 +13,15 @@ import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { meterKey } from "../records.ts";
-import { addReading, maxRecentReadings, takeTonerOrders } from "../rules/toner-forecast.ts";
+import { addReading, closeReadings, maxRecentReadings, takeTonerOrders } from "../rules/toner-forecast.ts";
 
 export interface MeterCommands {
-  /** With `ordersToner`, a mail names the supplies that this reading shows to be running out. */
+  /**
+   * With `ordersToner`, a mail names the supplies that this reading shows to be running out. `isClosing` marks the
+   * last reading of a machine that has since been swapped, reset or removed.
+   */
   "record-meter": {
-    input: { box: BoxId; reading: MeterReading; ordersToner?: true };
+    input: { box: BoxId; reading: MeterReading; ordersToner?: true; isClosing?: true };
     answer: { recorded: boolean };
   };
 }
@@ -31,7 +35,7 @@ export const meterCommands: CommandTable<MeterCommands> = {
 };
 
 function recordMeter(
-  { box, reading, ordersToner }: CommandOf<MeterCommands>,
+  { box, reading, ordersToner, isClosing }: CommandOf<MeterCommands>,
   view: View,
 ): { recorded: boolean } | Refusal {
   if (!isSoundReading(reading) || reading.at > view.at + hourMs)
@@ -39,6 +43,21 @@ function recordMeter(
   const { printer, day, serial, model } = reading;
   const copier = copierOfMeter(printer);
   const device = copier ? view.get(keys.copier(copier)) : view.get(keys.printer(printer as PrinterName));
+  const append = (): unknown =>
+    view.append(`meter.${printer}.${day}.${view.at}${isClosing ? ".closing" : ""}`, {
+      kind: "meter",
+      by: { kind: "box", name: box },
+      reading,
+      legs: [],
+    });
+  if (isClosing) {
+    const record = view.get(meterKey(printer));
+    const closed = record && closeReadings(record, reading);
+    if (device && !closed) return { recorded: false };
+    if (closed) view.put(meterKey(printer), closed);
+    append();
+    return { recorded: true };
+  }
   if (!device) return notFound("printer", printer);
   const before = view.get(meterKey(printer)) ?? { recent: [], cartridges: [] };
   // Days that a wrong clock put into the future are read again when they come.
@@ -51,12 +70,7 @@ function recordMeter(
     ? takeTonerOrders(added, calendarOf(view))
     : { record: added, orders: [] };
   view.put(meterKey(printer), record);
-  view.append(`meter.${printer}.${day}.${view.at}`, {
-    kind: "meter",
-    by: { kind: "box", name: box },
-    reading,
-    legs: [],
-  });
+  append();
   if (orders.length > 0)
     enqueueMail(view, {
       id: `toner ${printer} ${day}`,

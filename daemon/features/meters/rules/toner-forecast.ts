@@ -144,6 +144,20 @@ export function addReading(record: MeterRecord, reading: MeterReading): MeterRec
   return { ...record, recent, cartridges: followCartridges(record.cartridges, reading, clicks) };
 }
 
+/** Raises the counters of a reading's day to that reading's. Undefined unless the same machine has printed since. */
+export function closeReadings(
+  record: MeterRecord,
+  { day, serial, total, color }: MeterReading,
+): MeterRecord | undefined {
+  const first = record.recent.find(
+    (each) => each.day === day && each.serial === serial && each.total < total,
+  );
+  const recent = record.recent.map((each) =>
+    each === first ? { ...each, total, ...defined({ color }) } : each,
+  );
+  return first && { ...record, recent };
+}
+
 function forecastDays({ recent }: MeterRecord, cartridge: Cartridge, closed: ClosedDays): number | undefined {
   const { level, used, pages, pagesAtLevel, lastFall } = cartridge;
   if (used < minUsedPercent || pages === 0) return undefined;

@@ -31,7 +31,7 @@ export const meters = {
   "meter.break.jump": "counter jumped",
   "meter.break.other-counters": "different counters",
   "meter.replaced": "{name} (replaced)",
-  "meter.replaced.remark": "last daily reading, later pages unknown",
+  "meter.replaced.remark": "last reading before the swap",
   "meter.note.break": "{name}: {cause}. Pages between {from} and {to} are unknown.",
   "meter.note.old": "{name}: last read on {day}.",
   "meter.note.sheets": "{name}: the total is reported in sheets.",

@@ -34,7 +34,7 @@ export const meters: Translation<typeof english> = {
   "meter.break.jump": "saut du compteur",
   "meter.break.other-counters": "compteurs différents",
   "meter.replaced": "{name} (ancien appareil)",
-  "meter.replaced.remark": "dernier relevé quotidien, pages suivantes inconnues",
+  "meter.replaced.remark": "dernier relevé avant l'échange",
   "meter.note.break": "{name} : {cause}. Les pages entre le {from} et le {to} sont inconnues.",
   "meter.note.old": "{name} : dernier relevé le {day}.",
   "meter.note.sheets": "{name} : le total est annoncé en feuilles.",

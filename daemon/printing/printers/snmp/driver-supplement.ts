@@ -81,9 +81,10 @@ export function withSnmpAgent(
     record: device.record,
     async print(order, watcher) {
       if (order.checkDevice && deps.isKnownBySnmp?.()) order.checkDevice(await demandSerial(watcher.signal));
-      return tracker.print(order, watcher);
+      return tracker.noteEnd(await tracker.print(order, watcher));
     },
-    recall: (reference, handle, watcher) => device.recall(reference, handle, watcher),
+    recall: async (reference, handle, watcher) =>
+      tracker.noteEnd(await device.recall(reference, handle, watcher)),
   };
   return withColorAnswer(supplemented, (signal) => tracker.agent.hasColor(signal));
 }
@@ -111,6 +112,8 @@ class PageCounterTracker {
    * counter shows this value it is considered stuck, and later jobs do not wait for it to move.
    */
   #stuckAt: number | undefined;
+  /** True from a job whose end the box has not seen until the printer is next seen idle. */
+  #mayHoldEarlierJob = false;
 
   constructor(device: PrinterDevice, agent: SnmpAgent, deps: AgentDeps) {
     this.#device = device;
@@ -131,6 +134,11 @@ class PageCounterTracker {
     if (lifeCount === undefined || this.isPrinting) return {};
     this.#foreignPages.recordCount(lifeCount);
     return { lifeCount };
+  }
+
+  noteEnd(evidence: Evidence): Evidence {
+    this.#mayHoldEarlierJob ||= evidence.sent && evidence.final === "unknown";
+    return evidence;
   }
 
   async print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
@@ -164,12 +172,14 @@ class PageCounterTracker {
 
   /**
    * Reads the printer's lifetime page counter before a job. Returns undefined if the counter could not prove
-   * what the job printed: either the counter is stuck, or the printer also prints pages that do not come from
-   * this box.
+   * what the job printed: the counter is stuck, or the printer also prints pages that do not come from this box, or
+   * the last pages of an earlier job.
    */
   async #readCountBefore(signal: AbortSignal): Promise<LifeCount | undefined> {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;
+    this.#mayHoldEarlierJob &&= (await this.agent.moment())?.state !== "idle";
+    if (this.#mayHoldEarlierJob) return undefined;
     const hadNoForeignPages = this.#foreignPages.none;
     return this.#foreignPages.recordCount(count) === 0 && hadNoForeignPages && count.count !== this.#stuckAt
       ? count

@@ -30,7 +30,7 @@ function setUp(
     accounting,
     spool: { read: () => assert.fail("nothing is looked into here"), keepPicture: async () => undefined },
     inspect: () => assert.fail("nothing is looked into here"),
-    releases: { release: async () => refusal },
+    releases: { release: async () => refusal, expect: () => () => undefined },
     answers: () => true,
     recorded: () => {},
     clock,

@@ -77,6 +77,32 @@ test("two boxes reading the same meter store one reading a day", async (t) => {
   assert.equal(device.questions, questions);
 });
 
+for (const change of ["swapped", "reset", "removed"] as const)
+  test(`a machine that is ${change} in the afternoon has the morning's pages in its closing reading`, async (t) => {
+    const { startBox, pass, rows, device, label, deps, world } = await createSite(t);
+    const rounds = startBox();
+    label.serial = "OLD";
+    await rounds.run();
+    device.total = 340;
+    pass(5 * minuteMs);
+    await rounds.run();
+    assert.deepEqual(rows(), ["hall 2026-03-01 100"]);
+    device.total = change === "reset" ? 0 : 7_000;
+    if (change === "swapped") label.serial = "NEW";
+    if (change === "removed")
+      world.must({ name: "remove-printer", by: operator, printer: "hall" as PrinterName });
+    pass(dayMs);
+    await startBox().run(); // after a restart
+    await startBox().run();
+    const next = change === "removed" ? [] : [`hall 2026-03-02 ${device.total}`];
+    assert.deepEqual(rows(), ["hall 2026-03-01 100", "hall 2026-03-01 340", ...next]);
+    const recent = deps.accounting.query({ name: "meter", printer: "hall" })?.recent ?? [];
+    assert.deepEqual(
+      recent.map(({ total }) => total),
+      change === "removed" ? [] : [340, device.total],
+    );
+  });
+
 test("meter reading backs off while a device is off, and resumes when it returns", async (t) => {
   const { startBox, pass, rows, device } = await createSite(t);
   const rounds = startBox();

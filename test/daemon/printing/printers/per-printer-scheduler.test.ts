@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   createPrinterQueues,
+  maxPileGapMs,
   maxPrinterWaitMs,
   maxWaitingPerPrinter,
+  pileOpenMs,
 } from "#printing/printers/per-printer-scheduler.ts";
 import { isFault } from "#runtime/faults.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
@@ -157,4 +159,83 @@ test("waiting jobs can be reordered, but the running job stays", async () => {
   first.open();
   await Promise.all(running);
   assert.deepEqual(ran, ["a", "d", "c", "b"]);
+});
+
+/** A job's name begins with its person's letter. */
+function createPiles() {
+  const clock = new ManualClock();
+  const queues = createPrinterQueues<string>(clock);
+  const printed: string[] = [];
+  const ahead = new Map<string, number>();
+  const places = new Map<string, () => void>();
+  let endPrint = (): void => undefined;
+  const confirm = (...jobs: string[]): void => {
+    for (const job of jobs) places.set(job, queues.expect("p", job.slice(0, 1), job));
+  };
+  const send = (...jobs: string[]): Promise<void> => {
+    for (const job of jobs) {
+      const print = (): Promise<void> => {
+        printed.push(job);
+        return new Promise((resolve) => (endPrint = resolve));
+      };
+      void queues
+        .runExclusive("p", never, (count) => ahead.set(job, count), print, job)
+        .then(places.get(job));
+    }
+    return flushPromises();
+  };
+  const finish = async (count = 1): Promise<void> => {
+    for (let i = 0; i < count; i++) await flushPromises().then(() => endPrint());
+    await flushPromises();
+  };
+  return { clock, queues, printed, ahead, places, confirm, send, finish };
+}
+
+test("a confirmed batch keeps its printer between its documents, and the next person is told how many come first", async () => {
+  const { printed, ahead, confirm, send, finish } = createPiles();
+  confirm("A1", "A2", "A3", "N1", "N2");
+  await send("A1", "N1", "N2");
+  assert.deepEqual([ahead.get("N1"), ahead.get("N2")], [3, 4]);
+  for (const job of ["A2", "A3"]) await finish().then(() => send(job));
+  await finish(3);
+  assert.deepEqual(printed, ["A1", "A2", "A3", "N1", "N2"]);
+});
+
+test("documents that two people release in turns come out as two piles", async () => {
+  const { printed, confirm, send, finish } = createPiles();
+  const jobs = ["X1", "A1", "N1", "A2", "N2", "A3"];
+  confirm(...jobs);
+  await send(...jobs);
+  await finish(6);
+  assert.deepEqual(printed, ["X1", "A1", "A2", "A3", "N1", "N2"]);
+});
+
+test("a pile gives way when its rest is freed, does not come, is held by the printer, or is passed by an operator", async () => {
+  const ways: ((piles: ReturnType<typeof createPiles>) => unknown)[] = [
+    ({ places }) => places.get("A2")?.(),
+    ({ clock }) => clock.advance(maxPileGapMs),
+    ({ queues }) => queues.giveWay("p"),
+    ({ queues }) => queues.next("p", "N1"),
+  ];
+  for (const giveWay of ways) {
+    const piles = createPiles();
+    piles.confirm("A1", "A2", "N1");
+    await piles.send("A1", "N1");
+    await piles.finish();
+    assert.deepEqual(piles.printed, ["A1"]);
+    giveWay(piles);
+    await flushPromises();
+    assert.deepEqual(piles.printed, ["A1", "N1"]);
+  }
+});
+
+test("somebody who goes on sending does not keep the printer for ever", async () => {
+  const { clock, printed, confirm, send, finish } = createPiles();
+  confirm("A1", "N1");
+  await send("A1", "N1");
+  clock.advance(pileOpenMs + 1);
+  confirm("A2");
+  await send("A2");
+  await finish(2);
+  assert.deepEqual(printed, ["A1", "N1", "A2"]);
 });

@@ -137,7 +137,7 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     if (response) job.begin(response);
-    line.firstCount ??= job.report.before;
+    line.admitJob(job.report);
     await client.send(receiveJobCommand(server.queue));
     await client.expectAck();
     await watcher.started(buildCounterHandle(job.report.before));
@@ -150,7 +150,7 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
       clock,
     });
     if (fault !== undefined && !job.sent.any && !watcher.signal.aborted) throw fault;
-    return await determineEvidence(job, fault !== undefined, watcher.signal);
+    return line.noteEnd(await determineEvidence(job, fault !== undefined, watcher.signal));
   } finally {
     client.end();
     job.close();

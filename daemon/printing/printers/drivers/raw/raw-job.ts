@@ -15,7 +15,7 @@ import {
 } from "../pjl/pjl-evidence.ts";
 import type { PjlMessage } from "../pjl/pjl-messages.ts";
 import type { RawConnection } from "./raw-connection.ts";
-import { pjlResponseTimeoutMs, type RawPrinterPort } from "./raw-port.ts";
+import { idleMs, pjlResponseTimeoutMs, type RawPrinterPort } from "./raw-port.ts";
 
 const tickMs = 500;
 const fastPollMs = 2_000;
@@ -27,11 +27,6 @@ const stallMs = 10_000;
  * connection is opened.
  */
 const silentMs = 45_000;
-/**
- * A job counts as finished once the printer has been idle this long and its page counter has not changed. No
- * printer was seen to pause longer than this between two pages.
- */
-const idleMs = 8_000;
 /** Counters lag the end of a job by up to a page's time. */
 const lagMs = 5_000;
 /**

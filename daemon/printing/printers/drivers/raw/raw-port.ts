@@ -1,9 +1,11 @@
 // Manages access to one raw (port 9100 or USB) printer, and keeps what has been learnt about that printer
 // since the box started. Most such printers accept one connection at a time, so nothing else is allowed to
 // query the printer while a job is connected.
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Capabilities, Feature } from "#domain/printers/printer-capabilities.ts";
 import { applyHabits } from "#domain/printers/printer-habits.ts";
 import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { PrinterStatus, PrintOrder, RawAnswers } from "../driver-interface.ts";
 import { missingFeatures } from "../ipp/ipp-job-attributes.ts";
 import { buildInfoQuery, type PjlInfoCategory } from "../pjl/pjl.ts";
@@ -13,6 +15,7 @@ import {
   type PjlReport,
   readPjlAbilities,
 } from "../pjl/pjl-capabilities.ts";
+import type { PjlJobReport } from "../pjl/pjl-evidence.ts";
 import type { PjlMessage } from "../pjl/pjl-messages.ts";
 import { translatePjlStatus } from "../pjl/pjl-status-codes.ts";
 import { type PrinterStream, RawConnection } from "./raw-connection.ts";
@@ -27,6 +30,12 @@ export const pjlResponseTimeoutMs = 3_000;
 const closeTimeoutMs = 700;
 /** How long a connection without a query stays open, to be sure that the printer has not turned it away. */
 const holdMs = 1_000;
+
+/**
+ * A job counts as finished once the printer has been idle this long and its page counter has not changed. No
+ * printer was seen to pause longer than this between two pages.
+ */
+export const idleMs = 8_000;
 
 export const allInfoCategories = ["ID", "CONFIG", "VARIABLES", "STATUS", "PAGECOUNT"] as const;
 
@@ -74,6 +83,9 @@ export class RawPrinterPort {
   firstCount: number | undefined;
   /** A job that the box sent before its restart counts as still printing until this time (monotonic ms). */
   earlierJobUntil = Number.NEGATIVE_INFINITY;
+
+  /** Set while the printer may still print a job that nobody watches: its last count, and since when it has rested. */
+  #leftJob: { readonly counter?: number; readonly restingSince?: number } | undefined;
 
   constructor(connect: Connect, clock: Clock, { isSole = false, format }: PortOptions = {}) {
     this.#format = format;
@@ -140,8 +152,38 @@ export class RawPrinterPort {
   }
 
   /** True while the first job after a restart has to wait, because an earlier job's pages would count as its own. */
-  get isFinishingEarlierJob(): boolean {
+  get #isFinishingEarlierJob(): boolean {
     return this.firstCount === undefined && this.clock.monotonic() < this.earlierJobUntil;
+  }
+
+  /** Notes the end of a job's watch. A stopped printer keeps the job, and prints its last pages later. */
+  noteEnd(evidence: Evidence): Evidence {
+    if (evidence.keeps) this.#leftJob = {};
+    return evidence;
+  }
+
+  /**
+   * Takes what the printer has answered before a job. Throws Fault printer-failed while the pages of an earlier job
+   * may still come out, because they would count as this one's.
+   */
+  admitJob({ before, condition }: PjlJobReport): void {
+    const now = this.clock.monotonic();
+    const { state = "idle", reasons = [] } = condition ?? {};
+    if (state === "stopped" && reasons.some((reason) => reason.includes("jam"))) this.#leftJob = {};
+    const isCounted = before !== undefined;
+    if (this.#leftJob && isCounted) {
+      const { counter, restingSince = now } = this.#leftJob;
+      const since = counter === before ? restingSince : now;
+      if (state !== "idle") this.#leftJob = {};
+      else this.#leftJob = now - since < idleMs ? { counter: before, restingSince: since } : undefined;
+    }
+    if ((this.#leftJob && isCounted) || this.#isFinishingEarlierJob)
+      throw new Fault("printer-failed", "an earlier job is still printing", {
+        retry: "later",
+        trouble: "printer-busy",
+        ...(state === "stopped" ? { reasons } : {}),
+      });
+    this.firstCount ??= before;
   }
 
   /** False if a routine query could only waste paper. */
@@ -227,7 +269,7 @@ export class RawPrinterPort {
         state: messages || !this.talks ? "idle" : "processing",
         reasons: [],
       };
-      return status.state === "idle" && this.isFinishingEarlierJob
+      return status.state === "idle" && this.#isFinishingEarlierJob
         ? { ...status, state: "processing" }
         : status;
     } finally {

@@ -55,7 +55,10 @@ export async function recallRawJob(
       throw createUnreachableFault("the printer does not tell its count");
     const final = (await job.watch(watcher.signal, lostAfterMs)) ?? "unknown";
     if (job.report.end) return buildPjlEvidence(job.report, final, true);
-    return countUpToNewerJob() ?? buildPjlEvidence(job.report, final === "aborted" ? final : "unknown", true);
+    const evidence = port.noteEnd(
+      buildPjlEvidence(job.report, final === "aborted" ? final : "unknown", true),
+    );
+    return countUpToNewerJob() ?? evidence;
   } finally {
     port.earlierJobUntil = Number.NEGATIVE_INFINITY;
     job.close();

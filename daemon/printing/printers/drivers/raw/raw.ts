@@ -117,11 +117,8 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     job.begin(response ?? []);
-    const { before } = job.report;
-    if (port.isFinishingEarlierJob)
-      throw printerFault("a job from before the restart is still printing", "later", "printer-busy");
-    port.firstCount ??= before;
-    await watcher.started(buildCounterHandle(before));
+    port.admitJob(job.report);
+    await watcher.started(buildCounterHandle(job.report.before));
     if (watcher.signal.aborted)
       throw printerFault("given up before anything was sent", "later", "printer-busy");
     // If the printer has never answered PJL, it may not support PJL. So add no PJL to a file that the
@@ -129,7 +126,7 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     const isBare = port.isMute || (order.original && !port.talks);
     const frame = buildDocumentFrame(order, job.token, isBare ? undefined : abilities);
     job.original = order.original;
-    return await transfer(job, connection, frame, watcher.signal);
+    return port.noteEnd(await transfer(job, connection, frame, watcher.signal));
   } finally {
     port.job = undefined;
     job?.close();

@@ -5,6 +5,7 @@ import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { createPassingHabits } from "#domain/printers/printer-habits.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
@@ -119,4 +120,17 @@ test("ippeveprinter's self-signed certificate is trusted on first use", { skip }
   await assert.rejects(deviceOf(uri, async () => false).print(real(3), createRecordingWatcher()), (error) =>
     isFault(error, "printer-failed"),
   );
+});
+
+test("ippeveprinter at an ipp: address outside the box is reached over TLS, because it offers that", { skip }, async (t) => {
+  const printer = await startIppeveprinter({ command: counts });
+  t.after(printer.close);
+  const habits = createPassingHabits();
+  const open = (uri: string) => createIppPrinter(uri, { clock: systemClock, trust: { accept: async () => true }, habits });
+  await open(printer.uri).capabilities(t.signal);
+  assert.equal(habits.has("needs-tls"), false);
+  // The box does not take this spelling of 127.0.0.1 for its own address.
+  const remote = open(printer.uri.replace(/localhost|127\.0\.0\.1/, "[::ffff:127.0.0.1]"));
+  const { final } = await remote.print(real(3), createRecordingWatcher());
+  assert.deepEqual([final, habits.has("needs-tls")], ["completed", true]);
 });

@@ -92,3 +92,11 @@ test("the SNMP counter is not used for charging when others also print to the pr
   await look();
   assert.deepEqual(await print(2, 1022), silent);
 });
+
+test("the SNMP counter is not used for the job after one whose end is unknown, until the printer is idle", { skip }, async (t) => {
+  const { print } = await printerOf(t, { status: 4 });
+  await print(2, 1001, { source: "pjl", final: "unknown", sent: true, impressions: 1, keeps: true });
+  const stopped: Evidence = { ...silent, final: "aborted" };
+  await print(1, 1001, stopped); // The driver has counted the job before, so SNMP is not asked yet.
+  assert.deepEqual(await print(5, 1002, stopped), stopped);
+});

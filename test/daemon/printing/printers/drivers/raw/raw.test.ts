@@ -278,7 +278,7 @@ test("a PJL printer that serves another client is busy, and prints once it is fr
   const other = deviceOf(printer);
   const first = createRecordingWatcher();
   const second = createRecordingWatcher();
-  printer.jam(0);
+  printer.jam(0, 41_213); // out of paper
   const printing = other.print(buildPrintOrder(1, { reference: "other.1" }), first);
   await first.until(({ state }) => state === "stopped");
   await assert.rejects(
