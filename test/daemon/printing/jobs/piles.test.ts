@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
-import { listOtherBoxesPiles, maxWaitForOtherBoxMs, type PileDeps, waitForPiles } from "#printing/jobs/piles.ts";
+import {
+  listOtherBoxesPiles,
+  maxWaitForOtherBoxMs,
+  type PileDeps,
+  waitForPiles,
+} from "#printing/jobs/piles.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 
 const reserve = (id: string, name: string, settler: string, printer = "hall"): Reservation =>
@@ -26,7 +31,9 @@ test("only several documents of another person, at another box and the same prin
     ["c", "cat", "there", "library"],
   ] as const;
   const { deps } = createSite([
-    ...pairs.flatMap(([id, name, box, printer]) => [1, 2].map((n) => reserve(`${id}${n}`, name, box, printer))),
+    ...pairs.flatMap(([id, name, box, printer]) =>
+      [1, 2].map((n) => reserve(`${id}${n}`, name, box, printer)),
+    ),
     reserve("d1", "dan", "there"),
   ]);
   assert.deepEqual(
@@ -40,7 +47,10 @@ for (const end of ["has printed", "is at a silent box", "takes too long"] as con
     const reservations = [reserve("a1", "ann", "there"), reserve("a2", "ann", "there")];
     const { site, clock, deps } = createSite(reservations);
     const seen: unknown[] = [];
-    const controls = { signal: new AbortController().signal, progress: (now: unknown) => void seen.push(now) };
+    const controls = {
+      signal: new AbortController().signal,
+      progress: (now: unknown) => void seen.push(now),
+    };
     const waiting = waitForPiles(deps, [...reservations], controls);
     if (end === "has printed") reservations.length = 0;
     if (end === "is at a silent box") site.isAnswering = false;

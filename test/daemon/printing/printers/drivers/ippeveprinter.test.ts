@@ -122,11 +122,14 @@ test("ippeveprinter's self-signed certificate is trusted on first use", { skip }
   );
 });
 
-test("ippeveprinter at an ipp: address outside the box is reached over TLS, because it offers that", { skip }, async (t) => {
+test("ippeveprinter at an ipp: address outside the box is reached over TLS, because it offers that", {
+  skip,
+}, async (t) => {
   const printer = await startIppeveprinter({ command: counts });
   t.after(printer.close);
   const habits = createPassingHabits();
-  const open = (uri: string) => createIppPrinter(uri, { clock: systemClock, trust: { accept: async () => true }, habits });
+  const open = (uri: string) =>
+    createIppPrinter(uri, { clock: systemClock, trust: { accept: async () => true }, habits });
   await open(printer.uri).capabilities(t.signal);
   assert.equal(habits.has("needs-tls"), false);
   // The box does not take this spelling of 127.0.0.1 for its own address.

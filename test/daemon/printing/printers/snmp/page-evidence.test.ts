@@ -93,7 +93,9 @@ test("the SNMP counter is not used for charging when others also print to the pr
   assert.deepEqual(await print(2, 1022), silent);
 });
 
-test("the SNMP counter is not used for the job after one whose end is unknown, until the printer is idle", { skip }, async (t) => {
+test("the SNMP counter is not used for the job after one whose end is unknown, until the printer is idle", {
+  skip,
+}, async (t) => {
   const { print } = await printerOf(t, { status: 4 });
   await print(2, 1001, { source: "pjl", final: "unknown", sent: true, impressions: 1, keeps: true });
   const stopped: Evidence = { ...silent, final: "aborted" };
