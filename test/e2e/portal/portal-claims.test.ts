@@ -95,6 +95,8 @@ test("whoever signs in after a document was sent names a word of it, and a typed
   await page.getByText(say("fr", "refused.title-word-needed.wrong")).waitFor();
   await picture("portal-claim-word");
   await assertAccessible();
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await picture("portal-claim-word-desk");
   await claimWith("controle");
   await page.getByRole("article", { name: "Contrôle avec corrigé" }).waitFor();
   await page.getByLabel(say("fr", "portal.together.all", { n: 1 })).check();

@@ -89,9 +89,12 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       readers.add(listener);
       return () => readers.delete(listener);
     },
-    *dump() {
+    *dump(hidesTitlesOf) {
       // A row has an `index` only on its way to the ledger.
-      for (const row of world.rows) yield JSON.stringify({ ...row, index: undefined });
+      for (const row of world.rows) {
+        const isHidden = "title" in row && ("confidential" in row || hidesTitlesOf?.(row.user));
+        yield JSON.stringify({ ...row, index: undefined, ...(isHidden && { title: "" }) });
+      }
     },
     verify: async () => {
       const broken = world.rows.find(

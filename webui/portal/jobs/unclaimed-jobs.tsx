@@ -7,21 +7,22 @@ import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { formatRecent } from "#words/recent.ts";
 import { findObstacle } from "../devices/this-device.ts";
 import { useDeclinedJobs } from "./declined-jobs.ts";
 
+const ClaimByWord = lazySection(() => import("./claim-by-word.tsx").then((file) => file.ClaimByWord), 144);
+
 export function UnclaimedJobs() {
   const { say, language } = useWords();
   const { data, dataUpdatedAt, refetch } = useApi("GET /api/v1/me/unclaimed");
   const [declined, decline] = useDeclinedJobs();
   const offered = data?.jobs.filter(({ id }) => !declined.includes(id)) ?? [];
-  return offered.map(({ id, createdAt, until, impressions: n, needsWord = false }) => {
+  return offered.map(({ id, createdAt, until, impressions: n, needsWord }) => {
     // This device's clock may be wrong, and the box's decides.
     const now = Math.min(Math.max(dataUpdatedAt, createdAt + 1), until - 1);
     const at = formatRecent(language, createdAt, now);
@@ -30,7 +31,7 @@ export function UnclaimedJobs() {
         <Text>
           {n === undefined ? say("portal.from-here.unread", { at }) : say("portal.from-here", { n, at })}
         </Text>
-        <ClaimForm job={id} needsWord={needsWord} />
+        {needsWord ? <ClaimByWord job={id} /> : <ClaimButton job={id} />}
         <Button variant="default" onClick={() => decline(id)}>
           {say("portal.from-here.no")}
         </Button>
@@ -40,27 +41,16 @@ export function UnclaimedJobs() {
   });
 }
 
-function ClaimForm({ job, needsWord }: { readonly job: string; readonly needsWord: boolean }) {
+function ClaimButton({ job }: { readonly job: string }) {
   const { say } = useWords();
-  const form = useFields({ word: "" });
-  const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", { params: { job }, body: form.values });
+  const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", { params: { job }, body: {} });
   return (
-    <Form action={claim} gap="xs">
-      {needsWord && (
-        <TextField
-          label={say("portal.from-here.word")}
-          description={say("portal.from-here.word.hint")}
-          {...form.bind("word")}
-          autoComplete="off"
-          isVerbatim
-          required
-          withAsterisk={false}
-          size="md"
-        />
-      )}
+    <>
       <ProblemNotice error={claim.error} />
-      <SubmitButton size="lg">{say("portal.from-here.mine")}</SubmitButton>
-    </Form>
+      <Button size="lg" loading={claim.isPending} onClick={() => claim.mutate()}>
+        {say("portal.from-here.mine")}
+      </Button>
+    </>
   );
 }
 

@@ -63,6 +63,10 @@ test("an operator who is given another's job can order it, but only the rest of 
     "Exam",
     it.box.deps.accounting.query({ name: "user-by-login", login: "ben" })?.id,
   ).id;
+  assert.equal(
+    (await ask(olga, `POST /jobs/${job}/assignment`, { login: "olga", reason: "mine" })).status,
+    403,
+  );
   await must(it.socket, `POST /jobs/${job}/assignment`, { login: "olga", reason: "mine" });
   const { id } = await must(olga, "POST /me/orders", { job, copies: 1 });
   for (const path of [`me/orders/${id}/file`, `orders/${id}/file`])
