@@ -419,8 +419,8 @@ export const configSchema = section({
         example: "10.2.0.11:2380",
       }),
     standIn: booleanSetting(
-      true,
-      "Whether it decides by itself in the place of a main box that was not heard for 15 minutes. It needs etcd for that; and whoever takes a main box has the whole ledger in their hands.",
+      false,
+      "Whether this box becomes a main box in the place of one that was not heard for 15 minutes. It then gets the main boxes' secrets, so choose only a box that is locked away. It needs etcd for that.",
     ).register(scopes, ofBox),
     waitSeconds: integerSetting(
       1,

@@ -18,6 +18,7 @@ import {
   abortRestore,
   completeRestore,
   isOnTrial,
+  keepRevocations,
   listDeviceProblems,
   prepareRaising,
   prepareRestore,
@@ -247,7 +248,7 @@ async function build(
   followPlaceUsage(base);
   const keys = secrets.fingerprints;
   await waitForMissedErasures(engine, clock);
-  if (!raising) await repeatErasuresAfterRestore(base);
+  if (!raising) await repeatErasuresAfterRestore(base).then(() => keepRevocations(base, engine));
   recordSettingChanges(engine, settings, { ...base, keys });
   await encryptStoredSecrets(base);
   const { books } = ledger;

@@ -458,6 +458,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
 export {
   abortRestore,
   completeRestore,
+  keepRevocations,
   prepareRestore,
   type RestoreState,
   recordRestore,

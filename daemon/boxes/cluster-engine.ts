@@ -89,6 +89,7 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
   const own: ClusterAccess["own"] = {
     status: () => ({ cutOff: false, undrained: 0 }),
     journalEnd: () => 0,
+    hasEtcd: false,
     mayStandIn: false,
   };
   const neighbours = createNeighbours({ parts, peers, replica, executor, own, ...(voter ? { voter } : {}) });
@@ -298,6 +299,7 @@ function createNeighbours({ parts, peers, replica, executor, own, voter }: Clust
         ...now,
         version,
         former: former(),
+        hasEtcd: own.hasEtcd,
         mayStandIn: own.mayStandIn,
         lostDocuments: own.lostDocuments?.(),
         links: neighbours.confirmLinks(voter?.links()),

@@ -103,7 +103,10 @@ function readContact({ box, engine }: Parts, boxes: readonly BoxRecord[]): Clust
     ...judgeFaultTolerance(answeringVoters, voters.length),
     ...defined({ cutOffSince }),
     answering,
-    fitToVote: answering.filter((id) => neighbours?.of(id)?.health?.mayStandIn),
+    fitToVote: answering.filter((id) => {
+      const health = neighbours?.of(id)?.health;
+      return health?.hasEtcd ?? health?.mayStandIn;
+    }),
     clocksOff: answering.map((id) => ({ id, aheadMs: neighbours?.of(id)?.aheadMs ?? 0 })).filter(isClockOff),
   };
 }

@@ -143,7 +143,8 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
     if (ca) serveVoterRoutes(serving, ca);
     serveReturns(serving);
     serveRoleChange(clustered, accounting, moves.become);
-    clustered.own.mayStandIn = config.cluster.standIn && tryFindEtcdBinary(log) !== undefined;
+    clustered.own.hasEtcd = tryFindEtcdBinary(log) !== undefined;
+    clustered.own.mayStandIn = config.cluster.standIn && clustered.own.hasEtcd;
     startMembershipUpkeep({ ...parts, log, tools, clustered, tokens, become: moves.become });
     startFormerLedgerUpkeep({ ...parts, clustered, log }, moves);
   }

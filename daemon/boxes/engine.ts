@@ -92,6 +92,7 @@ export interface ClusterAccess {
     status: () => OwnStatus;
     /** The number of the last entry in this box's journal. */
     journalEnd: () => number;
+    hasEtcd: boolean;
     mayStandIn: boolean;
     isBecomingVoter?: boolean;
     hasStrayed?: () => boolean;

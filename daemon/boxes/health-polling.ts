@@ -21,7 +21,9 @@ export interface Health {
   readonly halt?: Halt | undefined;
   /** That box's clock, in ms since 1970. */
   readonly at: number;
-  /** Whether that box is able and allowed to replace a lost voter. */
+  /** Whether that box could become a voter. Release 0.6 does not say. */
+  readonly hasEtcd?: boolean;
+  /** Whether that box is able and allowed to replace a lost voter. Release 0.6 allows it unasked. */
   readonly mayStandIn?: boolean;
   /**
    * Former ids of the cluster's store, each of which a recovery replaced with a new one (see Meta in

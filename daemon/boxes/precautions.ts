@@ -17,9 +17,11 @@ export function findPrecautions(
   const sites = accounting.query({ name: "sites-with-boxes" });
   return proposePrecautions({
     boxes: state.members.map((box) => {
-      const found = state.find(fileLayerOf(box.id), keepersSetting) ?? state.resolve(box.id, keepersSetting);
+      const read = (name: string) => state.find(fileLayerOf(box.id), name) ?? state.resolve(box.id, name);
+      const found = read(keepersSetting);
       const keepers = Array.isArray(found?.value) ? found.value.map(String) : [];
-      return { ...box, site: siteTitleOf(sites, box.id), keepers, isFitToVote: fitToVote.includes(box.id) };
+      const isFitToVote = fitToVote.includes(box.id) && read("cluster.standIn")?.value !== false;
+      return { ...box, site: siteTitleOf(sites, box.id), keepers, isFitToVote };
     }),
     lacksPlan: placeCharges() && accounting.query({ name: "cut-plan" }) === undefined,
     lacksProof: !hasSiteProof({ accounting }),

@@ -15,6 +15,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     "daemon/words/language-files.ts",
   ],
   "JSON that its encryption or checksum has proved sound": [
+    "daemon/features/backup/credentials/credential-file.ts",
     "daemon/features/payments/notification-inbox.ts",
     "daemon/features/scans/scan-store.ts",
     "daemon/http/approvals/hold-back.ts",

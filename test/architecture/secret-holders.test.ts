@@ -37,6 +37,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
   ],
   "to this box's own files or settings, or to a browser": [
     "boxes/membership/former-members.ts", // the proof of a takeover
+    "features/backup/credentials/credential-file.ts",
     "features/jobs/clouds/clouds.ts", // the ticket of a sign-in
     "features/lists/imported-pins.ts",
     "features/network/certificates/kept-certificate.ts",

@@ -87,8 +87,10 @@ export const firstRunShots: readonly Shot[] = [
     last: async (seen) => {
       const { page, say } = seen;
       await clickNext(seen);
-      await waitForHeading(seen, say("first-run.mail"));
-      await page.getByRole("button", { name: say("first-run.skip") }).click();
+      for (const step of ["mail", "backup"] as const) {
+        await waitForHeading(seen, say(`first-run.${step}`));
+        await page.getByRole("button", { name: say("first-run.skip") }).click();
+      }
     },
   },
   {

@@ -20,6 +20,7 @@ export const notEveryday: Reasons = {
     "money/free-office.test.ts",
     "product/faculty-first-run.test.ts",
     "product/firm-first-run.test.ts",
+    "product/first-run-backup.test.ts",
     "product/first-run.test.ts",
     "product/first-terminal.test.ts",
     "product/place-kind.test.ts",

@@ -19,6 +19,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/e2e/privacy/privacy.test.ts",
   "test/e2e/recovery/restart.test.ts",
   "test/e2e/recovery/restore.test.ts",
+  "test/e2e/recovery/revoked-after-restore.test.ts",
   "test/e2e/money/till-crash.test.ts",
   // Packaging, generators and the machine's own tools.
   "test/daemon/runtime/sandbox.test.ts",

@@ -21,6 +21,7 @@ import { systemClock as clock } from "#runtime/clock.ts";
 import { runMorning } from "#test/bench/morning/morning.ts";
 import { checkListOf } from "#test/image/cyclonedx-schema.ts";
 import { screenshotFolder } from "#test/setup/pictures.ts";
+import { backUpToStick } from "./backup-stick.ts";
 import { RemoteBox } from "./box.ts";
 import { coinAdapter, openCoinLine } from "./coins.ts";
 import { startFrom } from "./controllers.ts";
@@ -176,6 +177,7 @@ const usualSteps: Steps = {
   names: findSiteNames,
   time: takeControllerTime,
   recovery: recoverByStick,
+  backup: backUpToStick,
   keys: checkKeysAreHidden,
   furnish: furnishVmBox,
   ipps: printEncrypted,

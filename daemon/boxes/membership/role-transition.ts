@@ -201,7 +201,7 @@ async function eraseBox({ data }: StepParts): Promise<undefined> {
     ...Object.values(formerLedgerFiles),
     ...(await listQuarantinedLedgers(data)),
   ];
-  for (const name of [...books, "box.json", "spool", "journal", "projection", "etcd"])
+  for (const name of [...books, "box.json", "spool", "journal", "projection", "etcd", "credentials"])
     await rm(join(data, name), { recursive: true, force: true });
   await removeClusterData(data);
 }

@@ -82,7 +82,7 @@ export function createVoterReplacement({
 
 /**
  * Picks the non-voting box that takes over a lost box's vote: one whose promotion was interrupted, or else
- * the one that lags least.
+ * the one that lags least. A voter gets secrets, so only a box that an administrator has named qualifies.
  */
 function pickStandIn(members: readonly BoxRecord[], statusOf: StandInParts["seen"]): BoxRecord | undefined {
   const behind = ({ id }: BoxRecord): number => statusOf(id)?.behind ?? Number.POSITIVE_INFINITY;
@@ -90,7 +90,8 @@ function pickStandIn(members: readonly BoxRecord[], statusOf: StandInParts["seen
     const { health, silent = true, ...status } = statusOf(member.id) ?? {};
     const isHealthy =
       !silent && health?.undrained === 0 && behind(member) <= maxLagRevisions && !isClockOff(status);
-    return member.role === "observer" && isHealthy && health?.mayStandIn === true;
+    const isChosen = member.promoted === true || health?.mayStandIn === true;
+    return member.role === "observer" && isHealthy && health?.hasEtcd === true && isChosen;
   };
   const compareCandidates = (a: BoxRecord, b: BoxRecord): number =>
     Number(b.promoted ?? false) - Number(a.promoted ?? false) || behind(a) - behind(b);

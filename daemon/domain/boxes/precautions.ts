@@ -18,7 +18,7 @@ export interface Precautions {
   readonly copies: { readonly box: string; readonly on: string[] }[];
   /** The boxes that would make three voters. Empty if too few are fit, since two voters are worse than one. */
   readonly voters: string[];
-  /** The boxes that cannot become voters now: they are off, lack etcd, or may not stand in. */
+  /** The boxes that cannot become voters now: they are off, lack etcd, or were forbidden to stand in. */
   readonly unfit: string[];
   /** The site that would have the majority of the voters, while boxes stand elsewhere too. */
   readonly decidingSite?: string;

@@ -32,7 +32,7 @@ export const handlers: Handlers<typeof routes, BackupContext> = {
 
   "PUT /api/v1/nightly-backup": async (context, { by, body, language }) => {
     const saved = await saveBackupPlan(context, body, by);
-    return isRefusal(saved) ? saved : { ...buildNightlyBackupView(context, language), ...saved };
+    return isRefusal(saved) ? saved : { ...(await buildNightlyBackupView(context, language)), ...saved };
   },
 
   "DELETE /api/v1/nightly-backup": ({ accounting }, { by }) =>

@@ -10,12 +10,15 @@ import {
 import { completeView } from "#http/complete-view.ts";
 import { type Language, say } from "#words/index.ts";
 import { backupFailureFacts } from "#words/problems/backup-failure.ts";
+import { listPluggedDisks } from "./plugged-disks.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
 
-export function buildNightlyBackupView(core: Core, language: Language): NightlyBackupView {
+export async function buildNightlyBackupView(core: Core, language: Language): Promise<NightlyBackupView> {
   const { accounting, clock } = core;
+  const isObserver = accounting.query({ name: "box", id: core.box })?.role === "observer";
+  const disks = isObserver ? [] : await listPluggedDisks(core.data, core.box);
   const backup = accounting.query({ name: "nightly-backup" });
-  if (!backup) return { defaults: backupDefaults, version: 0, running: false };
+  if (!backup) return { defaults: backupDefaults, version: 0, running: false, disks };
   // The record also holds the sealed passphrase, so it is not passed on whole.
   const {
     at,
@@ -42,6 +45,7 @@ export function buildNightlyBackupView(core: Core, language: Language): NightlyB
     plan,
     defaults: backupDefaults,
     version,
+    disks,
     running: isBackupRunning(backup, clock.now()),
     last: last && { at: last.at, name: last.name, bytes: last.bytes, files: files.length },
     failure: failure && toFailureView(failure, language),

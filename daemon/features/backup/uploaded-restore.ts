@@ -19,7 +19,10 @@ import { makeDirectory } from "#runtime/files.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import type { RestoreDecision } from "#start-up/restart-state.ts";
+import { listDiskFolders } from "./plugged-disks.ts";
+import { readMounts } from "./private-tmp.ts";
 import {
+  bringLaterChanges,
   type PreparedBackup,
   type RestoreState,
   restoreFolderOf,
@@ -141,6 +144,11 @@ export function createRestores(parts: RestoreParts): { readonly restores: Restor
         // Save the list of erased users. The backup may be older than their erasure, so the box erases them
         // again when it starts.
         await saveErasedList(parts.data, parts.accounting.query({ name: "erasures" }));
+        // A new box knows neither, but the stick with the backups may be plugged in.
+        for (const folder of listDiskFolders(await readMounts()))
+          await bringLaterChanges(parts.data, folder).catch((error: unknown) =>
+            parts.log.warn("a disk's erasures and revocations were not read", { folder, error }),
+          );
         const request = {
           id,
           by,

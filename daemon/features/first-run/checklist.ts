@@ -3,6 +3,7 @@
 import type { Core } from "#core.ts";
 import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { type FirstStep, firstStepsOf } from "#domain/boxes/first-steps.ts";
+import { isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
 import { placeKinds } from "#domain/boxes/place-kind.ts";
 import { isContractOffered } from "#domain/money/payment.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
@@ -33,6 +34,7 @@ export async function listFirstSteps(context: FirstRunContext): Promise<FirstSte
     patrons: config.library.url !== undefined,
     photocopy: await canVisitorsPhotocopy(context),
     mail: mailer.isSetUp,
+    backup: hasCopiesElsewhere(context),
     ready: jobs.length === recentJobs || jobs.some(({ impressions }) => (impressions ?? 0) > 0),
   };
   const declined = accounting.query({ name: "declined-steps" });
@@ -41,6 +43,15 @@ export async function listFirstSteps(context: FirstRunContext): Promise<FirstSte
     state: isDone[step] ? "done" : declined.includes(step) ? "declined" : "waiting",
     ...(step === "terminal" && untried && { copier: untried.title ?? untried.name }),
   }));
+}
+
+/** A backup by hand does not count, because the box cannot see where it is kept or whether another will follow. */
+function hasCopiesElsewhere({ accounting }: Core): boolean {
+  const plan = accounting.query({ name: "nightly-backup" });
+  if (plan && !isOnOwnDisk(plan) && plan.files.length > 0) return true;
+  return (
+    accounting.query({ name: "boxes" }).filter(({ removed, awaited }) => !removed && !awaited).length > 1
+  );
 }
 
 function hasEquippedTerminal(core: Core): boolean {

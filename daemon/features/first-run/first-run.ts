@@ -25,6 +25,7 @@ export const firstRunSteps = [
   "patrons",
   "photocopy",
   "mail",
+  "backup",
   "ready",
 ] as const;
 

@@ -34,6 +34,8 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
   "GET /api/v1/first-run/steps": async (context) => ({ steps: await listFirstSteps(context) }),
 
   "PUT /api/v1/first-run/steps/{step}": async (context, { params, body, by }) => {
+    if (params.step === "backup" && !context.accounting.query({ name: "every-box-updated" }))
+      return refuse("upgrade-under-way");
     const outcome = await context.accounting.execute({ name: "decline-first-step", by, ...params, ...body });
     return isRefusal(outcome) ? outcome : { steps: await listFirstSteps(context) };
   },

@@ -221,6 +221,27 @@ export const firstRun: Translation<typeof english> = {
   "first-run.person.one": "Ajouter une seule personne",
   "first-run.person.card.hint": "Présentez la carte au lecteur, ou tapez son numéro. Facultatif.",
   "first-run.person.card.read": "Carte lue.",
+  "first-run.step.backup": "Sauvegarde",
+  "first-run.todo.backup": "Aucune copie des comptes ne quitte encore le boîtier.",
+  "first-run.do.backup": "Choisir où vont les copies",
+  "first-run.backup": "Les copies des comptes",
+  "first-run.backup.hint": "Si le boîtier est perdu, une copie rend à chacun son crédit.",
+  "first-run.backup.where": "Où vont-elles ?",
+  "first-run.backup.stick": "Une clé USB",
+  "first-run.backup.stick.hint": "Chaque nuit. Rien n'y est effacé.",
+  "first-run.backup.share": "Un dossier partagé",
+  "first-run.backup.share.hint": "Chaque nuit, sur un serveur de fichiers.",
+  "first-run.backup.box": "Un autre boîtier",
+  "first-run.backup.box.hint": "Chaque boîtier garde tous les comptes.",
+  "first-run.backup.box.add": "Ajouter un boîtier",
+  "first-run.backup.nowhere": "Nulle part",
+  "first-run.backup.nowhere.hint": "Le crédit est perdu avec le boîtier.",
+  "first-run.backup.decline": "Continuer sans copies",
+  "first-run.backup.no-stick":
+    "Branchez une clé USB au boîtier : elle apparaît ici. Sur un serveur, montez-la sous /media pour l'utilisateur « quoin ».",
+  "first-run.backup.key-lost":
+    "Si vous n'avez plus la phrase secrète des sauvegardes, choisissez-en une autre dans les réglages.",
+
   "first-run.mail": "L'envoi des e-mails",
   "first-run.mail.hint":
     "Pour les alertes, les rapports et les mots de passe oubliés. On imprime aussi sans.",

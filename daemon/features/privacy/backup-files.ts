@@ -73,6 +73,10 @@ export async function expireBackups(
  * restored on another machine. If a backup's disk is unavailable, a later call writes the list there.
  */
 export async function saveErasedListBesideBackups(data: string, erased: ErasedList): Promise<void> {
-  const places = new Set((await readBackupList(data)).map(({ file }) => dirname(file)));
-  for (const place of places) await saveErasedList(place, erased).catch(() => undefined);
+  for (const folder of await listBackupFolders(data))
+    await saveErasedList(folder, erased).catch(() => undefined);
 }
+
+/** Lists the local folders that hold backups of this box. */
+export const listBackupFolders = async (data: string): Promise<ReadonlySet<string>> =>
+  new Set((await readBackupList(data)).map(({ file }) => dirname(file)));

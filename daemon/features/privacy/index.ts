@@ -18,7 +18,7 @@ import type { PersonData } from "./personal-data-export.ts";
 import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
 
-export { forgetBackup, rememberBackup } from "./backup-files.ts";
+export { forgetBackup, listBackupFolders, rememberBackup } from "./backup-files.ts";
 export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";
 export { handlers } from "./handlers.ts";
 export type { PrivacyService } from "./service.ts";

@@ -110,6 +110,8 @@ export interface Meta {
   readonly incarnation: string;
   /** Earlier incarnations, newest first. A box that still has one of them switches to the current one. */
   readonly former?: readonly string[];
+  /** Set by a restore: for each earlier incarnation, the revision up to which the state has its credentials. */
+  readonly credentialsUpTo?: Readonly<Record<string, number>>;
   /** Currency of every amount in the state and the ledger. */
   readonly currency: string;
   /** Set from the upgrade to level 5 until the secrets that only voters need have left the observers' records. */

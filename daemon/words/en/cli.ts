@@ -219,7 +219,7 @@ export const cli = {
   "cli.passphrase-of": "Passphrase or key of {file}",
   "cli.option.passphrase": "Use a passphrase instead of a key",
   "cli.option.authority": "Fingerprint of the authority that signed the backup",
-  "cli.restored": "{file} is restored to {data}. Start the box. The passwords of the backup's day apply.",
+  "cli.restored": "{file} is restored to {data}. Start the box. People keep the last password that it knows.",
   "cli.restored.lost": "Backup of {at}, last entry of {last}. Enter again what came after.",
   "cli.restored.kept": {
     one: "One later entry is kept: {command}",

@@ -224,7 +224,7 @@ export const cli: Translation<typeof english> = {
   "cli.option.passphrase": "Utiliser une phrase secrète au lieu d'une clé",
   "cli.option.authority": "Empreinte de l'autorité qui a signé la sauvegarde",
   "cli.restored":
-    "{file} est restauré dans {data}. Démarrez le boîtier. Les mots de passe sont ceux du jour de la sauvegarde.",
+    "{file} est restauré dans {data}. Démarrez le boîtier. Chacun garde le dernier mot de passe connu.",
   "cli.restored.lost": "Sauvegarde du {at}, dernier mouvement du {last}. Ressaisissez ce qui est venu après.",
   "cli.restored.kept": {
     one: "Un mouvement plus récent est gardé : {command}",

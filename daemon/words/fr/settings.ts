@@ -294,7 +294,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "cluster.standIn": {
     label: "Peut remplacer un boîtier principal perdu",
-    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes. Il lui faut le logiciel de synchronisation.",
+    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes, et reçoit leurs secrets. À réserver à un boîtier sous clé.",
   },
   "cluster.waitSeconds": {
     label: "Secondes d'attente d'un boîtier principal",

@@ -64,7 +64,10 @@ test("turning on nightly backups in the console shows their key and writes a fir
   await page.getByRole("button", { name: "Sauvegarder chaque nuit" }).click();
   await page.getByText(/^([A-Z0-9]{6}-){4}[A-Z0-9]{6}$/).waitFor();
   await page.getByText(/^Dernière sauvegarde/).waitFor();
-  assert.match((await readdir(folder)).join(), /^quoin-\d{4}-\d\d-\d\d\.backup$/);
+  assert.match(
+    (await readdir(folder)).filter((name) => name.endsWith(".backup")).join(),
+    /^quoin-\d{4}-\d\d-\d\d\.backup$/,
+  );
   const last = String(await page.getByText(/\.backup, /).textContent());
   assert.match(last, /^\S+, \d+\sko, dans \S+$/, "no count, since the box does not list the folder");
   await picture("admin-nightly-backup", true);

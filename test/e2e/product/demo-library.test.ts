@@ -72,6 +72,7 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
     steps.filter(({ state }: { state: string }) => state !== "done"),
     [
       { step: "mail", state: "waiting" },
+      { step: "backup", state: "waiting" },
       { step: "ready", state: "waiting" },
     ],
   );

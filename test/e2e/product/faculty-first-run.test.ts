@@ -35,8 +35,8 @@ import { addRule } from "../support/browser/rule-drawer.ts";
 
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const timeout = 2 * browserTestMs;
-const maxActs = 70;
-const maxActsToFirstPage = 35;
+const maxActs = 71;
+const maxActsToFirstPage = 36;
 const realm = "valcreuse";
 const departments = ["Chimie", "Physique", "Histoire", "Lettres"];
 
@@ -247,6 +247,8 @@ test(`a faculty with one directory for students and staff is set up in at most $
   await choosePayers(window);
   await using smtp = await startSmtpServer();
   await connectMail(page, smtp.port);
+  await see(page, "Les copies des comptes");
+  await press(page, "Passer cette étape");
 
   await see(page, "56 personnes peuvent imprimer");
   await waitForAmount(page.getByText(/5,00\s€ offerts, soit 100 pages/));
@@ -299,6 +301,8 @@ test(`a faculty's first page is released at a reader without a screen within ${m
   await press(page, /^Ouvrir 4 budgets/);
   await see(page, "L'envoi des e-mails");
   await press(page, "Passer cette étape");
+  await see(page, "Les copies des comptes");
+  await press(page, "Passer cette étape");
   await page.getByText(/^Ce terminal n'a pas d'écran/).waitFor();
   await show(window, "reader-alone");
   await press(page, "Essayer avec ma carte");
@@ -321,6 +325,8 @@ test("SupAnn's affiliations are sorted like groups, and budgets that were left o
   await page.getByRole("checkbox", { name: "Lettres" }).uncheck();
   await press(page, /^Ouvrir 3 budgets/);
   await see(page, "L'envoi des e-mails");
+  await press(page, "Passer cette étape");
+  await see(page, "Les copies des comptes");
   await press(page, "Passer cette étape");
   await see(page, "9 personnes peuvent imprimer");
   await page

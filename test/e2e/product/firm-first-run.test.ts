@@ -19,7 +19,7 @@ import {
 } from "../support/browser/browser.ts";
 import { waitForEndedJobs } from "../support/hall.ts";
 
-const maxActs = 35;
+const maxActs = 36;
 const clients = ["Ville de Sorlac", "Habitat Valcreuse", "Foncière Belrive"];
 const projects = Array.from(
   { length: 300 },
@@ -83,6 +83,8 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   await show(window, "who-pays");
   await press(page, "Continuer");
   await see(page, /mail|courri|messagerie/i);
+  await press(page, "Passer cette étape");
+  await see(page, "Les copies des comptes");
   await press(page, "Passer cette étape");
   await see(page, "2 personnes peuvent imprimer, et vous aussi");
 }

@@ -38,7 +38,7 @@ import { readText } from "../support/slip-reader.ts";
 const skip = needs("chromium-headless-shell");
 const secret = "a long enough secret";
 const laptop = { width: 1366, height: 768 };
-const maxActs = 50;
+const maxActs = 51;
 
 /** The extended test run checks every page with axe, and the usual one only these. */
 const checked = ["prices", "pupils"];
@@ -252,6 +252,8 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   await show(window, "mail");
   await press(page, "Continuer");
 
+  await heading(page, "Les copies des comptes");
+  await press(page, "Passer cette étape");
   await heading(page, "330 personnes peuvent imprimer");
   await press(page, "Imprimer un essai");
   await waitForAmount(page.getByText(/C'est imprimé et compté\s: 0,30.*remboursé/));
@@ -324,7 +326,7 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   );
   assert.deepEqual(
     (await box.client.call("GET /api/v1/first-run/steps", {})).steps.filter(({ state }) => state !== "done"),
-    [],
+    [{ step: "backup", state: "waiting" }],
   );
   assert.equal((await box.client.call("GET /api/v1/place", {})).zone, "Europe/Paris");
 });
@@ -419,6 +421,8 @@ test("the first-run wizard resumes after a restart or in another browser, but is
     own: 0,
   });
   await press(one.page, "Skip this step");
+  await heading(one.page, "Copies of the accounts");
+  await press(one.page, "Skip this step");
   await one.page.getByText("The test needs a printer and a price.").waitFor();
   await press(one.page, "Open the console");
 
@@ -434,7 +438,11 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await press(one.page, "Continue");
   await checklist.waitFor();
   await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
-  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), ["Add name and logo", "Print a test"]);
+  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), [
+    "Add name and logo",
+    "Choose where copies go",
+    "Print a test",
+  ]);
   assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
     { name: "Pupils", pages: 100, beyond: "credit" },
   ]);

@@ -24,7 +24,7 @@ import {
   type Window,
 } from "../support/browser/browser.ts";
 
-const maxActs = 35;
+const maxActs = 36;
 const timeout = 3 * browserTestMs;
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
@@ -108,9 +108,11 @@ async function touch(tablet: Page, name: string | RegExp): Promise<void> {
   await button.click();
 }
 
-async function skipMail(page: Page): Promise<void> {
+async function skipMailAndCopies(page: Page): Promise<void> {
   await press(page, "Continuer");
   await see(page, /mail/);
+  await press(page, "Passer cette étape");
+  await see(page, "Les copies des comptes");
   await press(page, "Passer cette étape");
 }
 
@@ -205,7 +207,7 @@ test(`a school gets reader, screen, copier and till, and a card prints within ${
   await press(page, "à toutes les imprimantes");
   await page.getByRole("dialog").getByText("Salle des profs").click();
   await show(window, "who-pays");
-  await skipMail(page);
+  await skipMailAndCopies(page);
   await page.getByText("La carte 7BB26E devient la vôtre").waitFor();
   await press(page, "Essayer avec ma carte");
   await page.getByText(/^L'essai vous attend/).waitFor();
@@ -252,7 +254,7 @@ test("with only a screen, the terminal follows the chosen printer, and a code pr
   await show(window, "silent-copier");
   await press(page, "Continuer");
   await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
-  await skipMail(page);
+  await skipMailAndCopies(page);
   await press(page, "Essayer avec mon code");
   const [code = ""] = /\d+/.exec((await page.getByText(/^Votre code est/).textContent()) ?? "") ?? [];
   await page.getByText(/^L'essai vous attend/).waitFor();
@@ -299,7 +301,7 @@ test("a network reader is added by its address, and the last page takes only the
   await showCard("04A1B2C3", () => page.getByText("Carte lue").isVisible());
   await press(page, "Continuer");
   await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
-  await skipMail(page);
+  await skipMailAndCopies(page);
   await Promise.all([whenListening(), press(page, "Présenter une autre carte")]);
   const offer = page.getByText("La carte 04D4E5F6 devient la vôtre");
   await show(window, "no-card");

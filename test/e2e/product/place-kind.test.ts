@@ -74,6 +74,8 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await press("Passer cette étape");
   await heading("Les photocopies à pièces");
   await press("Passer cette étape");
+  await heading("Les copies des comptes");
+  await press("Passer cette étape");
   await page.getByRole("button", { name: say("fr", "first-run.finish") }).waitFor();
   await assertCalendarYear(client);
   const payers = await client.call("GET /api/v1/payers", {});

@@ -12,7 +12,7 @@ import { restartBoxProcess, startHallInOwnProcess } from "../support/hall.ts";
 import { pushUser } from "../support/scim-push.ts";
 import { readQrCode, readText } from "../support/slip-reader.ts";
 
-test("initial passwords from printed handouts still sign users in after a crash and after restoring a backup", {
+test("initial passwords from printed handouts still sign users in after a crash, and a restore revives no replaced one", {
   skip: needs("pdftoppm", "zbarimg"),
 }, async (t) => {
   let { box } = await startHallInOwnProcess(t);
@@ -65,6 +65,6 @@ test("initial passwords from printed handouts still sign users in after a crash 
   const restored = await runQuoin(["restore", backup, "--data", box.data, "--json"]);
   assert.equal(restored.code, 0, restored.stdout + restored.stderr);
   box = await restartBoxProcess(t, box.data);
-  assert.deepEqual([await enter("lea.martin"), await enter("paul.roux"), await follow()], [200, 401, 401]);
+  assert.deepEqual([await enter("lea.martin"), await enter("paul.roux"), await follow()], [401, 401, 401]);
   assert.deepEqual([await push("nora"), await push("omar")], [409, 201]);
 });

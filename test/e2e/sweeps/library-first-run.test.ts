@@ -166,7 +166,7 @@ async function assertStepNeedsCoins(box: TestBox): Promise<void> {
   assert.equal(steps.find(({ step }) => step === "photocopy")?.state, "waiting");
 }
 
-test("a new library has sold a photocopy and a patron's print after at most 35 acts", {
+test("a new library has sold a photocopy and a patron's print after at most 36 acts", {
   skip: needs("chromium-headless-shell", "pdftoppm"),
   timeout,
 }, async (t) => {
@@ -197,6 +197,8 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   await page.getByText(say("fr", "first-run.reader.plug"), { exact: true }).waitFor();
   await show("photocopy");
   await press("Continuer");
+  await see("Les copies des comptes");
+  await press("Passer cette étape");
   await see("Imprimez un essai");
   await show("ready");
 
@@ -216,7 +218,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   t.diagnostic(
     `${librarian.acts} acts of the librarian, ${home.acts} at home, ${tablet.acts} at the terminal`,
   );
-  assert.ok(librarian.acts + home.acts + tablet.acts <= 35);
+  assert.ok(librarian.acts + home.acts + tablet.acts <= 36);
   // The library sells before its first run is closed.
   await press(say("fr", "first-run.finish"));
 

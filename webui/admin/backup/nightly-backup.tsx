@@ -1,10 +1,11 @@
 // Nightly backups: their schedule and the result of the last run.
-import { Alert, Code, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, Button, Code, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useState } from "react";
 import type { NightlyBackupView } from "#features/backup/routes/nightly-backup.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
+import { downloadBlob } from "#shared/download.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -14,46 +15,85 @@ import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { AtMainBox, useIsElsewhere } from "../parts/main-box.tsx";
 
-/** Polling interval while a backup is running. */
+/** How soon the page shows a stick that was plugged in, or the end of a backup. */
 const refreshMs = 3_000;
+
+export const useNightlyBackup = () => useApi("GET /api/v1/nightly-backup", { refetchInterval: refreshMs });
+
+/** Holds a key that the box has drawn. It is also downloaded, so that it leaves the box even if nobody notes it. */
+export function useBackupKey(): [string | undefined, (key: string | undefined) => void] {
+  const [key, setKey] = useState<string>();
+  const keep = (drawn: string | undefined): void => {
+    if (drawn === undefined) return;
+    setKey(drawn);
+    downloadBlob("quoin-backup-key.txt", new Blob([`${drawn}\n`], { type: "text/plain" }));
+  };
+  return [key, keep];
+}
 
 export function NightlyBackup() {
   const { say } = useWords();
-  const { data, error } = useApi("GET /api/v1/nightly-backup", {
-    refetchInterval: ({ state }) =>
-      state.data?.running || awaitsFirstBackup(state.data) ? refreshMs : false,
-  });
-  const [key, setKey] = useState<string>();
+  const { data, error } = useNightlyBackup();
+  const [key, keepKey] = useBackupKey();
   if (error && !data) return <LoadError error={error} />;
   return (
     <Section title={say("backup.nightly")} id="nightly">
       {data && <BackupStatus backup={data} />}
-      {key !== undefined && (
-        <Alert color="yellow" icon={<IconKey aria-hidden />}>
-          <Text fw={600}>{say("backup.nightly.key")}</Text>
-          <Code fz="md" block>
-            {key}
-          </Code>
-          {say("backup.nightly.key.why")}
-        </Alert>
-      )}
+      {data?.plan && <KeyNotice text={key} />}
       <AtMainBox act="nightly-backup" />
-      {data && <ScheduleForm key={data.version} backup={data} onKeyGenerated={setKey} />}
+      {data && <DiskOffer backup={data} onKeyGenerated={keepKey} />}
+      {data && <ScheduleForm key={data.version} backup={data} onKeyGenerated={keepKey} />}
     </Section>
   );
 }
 
-/**
- * Says whether a newly saved backup schedule has not had its first backup yet. That backup starts a moment
- * after saving.
- */
-const awaitsFirstBackup = (backup: NightlyBackupView | undefined): boolean =>
-  backup?.plan !== undefined &&
-  !backup.plan.paused &&
-  backup.last === undefined &&
-  backup.failure === undefined;
+export function KeyNotice({ text }: { readonly text: string | undefined }) {
+  const { say } = useWords();
+  if (text === undefined) return null;
+  return (
+    <Alert color="yellow" icon={<IconKey aria-hidden />}>
+      <Text fw={600}>{say("backup.nightly.key")}</Text>
+      <Code fz="md" block style={{ whiteSpace: "pre-wrap" }}>
+        {text}
+      </Code>
+      {say("backup.nightly.key.why")}
+    </Alert>
+  );
+}
 
-function BackupStatus({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
+/** One button for each stick that is plugged in. The one in use has none, unless its backups fail or are paused. */
+export function DiskOffer({ backup: { disks, plan, failure, version }, onKeyGenerated }: ScheduleFormProps) {
+  const { say, fileSize } = useWords();
+  const choose = useApiAction(
+    "PUT /api/v1/nightly-backup",
+    (folder: string) => ({ body: { folder, version } }),
+    ({ key }) => onKeyGenerated(key),
+  );
+  const offered = disks.filter(({ folder }) => folder !== plan?.folder || plan.paused || failure);
+  if (offered.length === 0) return null;
+  return (
+    <Stack gap="xs" align="start">
+      {offered.map(({ folder, name, freeBytes }) => (
+        <Button
+          key={folder}
+          variant={plan ? "default" : "filled"}
+          maw="100%"
+          loading={choose.isPending && choose.variables === folder}
+          onClick={() => choose.mutate(folder)}
+        >
+          {say("backup.nightly.disk", { name, size: fileSize(freeBytes) })}
+        </Button>
+      ))}
+      <ProblemNotice error={choose.error} />
+    </Stack>
+  );
+}
+
+export function BackupStatus({
+  backup: { plan, running, last, failure },
+}: {
+  readonly backup: NightlyBackupView;
+}) {
   const { say, when, fileSize } = useWords();
   if (!plan) return null;
   const { folder, paused, sameDisk } = plan;
@@ -101,7 +141,7 @@ interface ScheduleFormProps {
   readonly onKeyGenerated: (key: string | undefined) => void;
 }
 
-function ScheduleForm({
+export function ScheduleForm({
   backup: { plan, defaults, version, running },
   onKeyGenerated: drawn,
 }: ScheduleFormProps) {
@@ -152,9 +192,7 @@ function ScheduleForm({
       />
       <Text size="sm">{say("backup.nightly.apart")}</Text>
       <FormFoot label={say(plan ? "backup.nightly.save" : "backup.nightly.set")}>
-        {plan && (
-          <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
-        )}
+        {plan && <ScheduleButtons isRunning={running} isPaused={plan.paused} />}
       </FormFoot>
     </Form>
   );
@@ -180,14 +218,13 @@ function Schedule({ form }: { readonly form: Fields<ScheduleValues> }) {
 interface ScheduleButtonsProps {
   readonly isRunning: boolean;
   readonly isPaused: boolean;
-  readonly stopped: () => void;
 }
 
-function ScheduleButtons({ isRunning, isPaused, stopped }: ScheduleButtonsProps) {
+function ScheduleButtons({ isRunning, isPaused }: ScheduleButtonsProps) {
   const { say } = useWords();
   const isElsewhere = useIsElsewhere()("nightly-backup");
   const run = useApiAction("POST /api/v1/nightly-backup/run", {});
-  const stop = useApiAction("DELETE /api/v1/nightly-backup", {}, stopped);
+  const stop = useApiAction("DELETE /api/v1/nightly-backup", {});
   return (
     <>
       {!isPaused && !isElsewhere && (

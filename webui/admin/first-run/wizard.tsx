@@ -20,6 +20,7 @@ import { firstStepsQuery } from "../diagnosis/queries.ts";
 import { type StepName, stepNames, stepUrl, wizardUrl } from "../parts/first-steps.ts";
 import { Shell } from "../parts/frame/shell.tsx";
 import { slowPollMs } from "../parts/queries.ts";
+import { BackupStep } from "./backup.tsx";
 import { EstablishmentStep } from "./establishment.tsx";
 import { helpByStep } from "./help.ts";
 import { MailStep } from "./mail.tsx";
@@ -44,6 +45,7 @@ const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
   patrons: PatronsStep,
   photocopy: PhotocopyStep,
   mail: MailStep,
+  backup: BackupStep,
   ready: ReadyStep,
 };
 

@@ -13,6 +13,7 @@ export const stepNames = [
   "patrons",
   "photocopy",
   "mail",
+  "backup",
   "ready",
 ] as const satisfies readonly StepName[];
 

@@ -5,7 +5,10 @@ import type { ReadableKeys } from "#state/storage/records.ts";
 export interface RestoreEngine<Store extends RestoredStore> {
   /** Creates a store that is not in use yet. */
   create(directory: string): Promise<Store>;
-  load(store: Store, lines: AsyncIterable<string>): Promise<{ readonly keys: number }>;
+  load(
+    store: Store,
+    lines: AsyncIterable<string>,
+  ): Promise<{ readonly keys: number; readonly revision: number }>;
   /** Locks the store's directory against other processes, or throws. */
   lock(directory: string): { release(): void };
 }

@@ -45,7 +45,7 @@ export async function resetClusterMembership(
   // An observer that restores takes one vote. Otherwise the voter's replacement would make two, of which none may fail.
   const outvoted =
     known && !hasVotingPost(known) && boxes.find((each) => !each.removed && hasVotingPost(each));
-  await write(store, [
+  await writeInPortions(store, [
     { key: keys.box(own), value: JSON.stringify(record) },
     // Reset the record of which feature level each box's software supports; each box reports its own again.
     { key: keys.levels, value: "{}" },
@@ -100,13 +100,13 @@ const allSerialsOf = ({ serials = [], revoked = [] }: BoxRecord): readonly strin
 export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
   for (const { key, value } of store.projection.scan(keys.nightlyBackup)) {
     const { running: _running, ...plan } = JSON.parse(value) as NightlyBackup;
-    await write(store, [{ key, value: JSON.stringify({ ...plan, paused: true }) }]);
+    await writeInPortions(store, [{ key, value: JSON.stringify({ ...plan, paused: true }) }]);
   }
 }
 
 /** A backup is recorded once it is stored, so its own state does not know of it. */
 export const recordOwnBackup = (store: RestoredStore, at: number): Promise<void> =>
-  write(store, [
+  writeInPortions(store, [
     {
       key: keys.lastBackup,
       value: JSON.stringify({ ...createRecordReader(store.projection).get(keys.lastBackup), at }),
@@ -127,7 +127,7 @@ export async function keepFileSettings(store: RestoredStore): Promise<void> {
       ...records.get(keys.settingSecrets(fileLayerOf(id))),
     };
     const texts = listTextWrites(key, JSON.stringify({ entries }), store.projection.get(key)?.value);
-    await write(store, [
+    await writeInPortions(store, [
       ...texts.map(([key, value]) => ({ key, value })),
       { key: keys.settingSecrets(id), value: JSON.stringify(secrets) },
     ]);
@@ -137,7 +137,7 @@ export async function keepFileSettings(store: RestoredStore): Promise<void> {
 /** Deletes all keys under these prefixes. */
 export async function deleteKeysUnder(store: RestoredStore, ...prefixes: readonly string[]): Promise<void> {
   for (const prefix of prefixes)
-    await write(
+    await writeInPortions(
       store,
       Array.from(store.projection.scan(prefix), ({ key }) => ({ key, value: undefined })),
     );
@@ -153,10 +153,10 @@ export function endCopierSlices(store: Pick<RestoredStore, "projection" | "commi
     const { slices, ...account } = JSON.parse(value) as Account;
     if (slices) writes.push({ key, value: JSON.stringify(account) });
   }
-  return write(store, writes);
+  return writeInPortions(store, writes);
 }
 
-async function write(
+export async function writeInPortions(
   store: Pick<RestoredStore, "commit">,
   writes: readonly { readonly key: string; readonly value: string | undefined }[],
 ): Promise<void> {

@@ -121,7 +121,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
   const { into, incarnation, engine, here } = parts;
   const store = await engine.create(join(into, "store"));
   try {
-    const { keys } = await engine.load(store, backup.section("state"));
+    const { keys, revision } = await engine.load(store, backup.section("state"));
     const text = (await store.get("/q/meta"))?.value;
     if (text === undefined) throw backup.damaged("the state has no head");
     const meta = JSON.parse(text) as Meta;
@@ -130,9 +130,10 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
         "backup-newer",
         `a newer version of Quoin wrote its state (level ${featureLevelOf(meta)}; this one knows ${ownFeatureLevel})`,
       );
+    const credentialsUpTo = { ...meta.credentialsUpTo, [meta.incarnation]: revision };
     await store.commit({
       compares: [],
-      writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, incarnation }) }],
+      writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, incarnation, credentialsUpTo }) }],
     });
     // Delete all browser sessions, so that one revoked after the backup (a lost phone, say) is not revived.
     // A takeover loses none, and its administrator may not get in again until a lost secret is entered.

@@ -17,6 +17,7 @@ import type { Log } from "#runtime/logs/log.ts";
 import type { RestoreDecision, RestoreRequest } from "#start-up/restart-state.ts";
 import { formatDate } from "#words/format.ts";
 import { readAuthorityFingerprint } from "../authority.ts";
+import { bringLogs } from "../credentials/credential-file.ts";
 import { UnusableBackup } from "../flaw.ts";
 import {
   beginRestore,
@@ -67,14 +68,13 @@ export async function restoreBox<Store extends RestoredStore>(
       return refuse("backup-unusable", { detail: "backup-foreign", authority, known });
     }
     const lost = countLostRows(data, prepared);
+    await bringLaterChanges(data, dirname(file));
     const replacedFolder = await beginRestore(data, {
       places,
       ofAnother: ((await findBoxId(data)) ?? box) !== box,
     });
     const { is, ...rest } = await resumeRestore(data);
     if (is === "undone") throw new Error("why" in rest ? rest.why : is);
-    // Copy the list of erased users from next to the backup; the box erases them again when it starts.
-    await saveErasedList(data, await readErasedList(dirname(file)));
     return {
       keys,
       rows,
@@ -91,6 +91,12 @@ export async function restoreBox<Store extends RestoredStore>(
   } finally {
     for (const lock of locks) lock.release();
   }
+}
+
+/** Copies the erasures and revocations that lie beside backups. The box repeats them when it starts. */
+export async function bringLaterChanges(data: string, folder: string): Promise<void> {
+  await saveErasedList(data, await readErasedList(folder));
+  await bringLogs(data, folder);
 }
 
 /** Reads the recovery key file next to a backup that was made without a passphrase. */

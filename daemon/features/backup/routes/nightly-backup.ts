@@ -36,6 +36,9 @@ const nightlyBackup = z
       .describe("What a new plan gets unless it names other values."),
     version: version.describe("Version of the plan; 0 if there is none."),
     running: z.boolean(),
+    disks: z
+      .array(z.object({ folder: z.string(), name: z.string(), freeBytes: z.int() }))
+      .describe("The sticks and disks at this box to which it could write backups."),
     last: z
       .object({ at: time, name: z.string(), bytes: z.int(), files: z.int() })
       .exactOptional()

@@ -17,7 +17,9 @@ export const nightlyBackup = {
   "backup.nightly.run": "Back up now",
   "backup.nightly.stop": "Turn off",
   "backup.nightly.key": "Write this key down now",
-  "backup.nightly.key.why": "It opens your backups, and won't be shown again.",
+  "backup.nightly.key.why":
+    "No backup opens without it. It is also in your downloads. Keep it away from the box.",
+  "backup.nightly.disk": "Back up to {name} ({size} free)",
   "backup.nightly.running": "Backing up. People can keep printing.",
   "backup.nightly.last": "Last backup: {at}",
   "backup.nightly.last.file": "{name}, {size}, in {folder}.",

@@ -20,8 +20,10 @@ export const nightlyBackup: Translation<typeof english> = {
   "backup.nightly.save": "Enregistrer",
   "backup.nightly.run": "Sauvegarder maintenant",
   "backup.nightly.stop": "Désactiver",
-  "backup.nightly.key": "Notez cette clé maintenant",
-  "backup.nightly.key.why": "Elle ouvre vos sauvegardes et ne s'affichera plus.",
+  "backup.nightly.key": "Notez cette phrase secrète maintenant",
+  "backup.nightly.key.why":
+    "Aucune sauvegarde ne s'ouvre sans elle. Elle est aussi dans vos téléchargements. Gardez-la loin du boîtier.",
+  "backup.nightly.disk": "Sauvegarder sur {name} ({size} libres)",
   "backup.nightly.running": "Sauvegarde en cours. On peut continuer d'imprimer.",
   "backup.nightly.last": "Dernière sauvegarde : {at}",
   "backup.nightly.last.file": "{name}, {size}, dans {folder}.",

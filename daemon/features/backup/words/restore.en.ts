@@ -45,7 +45,7 @@ export const restore = {
     other: "All {n} entries of this box. The backup is from another one.",
   },
   "restore.lost.payments": "Payments since the backup. Enter them again from their receipts.",
-  "restore.lost.changes": "Changes made since then. A card removed since then will work again.",
+  "restore.lost.changes": "Changes made since then. What this box knows to be revoked or closed stays so.",
   "restore.lost.kept": { one: "{n} waiting document is kept.", other: "{n} waiting documents are kept." },
   "restore.lost.documents": {
     one: "{n} waiting document, which its owner must send again.",
@@ -60,14 +60,14 @@ export const restore = {
     other: "{n} jobs are printing and would not be paid for. Wait until they are done.",
   },
   "restore.lost.passwords":
-    "Newer accounts, passwords and recovery codes, yours too. You will sign in as on the backup's day.",
+    "Newer accounts and roles, yours too. People keep the last password that this box knows.",
   "restore.lost.aside": "The current data is kept in a separate folder.",
 
   "restore.typed": "Type {name} to confirm",
   "restore.password": "Your password",
   "restore.act": "Restore this backup",
   "restore.away": "Delete this file",
-  "restore.sign-in": "Sign in with the login and password you had on the backup's day.",
+  "restore.sign-in": "Sign in with your latest password. On a new box, it may be that of the backup's day.",
   "restore.restarting": "The box is restarting with the backup. Then sign in again.",
   "restore.command": "You can also restore by command.",
 } as const;

@@ -48,7 +48,7 @@ export const restore: Translation<typeof english> = {
     other: "Les {n} mouvements de ce boîtier. La sauvegarde vient d'un autre.",
   },
   "restore.lost.payments": "Les paiements faits depuis la sauvegarde. Ressaisissez-les d'après leurs reçus.",
-  "restore.lost.changes": "Les changements faits depuis. Une carte retirée depuis marchera de nouveau.",
+  "restore.lost.changes": "Les changements faits depuis. Ce que ce boîtier sait retiré ou fermé le reste.",
   "restore.lost.kept": {
     one: "{n} document en attente est conservé.",
     other: "{n} documents en attente sont conservés.",
@@ -66,14 +66,15 @@ export const restore: Translation<typeof english> = {
     other: "{n} impressions en cours ne seraient pas payées. Attendez qu'elles soient finies.",
   },
   "restore.lost.passwords":
-    "Les comptes, mots de passe et codes de récupération plus récents, même les vôtres. Vous vous connecterez comme au jour de la sauvegarde.",
+    "Les comptes et les rôles plus récents, même les vôtres. Chacun garde le dernier mot de passe que ce boîtier connaît.",
   "restore.lost.aside": "Les données actuelles sont gardées dans un dossier à part.",
 
   "restore.typed": "Tapez {name} pour confirmer",
   "restore.password": "Votre mot de passe",
   "restore.act": "Restaurer cette sauvegarde",
   "restore.away": "Supprimer ce fichier",
-  "restore.sign-in": "Connectez-vous avec l'identifiant et le mot de passe du jour de la sauvegarde.",
+  "restore.sign-in":
+    "Connectez-vous avec votre dernier mot de passe ou, sur un boîtier neuf, le mot de passe du jour de la sauvegarde.",
   "restore.restarting": "Le boîtier redémarre avec la sauvegarde. Reconnectez-vous ensuite.",
   "restore.command": "On peut aussi restaurer en ligne de commande.",
 };

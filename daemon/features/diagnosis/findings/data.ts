@@ -30,6 +30,7 @@ export function* checkBackups(context: DiagnosisContext, language: Language): It
   // Money needs a backup at once. A site that charges nothing has its first week to set one up.
   if (!books.hasMoney() && now - (accounting.query({ name: "claimed" }) ?? now) <= backupOldMs) return;
   const plan = accounting.query({ name: "nightly-backup" });
+  if (at === undefined && accounting.query({ name: "declined-steps" }).includes("backup")) return;
   if (plan && isOnOwnDisk(plan)) yield { level: "needs", code: "backup-own-disk" };
   else if (at === undefined) yield { level: "needs", code: "backup-none" };
   else yield { level: "needs", code: "backup-old", facts: { at: formatDate(language, at, zone) } };

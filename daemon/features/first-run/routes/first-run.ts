@@ -22,6 +22,7 @@ const step = z.enum([
   "patrons",
   "photocopy",
   "mail",
+  "backup",
   "ready",
 ]);
 

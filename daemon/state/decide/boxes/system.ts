@@ -2,8 +2,8 @@
 // restore from a backup.
 import { type DeclinableStep, declinableSteps } from "#domain/boxes/first-steps.ts";
 import type { BoxId } from "#domain/ids.ts";
-import type { Refusal } from "#domain/refusal.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated, ownFeatureLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -73,6 +73,7 @@ function recordRestore(command: Command<"record-restore">, view: View): Done {
 
 function declineFirstStep(command: Command<"decline-first-step">, view: View): Done | Refusal {
   const { step, declined } = command;
+  if (step === "backup" && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const before = view.get(keys.declinedSteps) ?? [];
   if (before.includes(step) === declined) return done;
   view.put(

@@ -27,7 +27,16 @@ const neighbourStatus = (
   health: Partial<Health> = {},
   more: Partial<NeighbourStatus> = {},
 ): NeighbourStatus => ({
-  health: { revision: 100, version: "1", undrained: 0, at: 1, executor: false, mayStandIn: true, ...health },
+  health: {
+    revision: 100,
+    version: "1",
+    undrained: 0,
+    at: 1,
+    executor: false,
+    hasEtcd: true,
+    mayStandIn: true,
+    ...health,
+  },
   behind,
   at: 1,
   aheadMs: 0,
@@ -131,6 +140,12 @@ test("an unreachable, lagging or otherwise unfit box is never given a lost box's
     neighbourStatus(5_000),
     neighbourStatus(0, {}, { aheadMs: -6 * minute }),
     neighbourStatus(0, { mayStandIn: false }),
+    // A box of release 0.6 says that it may stand in although nobody chose it.
+    neighbourStatus(
+      0,
+      {},
+      { health: { revision: 100, version: "0.6.0", undrained: 0, at: 1, executor: false, mayStandIn: true } },
+    ),
   ];
   for (const yardIs of unfit) {
     const { done, pass, voters } = setUpSite({

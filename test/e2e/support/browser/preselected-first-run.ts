@@ -37,7 +37,7 @@ const typedSteps: Readonly<Record<string, (page: Page, run: FirstRun) => Promise
 };
 
 /** These steps need a server or a device of the site's own. */
-const skippedSteps: readonly string[] = ["terminal", "mail", "patrons", "photocopy"];
+const skippedSteps: readonly string[] = ["terminal", "mail", "patrons", "photocopy", "backup"];
 
 /** Begins on the page that a new box shows, and ends on the console's home page. */
 export async function keepPreselectedAnswers(page: Page, run: FirstRun): Promise<void> {
