@@ -92,3 +92,18 @@ test("a start takes a verified copy, counts the repairs, and deletes a copy that
   }
   assert.deepEqual(readdirSync(data).sort(), ["books.sqlite", "quarantine-books-1", "quarantine-books-2"]);
 });
+
+test("a box of a cluster sets aside a ledger whose schema has a changed letter, or that stopped its start", async () => {
+  for (const damage of [undefined, "A page is lost."]) {
+    const data = mkdtempSync(join(root, "box-"));
+    const file = join(data, "books.sqlite");
+    createLedger(rows, file).close();
+    const bytes = readFileSync(file);
+    if (!damage) bytes.write("amounq", bytes.indexOf("amount INTEGER"));
+    writeFileSync(file, bytes);
+    const { books, loss } = await openLedgerFile(data, true, 1, damage);
+    assert.deepEqual([books.rows, loss], [0, damage ?? `${file} cannot be opened.`]);
+    books.close();
+    assert.deepEqual(readdirSync(join(data, "quarantine-books-1")), ["books.sqlite"]);
+  }
+});
