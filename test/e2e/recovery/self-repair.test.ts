@@ -297,10 +297,13 @@ for (const [what, harm] of Object.entries({
     await assertWhole(box, seen);
   });
 
-test("a full disk does not keep a box from repairing both files, and the missing mirror is reported", {
+test("a full disk lets a box repair its store, and only delays the repair of its ledger", {
   skip: needs("root"),
 }, async (t) => {
   const data = await newDirectory();
+  const filler = join(data, "filler");
+  const fill = (): void =>
+    assert.throws(() => appendFileSync(filler, Buffer.alloc(32 << 20)), { code: "ENOSPC" });
   execFileSync("mount", ["-t", "tmpfs", "-o", "size=32M,mode=700", "tmpfs", data]);
   t.after(async () => {
     execFileSync("umount", ["-l", data]);
@@ -308,14 +311,15 @@ test("a full disk does not keep a box from repairing both files, and the missing
   });
   const { seen } = await copyKilledBox(t, data);
   spoil(join(data, store), (bytes) => bytes.fill(0, 0, 8192));
-  changeReason(join(data, ledger), "cash-7");
-  assert.throws(() => appendFileSync(join(data, "filler"), Buffer.alloc(32 << 20)), { code: "ENOSPC" });
+  fill();
   await visit(data, async (box) => {
-    rmSync(join(data, "filler"));
-    await assertWhole(box, seen);
-    assert.deepEqual(
-      (await listFindings(box)).filter((code) => code !== "data-mended"),
-      ["data-unmirrored"],
-    );
+    rmSync(filler);
+    assert.deepEqual(await observe(box), seen);
+    assert.deepEqual(await listFindings(box), ["data-unmirrored"]);
   });
+  changeReason(join(data, ledger), "cash-7");
+  fill();
+  await assert.rejects(restartHostedBox(data));
+  rmSync(filler);
+  await visit(data, (box) => assertWhole(box, seen));
 });
