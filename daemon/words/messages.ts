@@ -79,16 +79,7 @@ function eventSentence(
     formatMoney(language, money(value), currency),
   );
   if (approvalStepOf(message)) return approvalSentence(language, message, title, amount ?? "");
-  if (isAboutNewCard(message))
-    return say(language, facts["replaced"] ? "message.card-replaced" : "message.card-added", {
-      ends: String(facts["newCard"]),
-      n: Number(facts["replaced"] ?? 0),
-    });
-  if (asksAboutOldCards(message))
-    return say(language, "message.card-replaces", {
-      ends: String(facts["ends"]),
-      n: Number(facts["replaces"]),
-    });
+  if (isAboutNewCard(message) || asksAboutOldCards(message)) return cardSentence(language, message);
   switch (event) {
     case "printed":
       return printedSentence(language, message, title, amount ?? "") + missedText(language, facts, currency);
@@ -143,6 +134,16 @@ function eventSentence(
         },
       );
   }
+}
+
+function cardSentence(language: Language, message: Message): string {
+  const { facts = {} } = message;
+  return isAboutNewCard(message)
+    ? say(language, facts["replaced"] ? "message.card-replaced" : "message.card-added", {
+        ends: String(facts["newCard"]),
+        n: Number(facts["replaced"] ?? 0),
+      })
+    : say(language, "message.card-replaces", { ends: String(facts["ends"]), n: Number(facts["replaces"]) });
 }
 
 /** Says that a job or an order was printed. It names no amount where the pages cost nobody any money. */

@@ -145,10 +145,7 @@ export async function planList(
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
   const joining = { group, people };
   const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
-  const keptEnds = await flatMapInTurns(knownRows, ({ login, endsAt, isOff }) => {
-    const end = people.byLogin(login)?.endsAt;
-    return !isOff && endsAt === undefined && end !== undefined ? [login] : [];
-  });
+  const keptEnds = await listKeptEnds(knownRows, people);
   const { columns, layout, headerRow, unreadEnds } = whole;
   const joined =
     group === "" ? await kept.addNewcomers(plan, people) : await addGroupToPlan(plan, joining, groupsOf);
@@ -216,3 +213,9 @@ function placeInReach({ accounting, scope }: ListPlanDeps, person: PersonRow): P
     ? { row, why: "outside", what: login }
     : placed;
 }
+
+/** Lists the people who keep the end of their account, because their row gives none. */
+const listKeptEnds = (rows: ImportPlan["same"], people: KnownPeople): Promise<string[]> =>
+  flatMapInTurns(rows, ({ login, endsAt, isOff }) =>
+    !isOff && endsAt === undefined && people.byLogin(login)?.endsAt !== undefined ? [login] : [],
+  );

@@ -1,5 +1,6 @@
 // An in-memory print service for testing the IPP server in isolation. It keeps users, queues, jobs and whole
 // documents in plain maps.
+
 import { Readable } from "node:stream";
 import { unknownAddress } from "#domain/access/network-address.ts";
 import { findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
@@ -23,6 +24,7 @@ import type {
 } from "#ipp/server/print-service-interface.ts";
 import type { Computers } from "#printing/jobs/job-sender.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { Command, CommandName, Outcome } from "#state/commands.ts";
 import type { Answer, Query, QueryName } from "#state/queries.ts";
 import { fullCapabilities, toner } from "./full-capabilities.ts";
@@ -76,7 +78,7 @@ export class MemoryService implements PrintService {
   readonly faults: Error[] = [];
   incoming = 0;
   #number = 0;
-  #now = Date.now();
+  #now = systemClock.now();
 
   addUser(login: string, password = "secret"): User {
     const user: User = {

@@ -83,6 +83,10 @@ export function SignedIn(props: SignedInProps) {
   const { why, start: Start, signedOut: SignedOut = Fragment, expectsRestarts = false, children } = props;
   const client = useQueryClient();
   const { data, isPending } = useQuery(sessionQuery);
+  useEffect(() => {
+    addEventListener("pageshow", reloadKeptPage);
+    return () => removeEventListener("pageshow", reloadKeptPage);
+  }, []);
   // Somebody who arrives from a sign-in service must not land in a session that another person left open.
   const [isArriving, setIsArriving] = useState(
     () => location.hash.startsWith("#sign-in=done") && !location.search.includes("trial="),
@@ -191,20 +195,18 @@ const dropSession = (client: QueryClient): void => void client.setQueryData(sess
 /** Reloads the page, which discards all of its state, including running uploads. */
 const reloadPage = (): void => location.reload();
 
-const firstTitle = document.title;
-
 /** Removes what a session has left outside the page's own content, such as unsaved settings. */
 function forgetPerson(): void {
   sessionStorage.clear();
-  document.title = firstTitle;
+  document.title = "Quoin";
 }
 
-// "Back" can show a page as it was left, although its session has ended since.
-addEventListener("pageshow", ({ persisted }) => {
+/** "Back" can show a page as it was left, although its session has ended since. */
+function reloadKeptPage({ persisted }: PageTransitionEvent): void {
   if (!persisted) return;
   document.body.replaceChildren();
   reloadPage();
-});
+}
 
 /** Signs out, then goes to the URL that the box returns, or reloads the page. */
 export async function signOut(): Promise<void> {
