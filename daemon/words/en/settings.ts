@@ -207,7 +207,7 @@ export const settings = {
   },
   "cluster.standIn": {
     label: "Can replace a lost main box",
-    what: "Becomes a main box if one of them is silent for 15 minutes, and gets their secrets. Only for a box that is locked away.",
+    what: "Becomes a main box if one of them is silent for 15 minutes. It gets their secrets, so keep it locked away.",
   },
   "cluster.waitSeconds": {
     label: "Seconds to wait for a main box",

@@ -294,7 +294,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "cluster.standIn": {
     label: "Peut remplacer un boîtier principal perdu",
-    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes, et reçoit leurs secrets. À réserver à un boîtier sous clé.",
+    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes. Il reçoit leurs secrets : gardez-le sous clé.",
   },
   "cluster.waitSeconds": {
     label: "Secondes d'attente d'un boîtier principal",

@@ -57,7 +57,7 @@ async function applyLog(parts: RevocationParts, logged: LoggedCredentials): Prom
   for (const [{ id: user }, { closed, joinedTo }] of [...matchUsers({ state, logged })]) {
     if (!closed || joinedTo) continue;
     const jobs = held.filter(({ sender }) => sender.user === user).map(({ id }) => id);
-    await accounting.execute({ name: "close-user", by, user, jobs, reason: "closed before the restore" });
+    await accounting.execute({ name: "close-user", by, user, jobs, reason: "closed" });
   }
   for (const user of createRecordReader(state).scan("/q/user/"))
     if (isActiveAdministrator(user, clock.now()) && user.password !== undefined) return;
