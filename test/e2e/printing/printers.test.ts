@@ -46,15 +46,7 @@ test("a job at a stalled printer with no page count can be canceled for free, an
   // out the idle user.
   const stopped = await waitForScreen(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
-  await clock.forward(box, 45);
-  await untilEqual(
-    "his to be held again, since he has walked away",
-    async () => (await fetchUser(box, "bruno")).reserved,
-    0,
-  );
-  await clock.forward(box, 80);
-  await waitForEndedJobs(box);
-  await releaseWithCard(box, "B0B0");
+  await clock.forward(box, 125);
   await waitForScreen(box, /1 wait 2 stop and get a refund/);
   await pressKeys(box, "2");
   const result = await waitForScreen(box, /The printer didn't confirm your document\. Nothing was charged/);
@@ -90,7 +82,15 @@ test("an unattended jam is canceled after two minutes and charged one side, and 
     /The printer is busy\. You're next\. The printer has stopped: the paper is jammed/,
   );
   assert.equal((await fetchUser(box)).reserved, 3000, "hers is set aside while the printer stands");
-  await clock.forward(box, 125);
+  await clock.forward(box, 45);
+  await untilEqual(
+    "his to be held again, since he has walked away",
+    async () => (await fetchUser(box, "bruno")).reserved,
+    0,
+  );
+  await clock.forward(box, 80);
+  await waitForEndedJobs(box);
+  await releaseWithCard(box, "B0B0");
   const [hers, his] = (await waitForEndedJobs(box, 2)).sort((a, b) => a.title.localeCompare(b.title));
   assert.deepEqual([hers?.title, hers?.ended, hers?.impressions, hers?.charged], ["Hers", "aborted", 1, 500]);
   assert.deepEqual([hers?.expected, hers?.reason?.split(", ")[0]], [3, "media-jam-error"], "1 of 3, and why");
