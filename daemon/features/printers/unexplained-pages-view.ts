@@ -87,7 +87,7 @@ export interface UnexplainedTotal extends Omit<UnexplainedDay, "day"> {
 const cacheTtlMs = 5 * 60_000;
 
 const cache = new WeakMap<
-  PrintersContext["books"],
+  PrintersContext["printers"],
   {
     readonly at: number;
     /** If set, the result holds only while the ledger has this many rows. */
@@ -105,8 +105,10 @@ const cache = new WeakMap<
 export async function listUnexplainedTotals(
   context: Core & Pick<PrintersContext, "printers">,
 ): Promise<readonly UnexplainedTotal[]> {
-  const { books, clock, startedAt } = context;
-  const cached = cache.get(books);
+  const { books, clock, startedAt, scope } = context;
+  // An operator with a scope sees only some of the printers.
+  if (scope) return computeUnexplainedTotals(context);
+  const cached = cache.get(context.printers);
   const printers = context.accounting.query({ name: "printers" });
   const ownPrintAt = Math.max(0, ...printers.map(({ ownPrints }) => ownPrints?.at(-1)?.at ?? 0));
   const isValid = cached && clock.monotonic() - cached.at < cacheTtlMs && cached.ownPrintAt === ownPrintAt;
@@ -114,7 +116,7 @@ export async function listUnexplainedTotals(
   // After a power cut, the ledger may still be fetching the jobs that the counters show already.
   const rows = clock.now() - startedAt < cacheTtlMs ? books.rowCount : undefined;
   const found = await computeUnexplainedTotals(context);
-  cache.set(books, { at: clock.monotonic(), rows, ownPrintAt, found });
+  cache.set(context.printers, { at: clock.monotonic(), rows, ownPrintAt, found });
   return found;
 }
 

@@ -40,7 +40,7 @@ function setUpBoxes(session: object, { at = branch, holder = office, told }: Sit
     if (name === "box") return boxes.find((box) => box.id === id);
     if (name === "session")
       return id === tokenHash("token")
-        ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session }
+        ? { user: ann, agent: "", address: "", createdAt: clock.now(), seenAt: clock.now(), ...session }
         : undefined;
     return name === "user" && id === ann ? { id: ann, closed: false } : undefined;
   };
