@@ -70,7 +70,7 @@ test("a box that works alone follows its file as lines change and go", async () 
   for (const [file, hours] of [
     ["spool: { holdHours: 5 }", 5],
     ["spool: { holdHours: 6 }", 6],
-    ["", 24],
+    ["", 168],
   ] as const) {
     const a = await site.start("a", { role: "alone", file });
     assert.deepEqual([a.config.spool.holdHours, differencesAt(a), site.world.rows], [hours, [], []]);
