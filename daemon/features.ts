@@ -310,7 +310,7 @@ async function startBoxFeatures(
   });
   return {
     updates: updatesService,
-    settings: settings.start(core, platform),
+    settings: settings.start(core, { ...platform, addresses: earlier.network.addresses }),
     diagnosis: diagnosisService,
     cluster: clusterFeature.start(core, {
       diskKey: updatesService.diskKey,

@@ -1,6 +1,7 @@
 // Where HTTPS listens, keeps other machines off plain HTTP: pages are redirected, and everything else is refused.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Core } from "#core.ts";
+import type { TerminalScreen } from "#domain/printers/printing.ts";
 import { type ArrivedRequest, crossesInClear } from "#runtime/network/client-address.ts";
 import { createBrowser } from "./cookies-and-csrf.ts";
 import { accessProblem } from "./error-responses.ts";
@@ -22,7 +23,7 @@ const screenFiles = /^\/(kiosk$|pages\/)/;
 const screenPaths = /^\/(panel|api\/v1\/(establishment|establishment\/logo|outage))$/;
 const linkRoute = "POST /api/v1/kiosk";
 
-type PagesCore = Pick<Core, "config" | "accounting" | "secrets">;
+type PagesCore = Pick<Core, "config" | "accounting" | "secrets" | "box" | "log">;
 type PagesApp = Pick<WebApp, "routes" | "demandsTls" | "findEncryptedOrigin">;
 
 /** Says whether a request came over plain HTTP although its sender has to use HTTPS. */
@@ -40,7 +41,12 @@ export function keepPagesEncrypted(
       reply,
       accessProblem(languageFor(request), claimsTls(request) ? "unnamed-proxy" : "tls-required"),
     );
+  const noteEncrypted = createScreenReporter(core);
   app.addHook("onRequest", async (request, reply) => {
+    const isForScreen =
+      web.routes[routeNameOf(request)]?.who === "kiosk" || routePathOf(request) === "/panel";
+    if (isForScreen && !crossesInClear(request, core.config.network.reverseProxies))
+      noteEncrypted(findScreen(core, createBrowser(request, reply).shown("kiosk")));
     if (!lacksTls(core, web, request) || mayStayPlain(core, web, request, reply)) return;
     const isPage =
       (request.method === "GET" || request.method === "HEAD") &&
@@ -83,8 +89,27 @@ function mayStayPlain(
   return isPlainScreen(core, (path === "/panel" && link) || createBrowser(request, reply).shown("kiosk"));
 }
 
-function isPlainScreen({ accounting, secrets }: PagesCore, token: unknown): boolean {
-  const screen =
-    typeof token === "string" && accounting.query({ name: "screen", id: secrets.tokenHash(token) });
-  return screen ? !screen.needsTls : false;
+const findScreen = ({ accounting, secrets }: PagesCore, token: unknown): TerminalScreen | undefined =>
+  typeof token === "string" ? accounting.query({ name: "screen", id: secrets.tokenHash(token) }) : undefined;
+
+function isPlainScreen(core: PagesCore, token: unknown): boolean {
+  const screen = findScreen(core, token);
+  return screen !== undefined && !screen.needsTls;
+}
+
+/**
+ * Returns the function that takes plain HTTP away from a screen of an earlier release that does without it. No request
+ * waits for that, and after a refusal the screen's next request tries again.
+ */
+function createScreenReporter({ accounting, box, log }: PagesCore): (screen?: TerminalScreen) => void {
+  const underWay = new Set<string>();
+  return (screen) => {
+    if (!screen || screen.needsTls !== undefined || underWay.has(screen.id)) return;
+    if (!accounting.query({ name: "every-box-updated" })) return;
+    underWay.add(screen.id);
+    accounting
+      .execute({ name: "report-encrypted-screen", by: { kind: "box", name: box }, hash: screen.id })
+      .catch((error: unknown) => log.warn("it is not recorded that a screen encrypts", { error }))
+      .finally(() => underWay.delete(screen.id));
+  };
 }

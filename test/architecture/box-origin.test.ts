@@ -7,12 +7,7 @@ import { test } from "node:test";
 /** The features that ask for the public address, with the reason of each that does not call `boxOrigin` for it. */
 const readers = [
   "diagnosis/findings/machine.ts", // advises to set one
-  "diagnosis/services/box-services.ts", // tests it
   "network/box-origin.ts",
-  "network/network-view.ts", // recognises a request that came through it
-  "network/public-address-trial.ts", // tests it
-  "settings/establishment.ts", // shows the setting
-  "sign-in/passkeys/trusted-origin.ts", // lists every origin that a browser may use, and hands out none
 ];
 
 test("only boxOrigin builds a link from the public address", () => {

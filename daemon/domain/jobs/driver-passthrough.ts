@@ -26,7 +26,7 @@ import { hasColorPages, type OmittedOption } from "./options/ticket-adaptation.t
 
 /** How to send a client's file to the printer as its driver wrote it, without converting it. */
 export interface OriginalPlan {
-  /** Send the file byte for byte. Otherwise the commands in `removedCommands` are stripped. */
+  /** Change only the names in the file. Otherwise the commands in `removedCommands` are stripped too. */
   readonly raw?: true;
   /** How many times to send the file. */
   readonly times: number;

@@ -9,7 +9,7 @@ import type { AnnouncedFeatures, Capabilities } from "./printer-capabilities.ts"
 export const namedHabits = [
   "ipp-1.1", // the newest version of IPP that it answers
   "ipp-1.0",
-  "needs-tls", // demands or offers encryption at an ipp: address
+  "needs-tls", // demands encryption at an ipp: address
   "old-tls", // encrypts only with TLS 1.0 or 1.1
   "no-chunks", // must be told a document's length beforehand
   "no-expect", // refuses HTTP's question whether it is ready for a document

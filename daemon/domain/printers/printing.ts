@@ -211,8 +211,11 @@ export interface TerminalScreen {
   readonly id: string;
   readonly terminal: TerminalName;
   readonly createdAt: number;
-  /** Absent if an administrator let the screen use plain HTTP, or if it was linked when every screen could. */
-  readonly needsTls?: true;
+  /**
+   * False if an administrator let the screen use plain HTTP. Absent if it was linked when every screen could, and has
+   * not been seen to encrypt since.
+   */
+  readonly needsTls?: boolean;
 }
 
 /** One queue can hold every printer of a large site. */

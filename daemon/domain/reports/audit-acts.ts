@@ -168,6 +168,7 @@ export const auditActs = {
   "terminal set": { thing: "printers", detail: "text" },
   "terminal removed": { thing: "printers" },
   "screen added": { thing: "printers" },
+  "plain screen allowed": { thing: "printers" },
   "screen removed": { thing: "printers" },
   "plain device allowed": { thing: "printers" },
   "plain device removed": { thing: "printers" },

@@ -38,6 +38,7 @@ import {
   checkMachine,
   checkOfficePackages,
   checkPlainDevices,
+  checkPlainScreens,
   checkReverseProxies,
   checkSettings,
 } from "./findings/machine.ts";
@@ -164,6 +165,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     checkOfficePackages,
     () => checkCertificate(context, language),
     () => checkPlainDevices(context),
+    () => checkPlainScreens(context),
     () => checkConstraints(context, status, language),
     () => checkDiskEncryption(context),
     () => checkUsbStart(context),

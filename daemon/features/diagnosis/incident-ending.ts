@@ -38,6 +38,7 @@ const neverRecorded: FindingSet = [
   "codes-short",
   "login-shared",
   "terminal-split",
+  "terminal-unencrypted",
   "box-cut-off",
 ];
 

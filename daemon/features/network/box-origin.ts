@@ -8,9 +8,9 @@ import type { Addresses } from "#runtime/network/addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 import type { NetworkContext } from "./service.ts";
 
-type SiteParts = Pick<NetworkContext, "accounting" | "addresses">;
+type SiteParts = Pick<NetworkContext, "accounting" | "addresses" | "config">;
 type NamedParts = SiteParts & Pick<NetworkContext, "certificates">;
-type BoxParts = NamedParts & Pick<NetworkContext, "box" | "config" | "sharedSettings">;
+type BoxParts = NamedParts & Pick<NetworkContext, "box" | "sharedSettings">;
 type Reader = "site" | "outside" | "this-box" | "direct" | "encrypted";
 
 /**
@@ -31,7 +31,7 @@ export function boxOrigin(parts: NetworkContext, reader: "encrypted", asked?: st
 export function boxOrigin(given: SiteParts, reader: Reader, asked?: string): string | undefined {
   // The signatures above demand the parts that each reader's steps use.
   const parts = given as NetworkContext;
-  const published = parts.accounting.query({ name: "public-address" });
+  const published = findPublicAddress(parts);
   const suits = (origin: string): boolean => reader !== "this-box" || !mayLeadToOtherBox(parts, origin);
   if (reader === "encrypted") return findCertifiedOrigin(parts, asked, published);
   if (reader === "this-box" && asked && isDirectOrigin(parts, asked) && suits(asked)) return asked;
@@ -43,11 +43,24 @@ export function boxOrigin(given: SiteParts, reader: Reader, asked?: string): str
   return suits(own) ? own : listenerOrigin(parts.addresses("unnamed"));
 }
 
+/**
+ * Returns the public address as people must open it. One with `http://` leads to the encrypted pages if other machines
+ * can reach those, since the plain ones would refuse them. Only a reverse proxy knows its own scheme and port.
+ */
+export function findPublicAddress({ accounting, addresses, config }: SiteParts): string | undefined {
+  const saved = accounting.query({ name: "public-address" });
+  if (!saved?.startsWith("http:") || config.network.reverseProxies.length > 0) return saved;
+  const encrypted = URL.parse(addresses("unnamed").https ?? "");
+  if (!encrypted || !isExternalHost(encrypted.hostname)) return saved;
+  encrypted.hostname = new URL(saved).hostname;
+  return encrypted.origin;
+}
+
 /** Returns where to send a browser that asked for a plain page: to a certificate that it trusts, or else to the same host. */
 export function findEncryptedOrigin(context: NetworkContext, asked: string): string {
   const own = listenerOrigin(context.addresses("unnamed"));
   const host = URL.parse(asked)?.hostname;
-  const published = URL.parse(context.accounting.query({ name: "public-address" }) ?? "");
+  const published = URL.parse(findPublicAddress(context) ?? "");
   // The public address knows the port that a container or a router maps to the listener's.
   if (published?.protocol === "https:" && published.hostname === host) return published.origin;
   const certified = boxOrigin(context, "encrypted", asked);

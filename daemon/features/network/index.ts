@@ -20,7 +20,13 @@ import { PlainDevices } from "./plain-devices.ts";
 import { publicAddresses } from "./public-addresses.ts";
 import type { NetworkService } from "./service.ts";
 
-export { boxOrigin, findEncryptedOrigin, findUuidBox, isPublicHost } from "./box-origin.ts";
+export {
+  boxOrigin,
+  findEncryptedOrigin,
+  findPublicAddress,
+  findUuidBox,
+  isPublicHost,
+} from "./box-origin.ts";
 export { describeAcmeProblem } from "./certificate-view.ts";
 export { type Authority, buildPrinterProfile } from "./certificates/apple-profile.ts";
 export {

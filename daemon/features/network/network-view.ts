@@ -8,7 +8,7 @@ import type { NetworkTestResult } from "#runtime/network/network-test.ts";
 import { formatDuration } from "#words/format.ts";
 import { fill, type Key, type Language } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
-import { boxOrigin } from "./box-origin.ts";
+import { boxOrigin, findPublicAddress } from "./box-origin.ts";
 import { commonNameOf } from "./certificates/bundle.ts";
 import type { ClockView, networkRoutes } from "./routes/network.ts";
 import type { NetworkContext } from "./service.ts";
@@ -76,9 +76,7 @@ export function buildConfirmationAddress(
 ): string {
   // The public address may have a reverse proxy's scheme and port.
   const direct =
-    origin !== undefined && origin === context.accounting.query({ name: "public-address" })
-      ? boxOrigin(context, "direct")
-      : origin;
+    origin !== undefined && origin === findPublicAddress(context) ? boxOrigin(context, "direct") : origin;
   const { protocol, hostname, port } = new URL(direct ?? boxOrigin(context, "direct"));
   // With DHCP the new address is not known yet, so use the box's .local name, which follows the address.
   const host = confirm.address ?? context.certificates.state().local ?? hostname;

@@ -1,10 +1,11 @@
 // Tests, from this box, whether the public address leads to the place's own pages.
 import { parsePublicAddress } from "#domain/boxes/public-address.ts";
 import { type NetworkTestResult, toFailedTest } from "#runtime/network/network-test.ts";
+import { findPublicAddress } from "./box-origin.ts";
 import type { NetworkContext } from "./service.ts";
 
 export async function testPublicAddress(context: NetworkContext, typed: string): Promise<NetworkTestResult> {
-  const name = context.accounting.query({ name: "public-address" });
+  const name = findPublicAddress(context);
   if (name === undefined || parsePublicAddress(typed) !== name)
     return { ok: false, code: "address-unsaved", facts: { name: typed } };
   try {

@@ -5,6 +5,7 @@ import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { findPublicAddress } from "#features/network/index.ts";
 import { changeSettings } from "#http/change-settings.ts";
 import { completeView } from "#http/complete-view.ts";
 import { calendarFields, establishmentFields } from "#state/fields/establishment.ts";
@@ -23,7 +24,7 @@ export function buildEstablishmentView(context: SettingsContext): EstablishmentV
     ...place,
     logo: logo && { ...logo, url: `/api/v1/establishment/logo?hash=${logo.hash}` },
     streetAddress: place.streetAddress || undefined,
-    publicAddress: context.accounting.query({ name: "public-address" }),
+    publicAddress: findPublicAddress(context),
     kind: kindOf(place),
     vocabulary: vocabularyOf(place),
     tabs: place.kind && tabs,

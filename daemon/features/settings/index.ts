@@ -7,10 +7,10 @@ export { handlers } from "./handlers.ts";
 export type { SettingsService } from "./service.ts";
 export { buildSettingView } from "./settings-view.ts";
 
-interface SettingsNeeds extends Pick<SettingsService, "restart"> {
+interface SettingsNeeds extends Pick<SettingsService, "restart" | "addresses"> {
   readonly moneyMoved: () => boolean;
 }
 
-export function start(core: StartupCore, { restart, moneyMoved }: SettingsNeeds): SettingsService {
-  return { restart, locale: createLocaleService({ ...core, restart, moneyMoved }) };
+export function start(core: StartupCore, { restart, moneyMoved, addresses }: SettingsNeeds): SettingsService {
+  return { restart, addresses, locale: createLocaleService({ ...core, restart, moneyMoved }) };
 }

@@ -24,7 +24,7 @@ import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
 import type { routes } from "./routes.ts";
-import { addScreen, linkBrowser, offerScreenCode, removeScreen } from "./screen-links.ts";
+import { addScreen, changeScreen, linkBrowser, offerScreenCode } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
@@ -91,7 +91,12 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "GET /api/v1/terminals/{terminal}/screens": (context, { params }) => ({
     screens: context.accounting
       .query({ name: "screens", terminal: params.terminal })
-      .map(({ id, createdAt, needsTls }) => ({ id, createdAt, unencrypted: !needsTls })),
+      .map(({ id, createdAt, needsTls }) => ({
+        id,
+        createdAt,
+        unencrypted: !needsTls,
+        undecided: needsTls === undefined,
+      })),
   }),
 
   "POST /api/v1/terminals/{terminal}/screens": async (context, { params, query, by, browser, language }) => {
@@ -105,7 +110,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     const usual = report?.origin ?? boxOrigin(context, "this-box", origin);
     const box = query.unencrypted ? (report ? report.plainOrigin : findPlainOrigin(context)) : usual;
     if (box === undefined) return badInput("unencrypted", "no-plain-pages");
-    const token = await addScreen(context, params.terminal, by, box);
+    const token = await addScreen(context, params.terminal, by, { needsTls: !query.unencrypted });
     if (isRefusal(token)) return token;
     // A touch screen's token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
     return { token, address: `${box}/kiosk#${token}`, panelAddress: box + panelAddress({ link: token }) };
@@ -116,12 +121,15 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     if (elsewhere) return elsewhere;
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
     const box = boxOrigin(context, "this-box", origin);
-    const { code, lastsMs } = offerScreenCode(context, { name: terminal, printers: [printer] }, by, box);
+    const { code, lastsMs } = offerScreenCode(context, { name: terminal, printers: [printer] }, by);
     return { address: `${box}/e/${code}`, lastsMs };
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>
-    removeScreen(context, params.terminal, params.screen, by),
+    changeScreen(context, "remove-screen", params.terminal, params.screen, by),
+
+  "POST /api/v1/terminals/{terminal}/screens/{screen}/unencrypted": (context, { params, by }) =>
+    changeScreen(context, "allow-plain-screen", params.terminal, params.screen, by),
 
   "POST /api/v1/kiosk": async (context, { body, browser }) => {
     const token = context.screenCode.couldBe(body.token)

@@ -11,15 +11,12 @@ import type { Outcome } from "#state/commands.ts";
 import type { ScreenCode } from "./screen-code.ts";
 import type { TerminalsContext } from "./service.ts";
 
-/**
- * Returns the token with which a screen signs in as the terminal's. Only its hash is stored. A screen that
- * is sent to an encrypted `origin` may never use plain HTTP.
- */
+/** Returns the token with which a screen signs in as the terminal's. Only its hash is stored. */
 export async function addScreen(
   { accounting, secrets }: Core,
   terminal: TerminalName,
   by: Actor,
-  origin: string,
+  { needsTls } = { needsTls: true },
 ): Promise<string | Refusal> {
   const token = secrets.newToken();
   const outcome = await accounting.execute({
@@ -27,7 +24,7 @@ export async function addScreen(
     by,
     terminal,
     hash: secrets.tokenHash(token),
-    needsTls: origin.startsWith("https:"),
+    needsTls,
   });
   return isRefusal(outcome) ? outcome : token;
 }
@@ -40,7 +37,6 @@ export function offerScreenCode(
   context: TerminalsContext,
   terminal: Terminal,
   by: Actor,
-  origin: string,
 ): ReturnType<ScreenCode["offer"]> {
   const { accounting, screenCode } = context;
   const proof = findCallerProof(by);
@@ -48,7 +44,7 @@ export function offerScreenCode(
     const made =
       accounting.query({ name: "terminal", terminal: terminal.name }) ??
       (await accounting.execute({ name: "set-terminal", by, terminal }));
-    return isRefusal(made) ? made : addScreen(context, terminal.name, by, origin);
+    return isRefusal(made) ? made : addScreen(context, terminal.name, by);
   };
   return screenCode.offer(() => withCallerProof(by, proof, add));
 }
@@ -66,14 +62,15 @@ export function linkBrowser(context: Core, browser: Browser, token: string): Ter
   return screen.terminal;
 }
 
-/** Unlinks a screen. Another terminal's screen is reported as unknown. */
-export async function removeScreen(
+/** Unlinks a screen, or lets it use plain HTTP. Another terminal's screen is reported as unknown. */
+export async function changeScreen(
   { accounting }: Core,
+  name: "remove-screen" | "allow-plain-screen",
   terminal: TerminalName,
   id: string,
   by: Actor,
-): Promise<Outcome<"remove-screen">> {
+): Promise<Outcome<typeof name>> {
   const screen = accounting.query({ name: "screen", id });
   if (screen?.terminal !== terminal) return notFound("screen", id);
-  return accounting.execute({ name: "remove-screen", by, hash: screen.id });
+  return accounting.execute({ name, by, hash: screen.id });
 }

@@ -8,11 +8,13 @@ import { expectedPagesOf, isLockedPrint } from "#domain/jobs/charges/final-charg
 import { maxExplainedCount, overrunReason } from "#domain/jobs/charges/overrun.ts";
 import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { DriverOption } from "#domain/jobs/driver-file.ts";
 import type { OriginalPlan } from "#domain/jobs/driver-passthrough.ts";
 import type { AccountingCode } from "#domain/printers/accounting-code.ts";
 import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Conversion } from "../documents/convert/conversion.ts";
 import { type OriginalOptions, streamOriginal } from "../documents/driver-files/passthrough-stream.ts";
+import { readHeaderOptions, streamRaw } from "../documents/driver-files/raw-stream.ts";
 import { stripDriverCommands } from "../documents/driver-files/strip-job-commands.ts";
 import { type AccountingCodeDeps, findAccountingCode } from "../printers/accounting-codes.ts";
 import { pjlCodeCommands, postScriptCodeLine } from "../printers/drivers/accounting-code.ts";
@@ -66,7 +68,12 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
       ticket: { ...order.ticket, copies: times },
       original: defined({ raw, gray, locked }),
     };
-    if (raw) return send(asOriginal, job, reservation, controls);
+    if (raw) {
+      const options = [...(facts.driver?.options ?? []), ...(await readHeaderOptions(order.document()))];
+      return withDocument(asOriginal, streamRaw(order.document(), needsSender(options)), (ready) =>
+        send(ready, job, reservation, controls),
+      );
+    }
     const capabilities =
       accounting.query({ name: "printer", printer: reservation.printer })?.capabilities ??
       defaultCapabilities;
@@ -84,6 +91,10 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
   };
 }
 
+/** A printer lists a PIN-protected print under its sender's name, and may check an accounting code against it. */
+const needsSender = (options: readonly DriverOption[] = []): boolean =>
+  options.includes("locked-print") || options.includes("user-code");
+
 function buildOriginalOptions(
   reservation: Reservation,
   { gray }: OriginalPlan,
@@ -94,7 +105,7 @@ function buildOriginalOptions(
   return {
     headerCopies: driver?.copiesInDocument ? 1 : (original?.own.copies ?? 1),
     isLocked: isLockedPrint(reservation),
-    keepsSender: isLockedPrint(reservation) || driver?.options?.includes("user-code") === true,
+    keepsSender: needsSender(driver?.options),
     locksByStoring: /\b(?:Brother|Dell)\b/i.test(`${original?.driver} ${makeModel}`),
     gray: gray === true,
     pjl: [...pjlCodeCommands(code), ...(gray ? grayCommands : [])],

@@ -126,6 +126,7 @@ export const admin = {
   "admin.screens.since": "Address created {at}",
   "admin.screens.bind": "Link a screen",
   "admin.screens.plain": "May work unencrypted. To end that, link it again and unlink this one.",
+  "admin.screens.allow": "Allow unencrypted",
   "admin.screens.no-tls": "Its browser cannot encrypt",
   "admin.screens.no-tls.hint": "What people type on this screen can then be read on the network.",
   "admin.screens.unbind": "Unlink",

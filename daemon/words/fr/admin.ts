@@ -131,6 +131,7 @@ export const admin: Translation<typeof english> = {
   "admin.screens.bind": "Lier un écran",
   "admin.screens.plain":
     "Peut fonctionner en clair. Pour y mettre fin, liez-le de nouveau et déliez celui-ci.",
+  "admin.screens.allow": "Autoriser en clair",
   "admin.screens.no-tls": "Son navigateur ne sait pas chiffrer",
   "admin.screens.no-tls.hint": "Ce que l'on saisit sur cet écran sera lisible sur le réseau.",
   "admin.screens.unbind": "Délier",

@@ -468,6 +468,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/print-approvals/{job}": "mlts",
   "GET /api/v1/terminals/{terminal}/screens": "mlnts",
   "POST /api/v1/terminals/{terminal}/screens": "mlnts",
+  "POST /api/v1/terminals/{terminal}/screens/{screen}/unencrypted": "mlnts",
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": "mlnts",
   "POST /api/v1/kiosk": "apmkts",
   "GET /api/v1/kiosk": "k",

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fastify, type InjectOptions } from "fastify";
 import { contract } from "#contract.ts";
+import type { TerminalName } from "#domain/ids.ts";
 import { hourMs } from "#domain/time-units.ts";
+import { checkPlainScreens } from "#features/diagnosis/findings/machine.ts";
 import { findEncryptedOrigin } from "#features/network/index.ts";
 import { keepPagesEncrypted } from "#http/encrypted-pages.ts";
 import { requestApi, type ServedBox, startFurnishedApi } from "./api-fixture.ts";
@@ -114,4 +116,33 @@ test("only a screen that was linked for it uses plain HTTP, and only for what a 
   assert.match(await ask(`GET /panel?link=${usual.token}`), /^https:/);
   assert.equal(await ask("POST /api/v1/session", as(plain)), "tls-required");
   assert.equal(await ask("GET /admin", as(plain)), "https://10.0.0.1:8443/admin");
+});
+
+test("a screen that is linked without asking for plain HTTP never gets it, whatever its address", async () => {
+  await using it = await startFurnishedApi();
+  const path = "/api/v1/terminals/hall/screens";
+  assert.match((await requestApi(it.socket, "POST", path)).json.address, /^http:/);
+  assert.equal((await requestApi(it.socket, "GET", path)).json.screens[0].unencrypted, false);
+});
+
+test("a screen of an earlier release loses plain HTTP once it does without, and is named until it is allowed", async () => {
+  await using it = await startEncryptedBox();
+  const { deps } = it.box;
+  const ask = guardRoutes(it);
+  const [by, terminal] = [{ kind: "operator", name: "cli" } as const, "hall" as TerminalName];
+  for (const token of ["modern", "ancient"])
+    await deps.accounting.execute({ name: "add-screen", by, terminal, hash: deps.secrets.tokenHash(token) });
+  const askAs = (token: string, remoteAddress = "10.0.0.9"): Promise<string> =>
+    ask("GET /api/v1/kiosk", { remoteAddress, headers: { cookie: `quoin-kiosk=${token}` } });
+  const listNamed = () => [...checkPlainScreens({ ...deps, demandsTls: true })].map(({ subject }) => subject);
+  assert.deepEqual([await askAs("modern"), await askAs("ancient")], ["served", "served"]);
+
+  assert.equal(await askAs("modern", "127.0.0.1"), "served");
+  assert.deepEqual([await askAs("modern"), await askAs("ancient")], ["tls-required", "served"]);
+  assert.deepEqual(listNamed(), ["hall"]);
+
+  const screen = encodeURIComponent(deps.secrets.tokenHash("ancient"));
+  await requestApi(it.socket, "POST", `/api/v1/terminals/hall/screens/${screen}/unencrypted`);
+  await askAs("ancient", "127.0.0.1");
+  assert.deepEqual([await askAs("ancient"), listNamed()], ["served", []]);
 });

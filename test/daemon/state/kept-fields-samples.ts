@@ -430,6 +430,8 @@ export const samples: Samples<CommandName> = {
   "see-session": (world) => ({ by, hash: last(world, "/q/session/") }),
   "end-session": (world) => ({ by, hash: last(world, "/q/session/") }),
   "add-screen": (world) => ({ by, terminal, hash: `x${world.revision}` }),
+  "report-encrypted-screen": (world) => ({ by, hash: last(world, "/q/screen/") }),
+  "allow-plain-screen": (world) => ({ by, hash: last(world, "/q/screen/") }),
   "remove-screen": (world) => ({ by, hash: last(world, "/q/screen/") }),
   "count-wrong-try": () => ({
     by,

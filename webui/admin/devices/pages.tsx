@@ -12,7 +12,7 @@ export const devicePages: readonly ConsolePage[] = [
     help: "terminals#places",
     fixes: [
       {
-        codes: ["terminal-unserved", "terminal-split", "terminal-without-printer"],
+        codes: ["terminal-unserved", "terminal-split", "terminal-unencrypted", "terminal-without-printer"],
         label: "admin.fix.terminal",
         at: terminalUrl,
       },

@@ -25,21 +25,26 @@ export function TerminalScreens({ terminal }: Props) {
   const query = { ...box.query, ...(isPlain && { unencrypted: "true" }) };
   const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params, query });
   const hasTls = location.protocol === "https:";
-  const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
-    params: { ...params, screen },
-  }));
+  const toInput = (screen: string) => ({ params: { ...params, screen } });
+  const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", toInput);
+  const allow = useApiAction("POST /api/v1/terminals/{terminal}/screens/{screen}/unencrypted", toInput);
   return (
     <Section title={say("admin.screens")}>
       <Hint>{say("admin.screens.hint")}</Hint>
       {!data && <Skeleton h={40} />}
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
-      {data?.screens.map(({ id, createdAt, unencrypted }) => (
+      {data?.screens.map(({ id, createdAt, unencrypted, undecided }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
           <div>
             <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
             {hasTls && unencrypted && <Hint>{say("admin.screens.plain")}</Hint>}
+            {hasTls && undecided && (
+              <Button variant="default" size="xs" mt="xs" onClick={() => allow.mutate(id)}>
+                {say("admin.screens.allow")}
+              </Button>
+            )}
           </div>
-          <Button variant="default" size="xs" onClick={() => unbind.mutate(id)}>
+          <Button variant="default" size="xs" flex="none" onClick={() => unbind.mutate(id)}>
             {say("admin.screens.unbind")}
           </Button>
         </Group>
@@ -59,7 +64,7 @@ export function TerminalScreens({ terminal }: Props) {
           </Stack>
         </Alert>
       )}
-      <ProblemNotice error={bind.error ?? unbind.error} />
+      <ProblemNotice error={bind.error ?? unbind.error ?? allow.error} />
       {box.field}
       {hasTls && (
         <Checkbox

@@ -179,3 +179,10 @@ export function* checkPlainDevices({ plainDevices }: DiagnosisContext): Iterable
       command: `quoin plain-printing allow ${address}`,
     };
 }
+
+/** Names the screens of earlier releases that have not been seen to encrypt. Nothing can be decided during an update. */
+export function* checkPlainScreens({ accounting, demandsTls }: DiagnosisContext): Iterable<FindingFacts> {
+  if (!demandsTls || !accounting.query({ name: "every-box-updated" })) return;
+  for (const name of accounting.query({ name: "terminals-with-undecided-screens" }).slice(0, maxNamesShown))
+    yield { level: "needs", code: "terminal-unencrypted", subject: name, facts: { name } };
+}

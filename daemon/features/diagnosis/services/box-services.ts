@@ -4,6 +4,7 @@ import { isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
 import {
   boxOrigin,
   describeTestResult,
+  findPublicAddress,
   testNameOfBoxes,
   testPublicAddress,
 } from "#features/network/index.ts";
@@ -75,7 +76,7 @@ export const network: ServiceEntry<DiagnosisContext> = {
     ];
   },
   planTest(context) {
-    const address = context.accounting.query({ name: "public-address" });
+    const address = findPublicAddress(context);
     const setup = address ?? context.certificates.publicName;
     if (setup === undefined) return undefined;
     return {

@@ -30,7 +30,9 @@ const mode = z
 const raw = z
   .boolean()
   .exactOptional()
-  .describe("Documents pass byte for byte, also those that cannot be counted.");
+  .describe(
+    "Documents pass unchanged but for the names in their headers, also those that cannot be counted.",
+  );
 
 const least = z
   .enum(["none", "named", "bound", "proven"])

@@ -47,7 +47,7 @@ export const calibration = {
   "habit.head": "Habits",
   "habit.ipp-1.1": "It refused IPP 2.0. The box uses IPP 1.1.",
   "habit.ipp-1.0": "It refused IPP 2.0 and 1.1. The box uses IPP 1.0.",
-  "habit.needs-tls": "It offers or demands an encrypted connection. The box encrypts.",
+  "habit.needs-tls": "It refused an unencrypted connection. The box encrypts.",
   "habit.old-tls":
     "It only offered outdated encryption (TLS 1.0 or 1.1). The box accepts it for this printer.",
   "habit.no-chunks": "It refused a document of unknown size. The box gives the size first.",

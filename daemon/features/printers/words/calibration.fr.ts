@@ -50,7 +50,7 @@ export const calibration: Translation<typeof english> = {
   "habit.head": "Particularités",
   "habit.ipp-1.1": "Elle a refusé IPP 2.0. Le boîtier utilise IPP 1.1.",
   "habit.ipp-1.0": "Elle a refusé IPP 2.0 et 1.1. Le boîtier utilise IPP 1.0.",
-  "habit.needs-tls": "Elle propose ou exige une connexion chiffrée. Le boîtier la chiffre.",
+  "habit.needs-tls": "Elle a refusé une connexion en clair. Le boîtier la chiffre.",
   "habit.old-tls":
     "Elle n'a proposé qu'un chiffrement ancien (TLS 1.0 ou 1.1). Le boîtier l'accepte pour elle.",
   "habit.no-chunks": "Elle a refusé un document de taille inconnue. Le boîtier annonce la taille.",

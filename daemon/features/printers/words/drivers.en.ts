@@ -56,7 +56,7 @@ export const drivers = {
     "Its printers get the original, with user code, tray, staples and locked print.",
   "admin.queue.files.driver.risk":
     "A crafted file can show the box one page and print 500. It can change the printer's settings. The box stops it only where the printer reports its pages.",
-  "admin.queue.files.raw": "Change no byte",
+  "admin.queue.files.raw": "Keep every command",
   "admin.queue.files.raw.hint":
     "For label printers and tills. What the box can't count is recorded as one page.",
   "admin.queue.files.raw.risk": "People can send the printer anything here, and pay for one page.",
@@ -67,7 +67,8 @@ export const drivers = {
   "cli.option.queue-driver":
     "Pass this driver's files to the printers unconverted. A crafted file can print more than it pays. Empty: convert",
   "cli.option.queue-language": "The language that the driver writes",
-  "cli.option.queue-raw": "Change no byte, for label printers and tills; what can't be counted is one page",
+  "cli.option.queue-raw":
+    "Keep every command, for label printers and tills; what can't be counted is one page",
   "cli.help.queue.overruns": "List the originals of which a printer counted more pages than the box",
   "cli.help.queue.forgive": "Clear an overrun: that person's files pass unconverted again",
   "cli.no-overruns": "No printer has counted more than the box.",

@@ -58,7 +58,7 @@ export const drivers: Translation<typeof english> = {
     "Ses imprimantes reçoivent l'original, avec code utilisateur, bac, agrafes et impression sécurisée.",
   "admin.queue.files.driver.risk":
     "Un fichier truqué peut montrer une page au boîtier et en imprimer 500. Il peut dérégler l'imprimante. Le boîtier ne l'arrête que si l'imprimante annonce ses pages.",
-  "admin.queue.files.raw": "Ne changer aucun octet",
+  "admin.queue.files.raw": "Garder toutes les commandes",
   "admin.queue.files.raw.hint":
     "Pour les étiqueteuses et les caisses. Ce que le boîtier ne sait pas compter vaut une page.",
   "admin.queue.files.raw.risk": "Qui peut imprimer ici peut tout envoyer à l'imprimante, au prix d'une page.",
@@ -70,7 +70,7 @@ export const drivers: Translation<typeof english> = {
     "Transmettre sans conversion les fichiers de ce pilote. Un fichier truqué peut imprimer plus qu'il ne paie. Vide : convertir",
   "cli.option.queue-language": "Le langage qu'écrit le pilote",
   "cli.option.queue-raw":
-    "Ne changer aucun octet, pour étiqueteuses et caisses. Ce qui ne se compte pas vaut une page",
+    "Garder toutes les commandes, pour étiqueteuses et caisses. Ce qui ne se compte pas vaut une page",
   "cli.help.queue.overruns": "Lister les originaux dont une imprimante a compté plus de pages que le boîtier",
   "cli.help.queue.forgive":
     "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",

@@ -134,6 +134,7 @@ export const auditActs = {
   "audit.act.terminal set": "{by} saved the terminal {subject}.",
   "audit.act.terminal removed": "{by} removed the terminal {subject}.",
   "audit.act.screen added": "{by} added a screen to the terminal {subject}.",
+  "audit.act.plain screen allowed": "{by} allowed a screen of the terminal {subject} to work unencrypted.",
   "audit.act.screen removed": "{by} removed a screen from the terminal {subject}.",
   "audit.act.plain device allowed": "{by} allowed {subject} to print unencrypted.",
   "audit.act.plain device removed": "{by} stopped {subject} from printing unencrypted.",

@@ -135,6 +135,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.terminal set": "{by} a enregistré le terminal {subject}.",
   "audit.act.terminal removed": "{by} a supprimé le terminal {subject}.",
   "audit.act.screen added": "{by} a ajouté un écran au terminal {subject}.",
+  "audit.act.plain screen allowed": "{by} a autorisé un écran du terminal {subject} à fonctionner en clair.",
   "audit.act.screen removed": "{by} a retiré un écran du terminal {subject}.",
   "audit.act.plain device allowed": "{by} a autorisé {subject} à imprimer en clair.",
   "audit.act.plain device removed": "{by} a retiré à {subject} l'impression en clair.",

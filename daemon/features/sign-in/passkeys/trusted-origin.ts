@@ -1,5 +1,6 @@
 // Decides at which addresses passkeys work. A request only chooses among the box's configured names.
 import { isIP } from "node:net";
+import { findPublicAddress } from "#features/network/index.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { SignInContext } from "../service.ts";
 
@@ -22,7 +23,7 @@ export function listTrustedOrigins(box: NamedBox): string[] {
       ...(name === "localhost" ? at(http, name) : []),
       ...at(`https://${name}`, name),
     ]);
-  const chosen = URL.parse(box.accounting.query({ name: "public-address" }) ?? "");
+  const chosen = URL.parse(findPublicAddress(box) ?? "");
   const isUsable = chosen?.protocol === "https:" && !/^\[|^[\d.]+$/.test(chosen.hostname);
   return isUsable ? [chosen.origin, ...named] : named;
 }

@@ -96,6 +96,7 @@ export const kioskRoutes = defineRoutes("screen", {
           id: z.string(),
           createdAt: time,
           unencrypted: z.boolean().describe("Whether the screen may use plain HTTP."),
+          undecided: z.boolean().describe("Whether it may only because an earlier version linked it."),
         }),
       ),
     }),
@@ -134,6 +135,14 @@ export const kioskRoutes = defineRoutes("screen", {
   },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {
     summary: { en: "Unpair a screen from its terminal", fr: "Dissocier un écran de son terminal" },
+    subject: "terminals",
+    permission: "equipment.change",
+    ...usualSafeguards,
+    params: terminal.extend({ screen: screenId }),
+    answer: done,
+  },
+  "POST /api/v1/terminals/{terminal}/screens/{screen}/unencrypted": {
+    summary: { en: "Let one screen use plain HTTP", fr: "Autoriser un écran à utiliser HTTP en clair" },
     subject: "terminals",
     permission: "equipment.change",
     ...usualSafeguards,

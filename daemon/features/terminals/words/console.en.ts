@@ -42,6 +42,9 @@ export const terminalConsole = {
     "Another box runs this terminal. Use that box, or remove the terminal's devices there first.",
   "refused.terminal-elsewhere.named":
     "The box {box} runs this terminal. Use that box, or remove the terminal's devices there first.",
+  "doctor.terminal-unencrypted": "A screen of the terminal {name} may be working unencrypted.",
+  "doctor.terminal-unencrypted.remedy":
+    "Link it again and unlink the old one. If its browser cannot encrypt, allow it.",
   "doctor.terminal-split": "The terminal {name} is split between boxes: {boxes}.",
   "doctor.terminal-split.remedy":
     "Its parts only work together on one box. Move the others there, or remove them and add them again.",

@@ -46,6 +46,9 @@ export const terminalConsole: Translation<typeof english> = {
     "Un autre boîtier gère ce terminal. Utilisez-le, ou retirez-y d'abord les appareils du terminal.",
   "refused.terminal-elsewhere.named":
     "Le boîtier {box} gère ce terminal. Utilisez-le, ou retirez-y d'abord les appareils du terminal.",
+  "doctor.terminal-unencrypted": "Un écran du terminal {name} fonctionne peut-être en clair.",
+  "doctor.terminal-unencrypted.remedy":
+    "Liez-le de nouveau et déliez l'ancien. Si son navigateur ne sait pas chiffrer, autorisez-le.",
   "doctor.terminal-split": "Le terminal {name} est partagé entre plusieurs boîtiers : {boxes}.",
   "doctor.terminal-split.remedy":
     "Ses éléments doivent être sur le même boîtier. Déplacez les autres, ou retirez-les et ajoutez-les de nouveau.",

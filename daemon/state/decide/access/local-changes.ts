@@ -72,6 +72,7 @@ function findThing(command: Command, view: View): NamedThing | undefined {
     case "remove-terminal":
     case "add-screen":
       return toThing("terminal", command.terminal);
+    case "allow-plain-screen":
     case "remove-screen":
       return toThing("terminal", view.get(keys.screen(command.hash))?.terminal ?? "");
     case "set-copier":

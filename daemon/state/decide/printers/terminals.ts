@@ -1,4 +1,5 @@
 // Sets up terminals, their screens and the profiles of their card readers.
+import { defined } from "#domain/defined.ts";
 import { isName, type TerminalName } from "#domain/ids.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import { type CardForm, maxReaderProfiles, type ReaderProfiles } from "#domain/printers/reader-profile.ts";
@@ -15,6 +16,9 @@ import { auditChange, versionConflict } from "./setup-changes.ts";
 export interface TerminalCommands {
   "add-screen": { input: { terminal: TerminalName; hash: string; needsTls?: boolean }; answer: Done };
   "remove-screen": { input: { hash: string }; answer: Done };
+  "allow-plain-screen": { input: { hash: string }; answer: Done };
+  /** Ends the use of plain HTTP by a screen that an earlier release linked, and that was seen to do without. */
+  "report-encrypted-screen": { input: { hash: string }; answer: Done };
   "set-terminal": {
     input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
     answer: Terminal;
@@ -27,6 +31,13 @@ export interface TerminalCommands {
 export const terminalCommands: CommandTable<TerminalCommands> = {
   "add-screen": { decide: addScreen, ...usualRules.operator("equipment.change") },
   "remove-screen": { decide: removeScreen, ...usualRules.operator("equipment.change") },
+  "allow-plain-screen": { decide: allowPlainScreen, ...usualRules.operator("equipment.change"), isNew: true },
+  "report-encrypted-screen": {
+    decide: reportEncryptedScreen,
+    ...usualRules.anyBox("administrator"),
+    repeat: "idempotent",
+    isNew: true,
+  },
   // Any box can send this command, because a box declares its terminals in its own settings.
   "set-terminal": { decide: setTerminal, ...usualRules.anyBox("equipment.change") },
   "remove-terminal": { decide: removeTerminal, ...usualRules.operator("equipment.change") },
@@ -70,9 +81,23 @@ function removeTerminal(command: Command<"remove-terminal">, view: View): Done |
 function addScreen(command: Command<"add-screen">, view: View): Done | Refusal {
   const { hash: id, terminal } = command;
   if (!view.get(keys.terminal(terminal))) return notFound("terminal", terminal);
-  const needsTls = command.needsTls === true && isEveryBoxUpdated(view);
-  view.put(keys.screen(id), { id, terminal, createdAt: view.at, ...(needsTls && { needsTls }) });
+  const needsTls = isEveryBoxUpdated(view) ? command.needsTls : undefined;
+  view.put(keys.screen(id), { id, terminal, createdAt: view.at, ...defined({ needsTls }) });
   appendAuditRow(view, command, "screen added", terminal);
+  return done;
+}
+
+function allowPlainScreen(command: Command<"allow-plain-screen">, view: View): Done {
+  const screen = view.get(keys.screen(command.hash));
+  if (!screen || screen.needsTls === false) return done;
+  view.put(keys.screen(screen.id), { ...screen, needsTls: false });
+  appendAuditRow(view, command, "plain screen allowed", screen.terminal);
+  return done;
+}
+
+function reportEncryptedScreen({ hash }: Command<"report-encrypted-screen">, view: View): Done {
+  const screen = view.get(keys.screen(hash));
+  if (screen && screen.needsTls === undefined) view.put(keys.screen(hash), { ...screen, needsTls: true });
   return done;
 }
 

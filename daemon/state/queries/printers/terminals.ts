@@ -15,6 +15,8 @@ export interface TerminalQueries {
   screens: { input: { terminal: TerminalName }; answer: readonly TerminalScreen[] };
   /** Whether any screen may use plain HTTP. */
   "has-plain-screens": { input: object; answer: boolean };
+  /** The terminals with a screen that may use plain HTTP only because an earlier release linked it. */
+  "terminals-with-undecided-screens": { input: object; answer: readonly TerminalName[] };
   "reader-profiles": { input: object; answer: ReaderProfiles };
 }
 
@@ -37,6 +39,13 @@ export const terminalQueries: QueryTable<TerminalQueries> = {
   },
   "has-plain-screens": {
     answer: (state) => [...state.scan("/q/screen/")].some(({ needsTls }) => !needsTls),
+    scope: "unscoped",
+  },
+  "terminals-with-undecided-screens": {
+    answer: (state) => {
+      const undecided = [...state.scan("/q/screen/")].filter(({ needsTls }) => needsTls === undefined);
+      return [...new Set(undecided.map(({ terminal }) => terminal))];
+    },
     scope: "unscoped",
   },
   "reader-profiles": { answer: (state) => state.get(keys.readerProfiles) ?? {}, scope: "unscoped" },

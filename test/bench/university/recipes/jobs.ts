@@ -240,6 +240,7 @@ export const jobRecipes: Recipes = {
   "POST /terminals/{terminal}/screens": () => ({ params: { terminal: terminalOf(1) } }),
   "DELETE /terminals/{terminal}/screens/{screen}": addScreen,
   "POST /screen-code": () => ({ body: { terminal: terminalOf(1), printer: printerOf(1) } }),
+  "POST /terminals/{terminal}/screens/{screen}/unencrypted": addScreen,
   "POST /kiosk": addScreen,
   ...putAndDelete("/scanning/scanners/{scanner}", () => ({
     params: { scanner: "other" },

@@ -33,6 +33,19 @@ test("the public address replaces the box's and the request's, except in a link 
   assert.deepEqual(listOrigins(createBox(chosen)), [chosen, chosen, chosen, asked, chosen, own]);
 });
 
+test("a public address with http:// is handed out encrypted, unless a proxy is named or TLS is out of reach", () => {
+  const plain = "http://print.example:8080";
+  const box = createBox(plain);
+  assert.deepEqual(
+    [boxOrigin(box, "site"), boxOrigin(box, "outside"), boxOrigin(box, "this-box")],
+    Array(3).fill("https://print.example:8443"),
+  );
+  const network = { ...box.config.network, reverseProxies: ["10.0.0.9"] };
+  assert.equal(boxOrigin({ ...box, config: { ...box.config, network } }, "site"), plain);
+  const addresses = () => ({ ipp: "", http: "http://10.0.0.5:8080", https: "https://127.0.0.1:8443" });
+  assert.equal(boxOrigin({ ...box, addresses }, "site"), plain);
+});
+
 test("a request under the public host with another port gets the public address in a link to this box", () => {
   assert.equal(boxOrigin(createBox(chosen), "this-box", "http://print.example:8080"), chosen);
 });

@@ -86,3 +86,15 @@ test("an update allows the devices that printed by plain IPP lately, once, unles
     [],
   );
 });
+
+test("an update allows the single addresses of trusted relays, and no network", async () => {
+  await using it = await startFurnishedApi();
+  const { deps } = it.box;
+  const trustedRelays = ["10.0.0.25", "10.0.0.26/32", "FD00:0::25", "10.1.0.0/16", "2001:db8::/32"];
+  const mailToPrint = { ...deps.config.mailToPrint, listen: { host: "0.0.0.0", port: 25 }, trustedRelays };
+  assert.deepEqual(listInheritedDevices({ ...deps, config: { ...deps.config, mailToPrint } }, []), [
+    "10.0.0.25",
+    "10.0.0.26",
+    "fd00::25",
+  ]);
+});

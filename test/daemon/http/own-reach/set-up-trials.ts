@@ -17,6 +17,10 @@ export const setUpTrials: Trials = {
   "PUT /terminals/{terminal}": ({ printer }) => ofSite({ printers: [printer] }),
   "POST /terminals/{terminal}/screens": () => ofSite(),
   "GET /terminals/{terminal}/screens": () => ofSite(),
+  "POST /terminals/{terminal}/screens/{screen}/unencrypted": (side) => ({
+    ...ofSite(),
+    params: { screen: side.answerOf("GET /terminals/{terminal}/screens").screens[0].id },
+  }),
   "DELETE /terminals/{terminal}/screens/{screen}": (side) => ({
     ...ofSite(),
     params: { screen: side.answerOf("GET /terminals/{terminal}/screens").screens[0].id },

@@ -448,6 +448,8 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "set-reader-profile": ["an administrator", { profile: "office", form: {} }],
   "remove-terminal": ["an administrator", { terminal: "t" as TerminalName }],
   "add-screen": ["an administrator", { terminal: "t" as TerminalName, hash: "s" }],
+  "allow-plain-screen": ["an administrator", { hash: "s" }],
+  "report-encrypted-screen": ["the box", { hash: "s" }],
   "remove-screen": ["an administrator", { hash: "s" }],
   "accept-job": ["the box", { job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: otherBox } }],
   "describe-document": [

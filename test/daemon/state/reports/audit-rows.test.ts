@@ -31,6 +31,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "notice-change",
     "record-meter",
     "report-printer",
+    "report-encrypted-screen",
     "claim-mail-orders",
     "claim-received-mail",
     "claim-report-mail",

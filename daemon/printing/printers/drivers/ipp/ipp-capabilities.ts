@@ -3,8 +3,10 @@ import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { groupOf, textsOf } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
+import { parseTarget } from "#ipp-protocol/connection.ts";
 import { tags } from "#ipp-protocol/message.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
+import { isLoopback } from "#runtime/network/client-address.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
 import { readFormatSupport, readRasters, withFormatSupport } from "./ipp-formats.ts";
 import {
@@ -48,9 +50,14 @@ export async function fetchAnnounced(
   const prints = listed.length === 0 ? announced.formats.length > 0 : listed.includes(operations.printJob);
   if (!prints && !createsJobs(announced))
     throw printerFault("what answers there does not say that it prints", "never", "printer-not-there");
-  if (textsOf(groupOf(response, tags.printer), "uri-security-supported").includes("tls"))
-    await client.tryEncryption(signal);
+  const offersTls = textsOf(groupOf(response, tags.printer), "uri-security-supported").includes("tls");
+  if (offersTls && crossesNetworkInClear(client.uri)) await client.tryEncryption(signal);
   return announced;
+}
+
+function crossesNetworkInClear(uri: string): boolean {
+  const { secure, host } = parseTarget(uri);
+  return !secure && host !== "localhost" && !isLoopback(host);
 }
 
 /** A Canon MG4120 describes its rasters only when it is asked for all its attributes. */

@@ -1,14 +1,14 @@
 // The client for one IPP printer. Every request to the printer goes through it.
 import { defined } from "#domain/defined.ts";
 import { createPassingHabits, type KnownHabits } from "#domain/printers/printer-habits.ts";
-import { type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
+import { HttpRefusal, type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
 import { isSuccess, operations, statuses } from "#ipp-protocol/codes.ts";
+import { LineDropped } from "#ipp-protocol/connection.ts";
 import { type Credentials, HttpLogin } from "#ipp-protocol/http-login.ts";
 import type { Message } from "#ipp-protocol/message.ts";
 import { findWatchedPrint } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
-import { isLoopback } from "#runtime/network/client-address.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import type { PrinterStatus } from "../driver-interface.ts";
 import { boxUserName } from "../printer-text.ts";
@@ -31,14 +31,23 @@ type CallOptions = Pick<IppCallOptions, "document" | "documentBytes" | "taken" |
 /** The printer has just answered, and a search waits 4 s for it in all. */
 const tlsTrialMs = 3_000;
 
+/** Makes calls encrypt, without storing that the printer demands it. */
+const withUnstoredTls = (habits: KnownHabits): KnownHabits => ({
+  has: (habit) => habit === "needs-tls" || habits.has(habit),
+  learn: (habit) => (habit === "needs-tls" ? undefined : habits.learn(habit)),
+  forget: (habit) => (habit === "needs-tls" ? undefined : habits.forget(habit)),
+});
+
 /** Sends requests to one IPP printer, checking its certificate and its address. */
 export class IppPrinterClient {
   readonly uri: string;
   readonly clock: Clock;
   readonly habits: KnownHabits;
   readonly #line: Omit<IppCallOptions, "signal">;
+  readonly #offeredLine: Omit<IppCallOptions, "signal">;
   readonly #version: IppVersion;
-  #hasFailedAtTls = false;
+  /** `doubtful`: an encrypted call has failed, and a new trial must precede the next. */
+  #offeredTls: "unused" | "works" | "doubtful" = "unused";
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -51,6 +60,7 @@ export class IppPrinterClient {
       accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
       ...defined({ guard, login: login && new HttpLogin(login) }),
     };
+    this.#offeredLine = { ...this.#line, habits: withUnstoredTls(habits), accept: async () => true };
   }
 
   requester(user = boxUserName): Requester {
@@ -76,6 +86,26 @@ export class IppPrinterClient {
   }
 
   async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
+    if (this.#offeredTls === "doubtful") await this.tryEncryption(signal);
+    const line = this.#chooseLine();
+    try {
+      return await this.#exchange(request, { ...line, signal, ...options });
+    } catch (error) {
+      if (line === this.#line || error instanceof HttpRefusal) throw error;
+      this.#offeredTls = "doubtful";
+      const mayBeSwitchedOff =
+        error instanceof LineDropped || (isFault(error) && error.trouble === "printer-tls-failed");
+      if (!mayBeSwitchedOff || request.code !== operations.getPrinterAttributes) throw error;
+      await this.tryEncryption(signal);
+      return this.#exchange(request, { ...this.#chooseLine(), signal, ...options });
+    }
+  }
+
+  #chooseLine(): Omit<IppCallOptions, "signal"> {
+    return this.#offeredTls === "unused" || this.habits.has("needs-tls") ? this.#line : this.#offeredLine;
+  }
+
+  async #exchange(request: Message, options: IppCallOptions): Promise<Message> {
     const watched = findWatchedPrint();
     const sent = { request, askedAt: this.clock.monotonic(), bytes: options.document && 0 };
     const taken = (bytes: number): void => {
@@ -83,35 +113,31 @@ export class IppPrinterClient {
       options.taken?.(bytes);
     };
     try {
-      const answer = await sendIppRequest(this.uri, request, { ...this.#line, signal, ...options, taken });
+      const answer = await sendIppRequest(this.uri, request, { ...options, taken });
       watched?.note({ ...sent, answer });
       return answer;
     } catch (error) {
-      watched?.note({ ...sent, error, isGivenUp: signal.aborted });
+      watched?.note({ ...sent, error, isGivenUp: options.signal.aborted });
       throw error;
     }
   }
 
   /**
-   * Encrypts from now on if the printer, whose address does not ask for it, answers over TLS at the same port.
-   * Nothing leaves the box on loopback.
+   * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The outcome is
+   * not stored, and the certificate is not pinned: such a printer would take the document in clear too.
    */
   async tryEncryption(signal: AbortSignal): Promise<void> {
-    const { protocol, hostname } = new URL(this.uri);
-    const isLocal = hostname === "localhost" || isLoopback(hostname.replace(/^\[|\]$/g, ""));
-    if (protocol !== "ipp:" || isLocal || this.#hasFailedAtTls || this.habits.has("needs-tls")) return;
+    if (this.#offeredTls === "works" || this.habits.has("needs-tls")) return;
     const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
-    const trial = {
-      ...this.#line,
-      habits: createPassingHabits(["needs-tls"]),
-      signal: AbortSignal.any([signal, this.clock.timeout(tlsTrialMs)]),
-    };
+    const trial = { ...this.#offeredLine, signal: AbortSignal.any([signal, this.clock.timeout(tlsTrialMs)]) };
     try {
-      if (describesPrinter(await sendIppRequest(this.uri, request, trial))) this.habits.learn("needs-tls");
+      this.#offeredTls = describesPrinter(await sendIppRequest(this.uri, request, trial))
+        ? "works"
+        : "unused";
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
+      if (!signal.aborted && this.#offeredTls === "doubtful") this.#offeredTls = "unused";
     }
-    this.#hasFailedAtTls = !this.habits.has("needs-tls") && !signal.aborted;
   }
 
   #negotiate(request: Message, signal: AbortSignal): Promise<Message> {

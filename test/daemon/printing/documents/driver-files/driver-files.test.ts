@@ -10,6 +10,7 @@ import { isRefusal } from "#domain/refusal.ts";
 import { DriverFileReader } from "#printing/documents/driver-files/file-reader.ts";
 import { LearnedPostScript } from "#printing/documents/driver-files/learned-postscript.ts";
 import { type OriginalOptions, streamOriginal } from "#printing/documents/driver-files/passthrough-stream.ts";
+import { readHeaderOptions, streamRaw } from "#printing/documents/driver-files/raw-stream.ts";
 import { stripDriverCommands } from "#printing/documents/driver-files/strip-job-commands.ts";
 import { recognizeDocument } from "#printing/documents/format-detection.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
@@ -231,6 +232,23 @@ test("a driver's file loses its title and its sender's names, but not those on i
   const file = named("Appeal (2) é.docx", "ann");
   assert.equal(await original(file, {}, 7), named("quoin", "quoin"));
   assert.equal(await original(file, { keepsSender: true }), named("quoin", "ann"));
+});
+
+test("a raw queue's file loses the names in its headers, and no other byte", async () => {
+  const named = (title: string, sender: string): string =>
+    inPjl(
+      pjl(`JOB NAME="${title}"`, `SET USERNAME="${sender}"`, "DEFAULT PAPER=A3"),
+      `%!PS\n%%Title: ${title}\r%%For: ${sender}\n<< /JobName (${title}) >> pop\n/username (ann) def\n` +
+        "%%Page: 1 1\n%%Title: figure\n\x00\xff username show showpage",
+    ) + pjl(`EOJ NAME="${title}"`);
+  const file = named("Appeal", "ann");
+  for (const chunkBytes of [1, 7, undefined])
+    assert.equal(await textOf(streamRaw(stream(file, chunkBytes), false)), named("quoin", "quoin"));
+  assert.equal(await textOf(streamRaw(stream(file), true)), named("quoin", "ann"));
+  const label = '^XA\n%%Title: Parcel\n^FDUsername="ann"^FS\n^XZ\x00\xff';
+  assert.equal(await textOf(streamRaw(stream(label), false)), label);
+  const locked = inPjl(pjl("SET HOLD=ON", "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
+  assert.deepEqual(await readHeaderOptions(stream(locked)), ["locked-print"]);
 });
 
 test("a driver's PIN-locked job keeps its PIN, but HOLD=STORE becomes HOLD=ON unless the printer locks only stored jobs", async () => {

@@ -1,0 +1,73 @@
+// Tests the encryption towards an ipp: printer that offers TLS and does not demand it.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { type TestContext, test } from "node:test";
+import { TLSSocket } from "node:tls";
+import { IppPrinterClient } from "#printing/printers/drivers/ipp/ipp-client.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { createTlsContext } from "#test/fakes/misbehaving-printer/credentials.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+
+const tlsHandshake = 0x16;
+
+/** Starts a printer that takes both plain HTTP and TLS at one port. `tls` is its certificate's serial, or its fault. */
+async function startOfferingPrinter(t: TestContext) {
+  const printer = await startFakePrinter({ pages: 1 });
+  const port = { tls: 1 as number | "drops" | "hangs", wasEncrypted: false };
+  const server = createServer((socket) => {
+    t.after(() => socket.destroy());
+    socket.on("error", () => undefined);
+    socket.once("readable", () => {
+      const first: Buffer | null = socket.read(1);
+      if (first) socket.unshift(first);
+      port.wasEncrypted = first?.[0] === tlsHandshake;
+      const tls = port.wasEncrypted ? port.tls : undefined;
+      if (tls === "hangs") return;
+      if (tls === "drops") return void socket.destroy();
+      const line = tls
+        ? new TLSSocket(socket, { isServer: true, secureContext: createTlsContext(tls, false) })
+        : socket;
+      const inner = connect(Number(new URL(printer.uri).port), "127.0.0.1");
+      for (const each of [line, inner]) each.on("error", () => each.destroy());
+      line.pipe(inner).pipe(line);
+    });
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  t.after(() => {
+    server.close();
+    return printer.close();
+  });
+  const uri = `ipp://127.0.0.1:${(server.address() as AddressInfo).port}/ipp/print`;
+  const client = new IppPrinterClient(uri, {
+    clock: createFastClock(2),
+    trust: { accept: async () => false },
+  });
+  const isEncrypted = async (): Promise<boolean> => {
+    await client.status(t.signal);
+    return port.wasEncrypted;
+  };
+  assert.equal(await isEncrypted(), false);
+  return { port, client, isEncrypted };
+}
+
+test("a printer that only offers TLS keeps working with a new certificate, and with TLS switched off", async (t) => {
+  const { port, client, isEncrypted } = await startOfferingPrinter(t);
+  await client.tryEncryption(t.signal);
+  assert.equal(await isEncrypted(), true);
+  port.tls = 2;
+  assert.equal(await isEncrypted(), true);
+  assert.equal(client.habits.has("needs-tls"), false);
+  port.tls = "drops";
+  assert.equal(await isEncrypted(), false);
+});
+
+test("a trial of TLS that was too slow is made again at the next probe", async (t) => {
+  const { port, client, isEncrypted } = await startOfferingPrinter(t);
+  port.tls = "hangs";
+  await client.tryEncryption(t.signal);
+  assert.equal(await isEncrypted(), false);
+  port.tls = 1;
+  await client.tryEncryption(t.signal);
+  assert.equal(await isEncrypted(), true);
+});
