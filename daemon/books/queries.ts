@@ -22,6 +22,7 @@ import type { JobFacts, ReportSums } from "#domain/reports/report.ts";
 import { type SavingFilter, savingCauses } from "#domain/reports/saving.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
+import { isLastingDamage } from "#runtime/faults.ts";
 import {
   formatDumpLine,
   initialChainHash,
@@ -495,17 +496,17 @@ export function findCommand(books: BooksFile, id: CommandId): Row[] {
 /**
  * Returns the highest job number that this box issued among the ledger's last `recentJobs` jobs. Older jobs
  * need not be searched, because numbers increase and the highest belongs to a job that ended recently.
+ * Damage is reported and gives 0: every start asks this, and a start that fails costs a cluster's box its whole ledger.
  */
 export function findHighestJobNumber(books: BooksFile, box: BoxId, recentJobs: number): number {
-  const found = books.guard(() =>
-    books.database
-      .prepare(
-        `SELECT max(json_extract(json, '$.number')) AS number
-         FROM (SELECT json FROM row WHERE kind = 'job' ORDER BY seq DESC LIMIT ?) WHERE json_extract(json, '$.spoolBox') = ?`,
-      )
-      .get(recentJobs, box),
-  );
-  return Number(found?.number ?? 0);
+  const select = `SELECT max(json_extract(json, '$.number')) AS number
+    FROM (SELECT json FROM row WHERE kind = 'job' ORDER BY seq DESC LIMIT ?) WHERE json_extract(json, '$.spoolBox') = ?`;
+  try {
+    return Number(books.guard(() => books.database.prepare(select).get(recentJobs, box))?.number ?? 0);
+  } catch (error) {
+    if (isLastingDamage(error)) return 0;
+    throw error;
+  }
 }
 
 /**

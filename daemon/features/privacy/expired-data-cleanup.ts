@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import type { BoxAccounting } from "#accounting.ts";
 import { type Books, ErasedPeople, withoutDueData, withPassedLogins } from "#books/index.ts";
+import { listQuarantinedLedgers } from "#books/ledger-files.ts";
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
@@ -35,6 +36,8 @@ export interface PrivacyUpkeepParts extends Pick<Core, "data" | "box" | "clock" 
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   /** Resolves once the ledger has all rows that are committed so far. */
   readonly ledgerCaughtUp: () => Promise<void>;
+  /** Verifies the ledger. */
+  readonly isLedgerSound: () => Promise<boolean>;
   /** Deletes from a lone box's mirror of the ledger what the ledger has deleted. */
   readonly refreshMirror?: () => Promise<void> | undefined;
   readonly logFiles: Pick<LogFiles, "forget">;
@@ -192,11 +195,9 @@ export class PrivacyUpkeep {
       );
     });
     const before = { formerData: daysAgo(now, retention.backups), imports: daysAgo(now, retention.titles) };
-    const leftovers = await deleteLeftovers(
-      data,
-      before,
-      erasures.some(({ at }) => at >= undatedAt),
-    );
+    const spared = await this.#listNeededLedgers();
+    const isErasing = erasures.some(({ at }) => at >= undatedAt);
+    const leftovers = await deleteLeftovers(data, before, isErasing, spared);
     await this.#parts.forgetJournal(before.formerData);
     const backups = await expireBackups(data, before.formerData, this.#parts.log);
     await this.#parts.forgetInFiles(fromAnyTime, undatedAt);
@@ -204,7 +205,8 @@ export class PrivacyUpkeep {
       await eraseFromState(accounting, fromAnyTime, undatedAt);
       await this.#parts.forgetInPushes();
     }
-    await this.#confirm(Math.max(0, ...erasures.map(({ at }) => at)));
+    // An erasure stays unconfirmed until a later run has deleted those ledgers too.
+    if (spared.length === 0) await this.#confirm(Math.max(0, ...erasures.map(({ at }) => at)));
     if (this.#parts.mayTrim()) {
       await accounting.amend("/q/message/", (messages) => {
         const fresh = messages.filter(
@@ -225,6 +227,12 @@ export class PrivacyUpkeep {
     await this.#compactIfDue(clock.now(), findLastErasure(this.#parts));
     if (rows + leftovers.length + backups.length > 0)
       log.info("personal data was deleted", { rows, leftovers, backups });
+  }
+
+  /** A ledger that was set aside may be the only copy of its rows, until the present one is verified. */
+  async #listNeededLedgers(): Promise<readonly string[]> {
+    const quarantined = await listQuarantinedLedgers(this.#parts.data);
+    return quarantined.length > 0 && (await this.#parts.isLedgerSound()) ? [] : quarantined;
   }
 
   /** Reports to the cluster that this box's ledger no longer names any user erased up to this time. */

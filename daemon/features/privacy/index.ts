@@ -56,6 +56,7 @@ export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<Pri
     ...needs,
     books: ledger.books,
     ledgerCaughtUp: () => ledger.keeper.caughtUp(),
+    isLedgerSound: async () => (await ledger.verifier.check())?.ok === true,
     refreshMirror: () => ledger.mirror?.refresh(),
     repeatErasures: () => repeatErasuresAfterRestore(core),
     mayTrim: () => !engine.clustered || engine.link().executor === core.box,

@@ -18,13 +18,15 @@ export interface LeftoverDeadlines {
 /**
  * Deletes the expired copies of old data and the expired import records from the data directory, and returns
  * their names. Nobody can be erased from a damaged file, so `isErasing` deletes those whatever their age.
+ * The names in `spared` stay in any case.
  */
 export async function deleteLeftovers(
   data: string,
   before: LeftoverDeadlines,
-  isErasing = false,
+  isErasing: boolean,
+  spared: readonly string[],
 ): Promise<readonly string[]> {
-  const former = (await namesIn(data)).filter((name) => formerData.test(name));
+  const former = (await namesIn(data)).filter((name) => formerData.test(name) && !spared.includes(name));
   const journals = (await namesIn(join(data, "journal")))
     .filter((name) => name.startsWith("before-"))
     .map((name) => join("journal", name));

@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 import { type Books, Keeper, openBooks, Verifier } from "#books/index.ts";
 import { ledgerCopyFiles, openLedgerFile } from "#books/ledger-files.ts";
 import { keepsSoundRows } from "#boxes/ledger/ledger-repair.ts";
-import { rowId } from "#domain/ids.ts";
+import { type BoxId, rowId } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { Fault } from "#runtime/faults.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -64,6 +64,21 @@ test("a copy may replace a damaged row, but neither change nor drop a sound one"
   assert.equal(await keeps(rows.slice(0, -1), rows.slice(-1)), true, "the outbox still has the last");
   assert.equal(await keeps(rows.slice(0, -1)), false);
   assert.equal(await keeps(rows.map((row, i) => (i === 20 ? { ...row, at: 0 } : row))), false);
+});
+
+test("a job's row that is no JSON is reported, and does not stop the search that each start makes", () => {
+  const file = join(root, "quote.sqlite");
+  const job = { id: "job.1/0", kind: "job", at: 1, number: 7, spoolBox: "box" } as unknown as Row;
+  createLedger([job, ...rows], file).close();
+  const bytes = readFileSync(file);
+  bytes.write("'", bytes.indexOf('"spoolBox":"box"'));
+  writeFileSync(file, bytes);
+  const books = openBooks(file);
+  const reported: string[] = [];
+  books.file.onDamage = (sentence) => reported.push(sentence);
+  assert.equal(books.highestNumber("box" as BoxId, 10), 0);
+  assert.match(reported.join(), /malformed JSON/);
+  books.close();
 });
 
 test("one failed read does not make a ledger count as damaged", async () => {

@@ -52,7 +52,7 @@ async function withZoe(name: string): Promise<
   BooksFixture & {
     readonly data: string;
     keep(): Promise<void>;
-    upkeepAt(now: number, isClockRight?: boolean): Promise<void>;
+    upkeepAt(now: number, isClockRight?: boolean, isLedgerSound?: boolean): Promise<void>;
   }
 > {
   const data = join(root, name);
@@ -105,12 +105,13 @@ async function withZoe(name: string): Promise<
       await keeper.settled();
       await keeper.close();
     },
-    upkeepAt: (now, isClockRight = true) =>
+    upkeepAt: (now, isClockRight = true, isLedgerSound = true) =>
       new PrivacyUpkeep({
         data,
         accounting: place.accounting,
         books: place.books,
         ledgerCaughtUp: async () => undefined,
+        isLedgerSound: async () => isLedgerSound,
         logFiles,
         log,
         mayTrim: () => true,
@@ -318,6 +319,21 @@ test("clean-up deletes old import records, and after 90 days the data that a res
   assert.deepEqual(left(), ["replaced-1", "quarantine-2", "store", "books.sqlite"]);
   await place.upkeepAt(made + 91 * day);
   assert.deepEqual(left(), ["store", "books.sqlite"]);
+  await place.close();
+});
+
+test("a ledger that was set aside outlasts an erasure and its age, until the present one is verified", async () => {
+  const place = await withZoe("only-copy");
+  const folder = join(place.data, "quarantine-books-1");
+  mkdirSync(folder);
+  const user = place.accounting.query({ name: "user", id: zoe });
+  assert.ok(user);
+  await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  await place.keep();
+  for (const now of [start + 60_000, statSync(folder).ctimeMs + 91 * day]) await place.upkeepAt(now, true, false);
+  assert.equal(existsSync(folder), true);
+  await place.upkeepAt(start + 120_000);
+  assert.equal(existsSync(folder), false);
   await place.close();
 });
 
