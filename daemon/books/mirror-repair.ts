@@ -93,17 +93,24 @@ async function findMismatch(books: Books, { accounting }: Parts): Promise<string
   return verdict.ok ? undefined : verdict.sentence;
 }
 
-/** Where the disk cannot hold both ledgers, the damaged one makes room, if the mirror has all of its rows. */
+/**
+ * Where the disk cannot hold both ledgers, the damaged one makes room, if the mirror has all of its rows. Otherwise
+ * the box goes on printing with the damaged one, and its next start tries again.
+ */
 async function rebuildWithinRoom(file: string, mirror: LedgerMirror, parts: Parts): Promise<boolean> {
   const damaged = tryToOpen(file);
   try {
     return await rebuild(damaged, mirror, parts);
   } catch (error) {
-    if (!isDiskFull(error)) throw error;
-    if (!isWhole(mirror, damaged?.rows ?? 0, parts)) throw error;
-    damaged?.close();
-    for (const name of withLogFiles(file)) await rm(name, { force: true });
-    return await rebuild(undefined, mirror, parts);
+    if (isDiskFull(error) && isWhole(mirror, damaged?.rows ?? 0, parts)) {
+      damaged?.close();
+      for (const name of withLogFiles(file)) await rm(name, { force: true });
+      return await rebuild(undefined, mirror, parts);
+    }
+    // New rows in a ledger that lacks its end would take the places of rows that only the mirror has.
+    if (!damaged || damaged.rows < mirror.rows) throw error;
+    parts.log.error("no new ledger could be written", { error });
+    return false;
   } finally {
     damaged?.close();
   }

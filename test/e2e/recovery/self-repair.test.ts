@@ -297,9 +297,7 @@ for (const [what, harm] of Object.entries({
     await assertWhole(box, seen);
   });
 
-test("a full disk lets a box repair its store, and only delays the repair of its ledger", {
-  skip: needs("root"),
-}, async (t) => {
+async function mountSmallDisk(t: TestContext) {
   const data = await newDirectory();
   const filler = join(data, "filler");
   const fill = (): void =>
@@ -309,6 +307,13 @@ test("a full disk lets a box repair its store, and only delays the repair of its
     execFileSync("umount", ["-l", data]);
     await removeDirectory(data);
   });
+  return { data, filler, fill };
+}
+
+test("a full disk lets a box repair its store, and only delays the repair of its ledger", {
+  skip: needs("root"),
+}, async (t) => {
+  const { data, filler, fill } = await mountSmallDisk(t);
   const { seen } = await copyKilledBox(t, data);
   spoil(join(data, store), (bytes) => bytes.fill(0, 0, 8192));
   fill();
@@ -322,4 +327,23 @@ test("a full disk lets a box repair its store, and only delays the repair of its
   await assert.rejects(restartHostedBox(data));
   rmSync(filler);
   await visit(data, (box) => assertWhole(box, seen));
+});
+
+test("a damaged ledger without a mirror, on a disk that cannot hold a second, does not stop the box", {
+  skip: needs("root"),
+}, async (t) => {
+  const { data, filler, fill } = await mountSmallDisk(t);
+  await copyKilledBox(t, data);
+  await visit(data, fetchUser);
+  changeReason(join(data, ledger), "cash-39");
+  for (const file of globSync(`${ledgerMirror}*`, { cwd: data })) rmSync(join(data, file));
+  fill();
+  truncateSync(filler, statSync(filler).size - (256 << 10));
+  await visit(data, async (box) => {
+    rmSync(filler);
+    assert.match(box.log(), /no new ledger could be written/);
+    assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, false);
+    assert.equal((await box.client.call("GET /api/v1/status", {})).books.repair, undefined);
+    assert.equal((await fetchUser(box)).balance, 257_000);
+  });
 });
