@@ -51,16 +51,15 @@ const lineKindSql = `CASE row.kind
   ELSE iif(leg.amount > 0, 'allocation', 'take-back') END`;
 
 export function findClosing(books: BooksFile, month: string): StoredClosing | undefined {
-  const found = books.database
-    .prepare(`SELECT seq, at, ${fieldSql("closing")} AS closing FROM row WHERE id = ?`)
-    .get(rowId(`${closingIdPrefix}${month}`, 0));
+  const select = books.database.prepare("SELECT seq, at, json FROM row WHERE id = ?");
+  const found = select.get(rowId(`${closingIdPrefix}${month}`, 0));
   if (!found) return undefined;
-  const { more, ...closing } = JSON.parse(String(found["closing"])) as MonthClosing;
-  const select = books.database.prepare(`SELECT ${fieldSql("budgets")} AS budgets FROM row WHERE id = ?`);
+  const stored = JSON.parse(books.checked(found["json"])) as { closing: MonthClosing };
+  const { more, ...closing } = stored.closing;
   const further = Array.from({ length: more?.rows ?? 0 }, (_, n) => {
     const row = select.get(rowId(toBudgetListAct(month, more?.list ?? "", n), 0));
     assert(row !== undefined, `the budgets of ${month} stand in the ledger before its closing`);
-    return JSON.parse(String(row["budgets"])) as readonly ClosedBudget[];
+    return (JSON.parse(books.checked(row["json"])) as { budgets: readonly ClosedBudget[] }).budgets;
   });
   // A budget whose title was erased goes by its name.
   const budgets = closing.budgets

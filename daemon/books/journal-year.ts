@@ -40,14 +40,13 @@ export const readJournalYear = (books: BooksFile, month: string): JournalYear | 
     return year;
   });
 
-function* listSettings({ database }: BooksFile): Generator<StoredSettings> {
-  const select = database.prepare(
-    "SELECT seq, json_extract(json, '$.bookkeeping') AS json FROM row WHERE id = ?",
-  );
+function* listSettings(books: BooksFile): Generator<StoredSettings> {
+  const select = books.database.prepare("SELECT seq, json FROM row WHERE id = ?");
   for (let version = 1; ; version++) {
     const found = select.get(rowId(toBookkeepingAct(version), 0));
     if (!found) return;
-    yield { seq: Number(found["seq"]), settings: JSON.parse(String(found["json"])) as BookkeepingSettings };
+    const { bookkeeping } = JSON.parse(books.checked(found["json"])) as { bookkeeping: BookkeepingSettings };
+    yield { seq: Number(found["seq"]), settings: bookkeeping };
   }
 }
 
@@ -120,13 +119,9 @@ function addRowsOfMonth(
 type DatedRow = PostedRow & { readonly at: number };
 
 /** Leaves out only the kinds that are known to move no money. */
-function* selectRows(
-  { database }: BooksFile,
-  condition: string,
-  values: readonly number[],
-): Generator<DatedRow> {
-  const select = database.prepare(
+function* selectRows(books: BooksFile, condition: string, values: readonly number[]): Generator<DatedRow> {
+  const select = books.database.prepare(
     `SELECT json FROM row WHERE ${condition} AND kind NOT IN ('job', 'attempt', 'alert', 'meter')`,
   );
-  for (const { json } of select.iterate(...values)) yield JSON.parse(String(json)) as DatedRow;
+  for (const { json } of select.iterate(...values)) yield JSON.parse(books.checked(json)) as DatedRow;
 }

@@ -55,10 +55,15 @@ export interface OpenOptions {
 /** The ledger's file is damaged, and reading it again will not help. */
 export class DamagedLedger extends Fault {}
 
+/** How many rows of a verified ledger are checked: each second on the main thread, and for each query of another. */
+export const routineChecks = 500;
+
 export class BooksFile {
   readonly database: DatabaseSync;
   /** While this says yes, each row that is read is first checked against its hash, which takes 0.1 ms. */
   isDoubted: () => boolean = () => false;
+  /** Asked for each row of a ledger that is not doubted. If it says yes, that row is checked too. */
+  hasTimeToCheck: () => boolean = () => false;
   /** Called when a read meets damage. */
   onDamage: ((sentence: string) => void) | undefined;
   readonly #file: string;
@@ -149,10 +154,10 @@ export class BooksFile {
     return withoutWithheld(parseEncryptedRow(this.checked(json), this.#titles));
   }
 
-  /** Returns a stored row's JSON. Throws {@link DamagedLedger} if the ledger is doubted and that row was changed. */
+  /** Returns a stored row's JSON. Throws {@link DamagedLedger} if that row is checked, and was changed. */
   checked(json: unknown): string {
     const text = String(json);
-    if (this.isDoubted() && !this.#matchesHash(text))
+    if ((this.isDoubted() || this.hasTimeToCheck()) && !this.#matchesHash(text))
       throw this.#reportDamage("a row does not match its hash");
     return text;
   }

@@ -42,6 +42,8 @@ export interface LedgerReader
       | "rowsAfter"
     > {
   readonly rowCount: number;
+  /** Whether the ledger is known to be damaged. Its sums may then be wrong, so nothing is exported or closed. */
+  readonly isDamaged: boolean;
   /**
    * Calls a listener whenever the ledger has received all rows up to a store revision, which is shortly after
    * that revision is committed. Returns a function that unsubscribes.
@@ -181,6 +183,9 @@ export function createLedgerReader({
     rowsAfter: (seq) => books.rowsAfter(seq),
     get rowCount() {
       return books.rows;
+    },
+    get isDamaged() {
+      return verifier.isDamaged;
     },
     endedJob: (id) => books.findJob(id),
     printEndsAt: (printer, since) => books.printEndsAt(printer, since),

@@ -153,7 +153,7 @@ export interface ArchiveRow {
 export function* iterateArchiveRows(books: BooksFile, first: number, last: number): Generator<ArchiveRow> {
   for (const { seq, hash, json } of iterateStoredRows(books, first)) {
     if (seq > last) return;
-    const row = books.wholeRow(json);
+    const row = books.wholeRow(books.checked(json));
     const cashierProof = "till" in row && !row.hidden?.includes("by") ? getFieldProof(row, "by") : undefined;
     yield {
       seq,
@@ -196,7 +196,7 @@ export function* dumpShownLedger(
       row,
       /"(sealed|withheld|title)":"[^"]/.test(row.json)
         ? toCanonicalJson(show(books.row(row.json)))
-        : row.json,
+        : books.checked(row.json),
     );
 }
 

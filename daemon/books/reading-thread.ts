@@ -93,7 +93,8 @@ export interface ReadRequest {
   readonly id: number;
   readonly name: keyof LedgerQueries;
   readonly given: readonly unknown[];
-  readonly isDoubted: boolean;
+  /** How many of the rows that the query reads are checked against their hashes. */
+  readonly checks: number;
 }
 
 export type ReadResponse = { readonly id: number } & (
@@ -120,8 +121,9 @@ function readCachedSums<T>(read: (cache: ReportSumsFile) => T): T | undefined {
   }
 }
 
-parentPort?.on("message", ({ id, name, given: args, isDoubted }: ReadRequest) => {
-  books.isDoubted = () => isDoubted;
+parentPort?.on("message", ({ id, name, given: args, checks }: ReadRequest) => {
+  let checked = 0;
+  books.hasTimeToCheck = () => checked++ < checks;
   const runQuery = queries[name] as (books: BooksFile, ...args: readonly unknown[]) => unknown;
   try {
     parentPort?.postMessage({ id, ...packAnswer(runQuery(books, ...args)) } satisfies ReadResponse);

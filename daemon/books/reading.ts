@@ -5,7 +5,7 @@ import type { FaultCode } from "#domain/fault-code.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { Fault } from "#runtime/faults.ts";
-import type { BooksFile } from "./ledger-database.ts";
+import { type BooksFile, routineChecks } from "./ledger-database.ts";
 import { unpackAnswer } from "./packed-answer.ts";
 import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
 
@@ -62,8 +62,8 @@ export class LedgerReader {
       this.#pending.set(id, { resolve: (answer) => resolve(answer as QueryResult<Name>), reject });
       const worker = (this.#worker ??= this.#start());
       worker.ref();
-      const isDoubted = this.#ledger?.isDoubted() ?? false;
-      worker.postMessage({ id, name, given: args, isDoubted } satisfies ReadRequest);
+      const checks = this.#ledger?.isDoubted() ? Number.POSITIVE_INFINITY : this.#ledger ? routineChecks : 0;
+      worker.postMessage({ id, name, given: args, checks } satisfies ReadRequest);
     });
   }
 

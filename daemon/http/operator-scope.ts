@@ -255,6 +255,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     firstMovement: (from) => books.firstMovement(from),
     correctedVat: books.correctedVat,
     follow: books.follow,
+    isDamaged: books.isDamaged,
     isLookedAt: books.isLookedAt,
     rowCount: books.rowCount,
     tillDifferences: books.tillDifferences,

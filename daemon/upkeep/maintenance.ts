@@ -2,6 +2,7 @@
 // to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
 import type { BoxAccounting } from "#accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "#books/index.ts";
+import { routineChecks } from "#books/ledger-database.ts";
 import type { LedgerMirror } from "#books/ledger-mirror.ts";
 import type { StartupCore } from "#core.ts";
 import type { Allowance } from "#domain/boxes/offline-allowance.ts";
@@ -74,6 +75,7 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
   shutdown.add("keeper", () => keeper.close());
   const verifier = new Verifier(books, accounting, clock, together?.isInStep);
   books.file.isDoubted = () => verifier.last?.ok !== true;
+  books.file.hasTimeToCheck = allowEachSecond(routineChecks, clock);
   books.file.onDamage = (sentence) => verifier.reportDamage(sentence);
   const verify = runEvery(
     verifyEveryMs,
@@ -96,6 +98,16 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
   const trimming = runEvery(trimEveryMs, "trim the store", trimIfSound, { clock, log });
   shutdown.add("trimming", () => trimming.stop());
   return { keeper, verifier };
+}
+
+/** Returns a function that says yes `limit` times a second. */
+function allowEachSecond(limit: number, clock: StartupCore["clock"]): () => boolean {
+  let [second, used] = [0, 0];
+  return () => {
+    const now = Math.floor(clock.monotonic() / 1_000);
+    if (now !== second) [second, used] = [now, 0];
+    return used++ < limit;
+  };
 }
 
 async function trim({ accounting, books, clock, together, isClockRight }: MaintenanceParts): Promise<void> {

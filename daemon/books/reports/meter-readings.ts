@@ -47,7 +47,7 @@ export function listMeterReadings(
   const readings = new Map<string, ChainedReading>();
   books.guard(() => {
     const statement = books.database.prepare(
-      `SELECT seq, lower(hex(hash)) AS hash, json_extract(json, '$.reading') AS reading FROM row INDEXED BY ${index}
+      `SELECT seq, lower(hex(hash)) AS hash, json FROM row INDEXED BY ${index}
        WHERE kind = 'meter' AND ${among} AND ${meterDaySql} BETWEEN :from AND :to AND +seq <= :upTo
        ORDER BY ${meterDaySql} DESC, seq DESC`,
     );
@@ -58,7 +58,7 @@ export function listMeterReadings(
       printers: printers ? JSON.stringify(printers) : null,
     })) {
       const reading: ChainedReading = {
-        ...JSON.parse(String(row["reading"])),
+        ...JSON.parse(books.checked(row["json"])).reading,
         row: row["seq"],
         hash: row["hash"],
       };

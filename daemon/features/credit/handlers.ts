@@ -1,6 +1,6 @@
 // The API handlers of the credit feature.
 import { defined } from "#domain/defined.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { userCreditSize } from "#http/approvals/request-size.ts";
 import { previewId } from "#http/bulk-actions.ts";
 import { withActiveOrClosedUser, withCurrentOrFormerUser, withUser } from "#http/find-user.ts";
@@ -169,7 +169,7 @@ export const handlers: Handlers<typeof routes> = {
 
   // Dump, verify and archive the ledger, and return a user's statement.
 
-  "GET /api/v1/ledger/rows": ({ books }) => books.dump(),
+  "GET /api/v1/ledger/rows": ({ books }) => (books.isDamaged ? refuse("ledger-damaged") : books.dump()),
 
   "GET /api/v1/ledger/verification": async (core) => await core.books.verify(),
 
@@ -185,7 +185,8 @@ export const handlers: Handlers<typeof routes> = {
   "GET /api/v1/ledger/statements/{login}": (core, { params, query, language }) =>
     withCurrentOrFormerUser(core, params.login, (user) => readStatementPage(core, user, query, language)),
 
-  "GET /api/v1/ledger/archive": (core, { query: { year } }) => buildYearArchive(core, year),
+  "GET /api/v1/ledger/archive": (core, { query: { year } }) =>
+    core.books.isDamaged ? refuse("ledger-damaged") : buildYearArchive(core, year),
 
   // A user's receipts and the monthly VAT totals.
 

@@ -1,7 +1,7 @@
 // The API handlers of the reports feature.
 
 import { identityOf } from "#domain/access/actor.ts";
-import { isRefusal, notFound } from "#domain/refusal.ts";
+import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
 import { completeView } from "#http/complete-view.ts";
 import { withCurrentOrFormerUser } from "#http/find-user.ts";
@@ -73,10 +73,12 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
   // Serves the monthly statements of activities.
 
   "GET /api/v1/activities/{name}/statement": (context, { params, query, language }) =>
-    showActivityStatement(context, { ...query, activity: params.name }, language),
+    context.books.isDamaged
+      ? refuse("ledger-damaged")
+      : showActivityStatement(context, { ...query, activity: params.name }, language),
 
   "GET /api/v1/activity-statements/file": (context, { query, language }) =>
-    exportActivityStatements(context, query, language),
+    context.books.isDamaged ? refuse("ledger-damaged") : exportActivityStatements(context, query, language),
 
   // The bookkeeper's journal and its settings.
 
@@ -137,6 +139,7 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
   // Builds reports from the ledger, and serves them as tables or as files.
 
   "GET /api/v1/reports/{report}": async (context, { params, query, language }) => {
+    if (context.books.isDamaged) return refuse("ledger-damaged");
     const table = await buildReportTable(context, params.report, query, language);
     return isRefusal(table)
       ? table

@@ -1,6 +1,6 @@
 // Reads a report for a file, in pages, so that a long one does not hold up the box.
 import { assert } from "#domain/bug.ts";
-import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { ReportName } from "#domain/reports/report.ts";
 import { zoneOfReport } from "#http/report-period.ts";
 import { toFileName } from "#words/file-name.ts";
@@ -38,6 +38,7 @@ export async function buildLongReport(
   language: Language,
   after?: number,
 ): Promise<LongReport | Refusal> {
+  if (context.books.isDamaged) return refuse("ledger-damaged");
   const isCut = isPaged(name) && query.limit === undefined;
   const built = await buildReportTable(
     context,

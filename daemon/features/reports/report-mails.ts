@@ -63,6 +63,8 @@ export async function sendDueReports(context: ReportSources): Promise<void> {
         isOnce: true,
         after: mail.sending ? mail.sending.after : mail.upTo,
       });
+      // A damaged ledger gives no reports. They stay due until it is repaired.
+      if (context.books.isDamaged) return;
       const claim = {
         name: "claim-report-mail",
         by: { kind: "box", name: box },
@@ -98,6 +100,7 @@ export async function sendReportNow(
 ): Promise<{ readonly mails: number } | Refusal> {
   if (!context.mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
   if (context.mailer.isFull) return refuse("mail-failed", { detail: "mail-full" });
+  if (context.books.isDamaged) return refuse("ledger-damaged");
   const { mails } = await buildMails(context, mail, {
     first: firstDayOfLastEndedSpan(mail.span, context.clock.now(), context.zone),
   });

@@ -259,7 +259,24 @@ test("a row that is damaged in both files is not served, and the box takes no mo
     assert.equal((await fetchUser(box)).balance, 257_000);
     await assert.rejects(pay(box, "bruno", "refused"), /takes no money/);
     assert.deepEqual(await listFindings(box), ["books-unsound"]);
+    const month = { params: { month: "2020-01" } };
+    for (const request of [
+      () => box.rows(),
+      () => box.client.call("GET /api/v1/reports/{report}", { params: { report: "costs" } }),
+      () => box.client.call("GET /api/v1/budget-statements", { query: month.params }),
+      () => box.client.call("PUT /api/v1/closed-months/{month}", month),
+    ])
+      await assert.rejects(request, /ledger is damaged/);
   });
+});
+
+test("a row that changes after the ledger was verified is not served", async (t) => {
+  const { data } = await copyKilledBox(t);
+  const box = await restartBoxProcess(t, data);
+  assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+  changeReason(join(data, ledger), "cash-7");
+  const params = { login: "amelie" };
+  await assert.rejects(box.client.call("GET /api/v1/ledger/statements/{login}", { params }));
 });
 
 test("a mirror that an earlier release left behind is renewed, and never brings old balances back", async (t) => {

@@ -111,6 +111,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         .toReversed(),
     }),
     verification: () => ({}),
+    isDamaged: false,
     statement: (account, { limit }) =>
       world.rows
         .filter((row): row is MoneyRow => isPosted(row) && row.legs.some((leg) => leg.account === account))

@@ -19,6 +19,7 @@ interface FoundYear extends JournalYear {
 async function findYear({ accounting, books }: Core, month: string): Promise<FoundYear | Refusal> {
   const current = accounting.query({ name: "bookkeeping" });
   if (!current) return refuse("accounts-not-set");
+  if (books.isDamaged) return refuse("ledger-damaged");
   const year = await books.journalYear(month);
   const last = year?.months.at(-1);
   return year && last ? { ...year, last, current } : refuse("month-not-closed", { month });

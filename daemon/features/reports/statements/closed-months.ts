@@ -36,6 +36,7 @@ export async function closeMonth(
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<BudgetStatementsView | Refusal> {
   const { accounting, currency } = context;
+  if (context.books.isDamaged) return refuse("ledger-damaged");
   // A refill that is booked after the closing would stand in the next statement.
   await bookRefills(context, by);
   const { at: to, zone } = findMonthStart(context, nextMonth(month));
@@ -106,6 +107,7 @@ export async function findClosedMonth(
   core: Core,
   { head, ...query }: ClosedMonthQuery & AsHead,
 ): Promise<ClosedMonth | Refusal> {
+  if (core.books.isDamaged) return refuse("ledger-damaged");
   const found = await core.books.closedMonth(query);
   if (!found) return refuse("month-not-closed", { month: query.month });
   const headed = head && listHeadedAccounts(core, head);
