@@ -1,7 +1,7 @@
-// A lone box's second copy of its ledger rows, as they are stored: titles stay encrypted. It has no indexes and no
-// sums, since a rebuilt ledger derives those from the rows.
-import { rmSync, statfsSync, statSync } from "node:fs";
-import { join } from "node:path";
+// The second copy of the ledger's rows at a site's only box, as they are stored: titles stay encrypted. It has
+// no indexes and no sums, since a rebuilt ledger derives those from the rows.
+import { existsSync, mkdirSync, rmSync, statfsSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { errorMessage } from "#domain/error-message.ts";
 import type { BoxBasics } from "#runtime/box-basics.ts";
@@ -11,11 +11,13 @@ import { initialChainHash, type StoredRow } from "./hash-chain.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { withLogFiles } from "./ledger-files.ts";
 import { parseChainedRow, readSoundRow, readStoredRow } from "./ledger-verification.ts";
-import { mirrorFolderOf, noteRepair } from "./mirror-files.ts";
+import { ledgerMirrorOf, noteRepair } from "./mirror-files.ts";
 
 interface Parts extends Pick<BoxBasics, "data" | "clock" | "log"> {
   /** The id of the store. A mirror that was made beside another store is emptied. */
   readonly incarnation: () => string;
+  /** While another box has the ledger, the mirror takes no rows, and {@link LedgerMirror.refresh} deletes it. */
+  readonly isReplicated?: () => boolean;
 }
 
 const schema = `PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -256;
@@ -48,7 +50,8 @@ export class LedgerMirror {
   /** A file that cannot be read is deleted, and filled again by {@link refresh}. */
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.#file = join(mirrorFolderOf(parts.data), "books.sqlite");
+    this.#file = ledgerMirrorOf(parts.data);
+    if (!existsSync(this.#file)) return;
     try {
       const { database } = this.#connect();
       const last = database.prepare("SELECT max(seq) AS seq FROM row").get()?.seq;
@@ -58,6 +61,10 @@ export class LedgerMirror {
     } catch (error) {
       this.#recover(error);
     }
+  }
+
+  get isNeeded(): boolean {
+    return this.#parts.isReplicated?.() !== true;
   }
 
   /** Returns undefined if the row is missing or unreadable. The caller checks it against the hash chain. */
@@ -74,7 +81,7 @@ export class LedgerMirror {
    * the Fault disk-full, so that the rows stay in the store's outbox.
    */
   follow(books: BooksFile, added: number): void {
-    if (books.rows - added - this.rows > rowsPerSlice) return;
+    if (!this.isNeeded || books.rows - added - this.rows > rowsPerSlice) return;
     if (this.rows > 0 && !isSameHash(readStoredRow(books, this.rows), this.read(this.rows))) return;
     try {
       this.#write(readRows(books, this.rows + 1, books.rows));
@@ -90,6 +97,10 @@ export class LedgerMirror {
    * that the ledger has deleted. Unless the ledger `isSound`, no row is dropped or replaced by one of another hash.
    */
   async refresh(books: BooksFile, isSound: boolean, signal?: AbortSignal): Promise<void> {
+    if (!this.isNeeded) {
+      this.lacksRoom = false;
+      return this.#delete();
+    }
     for (const isLastTry of [false, true]) {
       try {
         return await this.#copyDifferences(books, isSound, signal);
@@ -161,6 +172,7 @@ export class LedgerMirror {
 
   #connect(): Connection {
     if (this.#connection) return this.#connection;
+    mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
     const database = new DatabaseSync(this.#file);
     try {
       database.exec(schema);

@@ -98,7 +98,6 @@ export interface OpenLedger {
   readonly keeper: Keeper;
   readonly verifier: Verifier;
   readonly repair?: { readonly stage: RepairStage | undefined } | undefined;
-  /** Present only on a lone box. */
   readonly mirror?: MirrorState | undefined;
   /** The worker thread that runs ledger searches for list pages, as opposed to reports. */
   readonly reading: ThreadedReader;

@@ -8,6 +8,8 @@ import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts"
 /** A restore sets aside whatever begins with "store", also in a release that has no mirrors. */
 export const mirrorFolderOf = (data: string): string => join(data, "store-mirror");
 
+export const ledgerMirrorOf = (data: string): string => join(mirrorFolderOf(data), "books.sqlite");
+
 const repairNote = z.object({ at: z.number(), file: z.string() });
 const noteFileOf = (data: string): string => join(data, "mended.json");
 

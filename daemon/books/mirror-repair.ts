@@ -32,6 +32,8 @@ import {
 interface Parts extends Pick<BoxBasics, "data" | "clock" | "log"> {
   readonly accounting: ComparedAccounting;
   readonly incarnation: () => string;
+  /** In a cluster: the revision of the store up to which rows have left the outbox. */
+  readonly trimmedRevision?: () => number;
   /** Damage that the box met before this start. */
   readonly damage?: string | undefined;
 }
@@ -100,12 +102,12 @@ async function findMismatch(books: Books, { accounting }: Parts): Promise<string
 async function rebuildWithinRoom(file: string, mirror: LedgerMirror, parts: Parts): Promise<boolean> {
   const damaged = tryToOpen(file);
   try {
-    return await rebuild(damaged, mirror, parts);
+    return await rebuildFromMirror(damaged, mirror, parts);
   } catch (error) {
     if (isDiskFull(error) && isWhole(mirror, damaged?.rows ?? 0, parts)) {
       damaged?.close();
       for (const name of withLogFiles(file)) await rm(name, { force: true });
-      return await rebuild(undefined, mirror, parts);
+      return await rebuildFromMirror(undefined, mirror, parts);
     }
     // New rows in a ledger that lacks its end would take the places of rows that only the mirror has.
     if (!damaged || damaged.rows < mirror.rows) throw error;
@@ -138,16 +140,23 @@ function tryToOpen(file: string): Books | undefined {
 }
 
 /** Leaves a verified copy for `openLedgerFile`, and returns true, if the two files together have every row. */
-async function rebuild(damaged: Books | undefined, mirror: LedgerMirror, parts: Parts): Promise<boolean> {
+export async function rebuildFromMirror(
+  damaged: Books | undefined,
+  mirror: LedgerMirror,
+  parts: Parts,
+): Promise<boolean> {
   const { data } = parts;
   const file = join(data, ledgerCopyFiles.unverified);
   await removeUnverifiedCopy(data);
   const copy = openBooks(file);
   try {
-    const position = { incarnation: parts.incarnation(), revision: 0 };
+    const position = { incarnation: parts.incarnation(), revision: parts.trimmedRevision?.() ?? 0 };
     const rows: Row[] = [];
-    for (const row of readSoundRows(data, damaged, mirror))
-      if (rows.push(row) === rowsPerBatch) copy.file.append(rows.splice(0), position);
+    for (const row of readSoundRows(data, damaged, mirror)) {
+      if (rows.push(row) < rowsPerBatch) continue;
+      copy.file.append(rows.splice(0), position);
+      await waitForNextTurn();
+    }
     copy.file.append(rows, position);
     // The number of a damaged ledger's last row may itself be wrong, so a whole mirror has the last word.
     const endsWithMirror = mirror.rows > 0 && copy.rows === mirror.rows;

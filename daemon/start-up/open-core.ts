@@ -5,7 +5,8 @@ import { recordRefusedCommand } from "#access/refusal-events.ts";
 import { type Accounting, BoxAccounting, readComparedAccounting } from "#accounting.ts";
 import { anonymizeActionId } from "#books/index.ts";
 import type { BooksFile } from "#books/ledger-database.ts";
-import { type OpenedLedger, openLedgerFile } from "#books/ledger-files.ts";
+import { openLedgerFile } from "#books/ledger-files.ts";
+import { LedgerMirror } from "#books/ledger-mirror.ts";
 import { createLedgerReader } from "#books/ledger-reader.ts";
 import { type MirroredLedger, openMirroredLedger } from "#books/mirror-repair.ts";
 import { LedgerReader } from "#books/reading.ts";
@@ -206,17 +207,29 @@ async function openData(parts: CoreParts) {
   const newer = checkStoreLevel(createRecordReader(replica).get(keys.meta) ?? {});
   if (newer) throw newer;
   const state = { accounting: readComparedAccounting(replica), incarnation: () => incarnationOf(replica) };
-  const opened: OpenedLedger & Partial<MirroredLedger> = engine.clustered
-    ? await openLedgerFile(data, true, clock.now(), damage)
+  const opened: MirroredLedger = engine.clustered
+    ? {
+        ...(await openLedgerFile(data, true, clock.now(), damage)),
+        mirror: new LedgerMirror({ data, clock, log, ...state, isReplicated: () => hasOtherBox(engine) }),
+        // A restart would repair nothing: `LedgerRepair` does that while the box runs.
+        isBeyondRepair: true,
+      }
     : await openMirroredLedger({ data, clock, log, damage, ...state });
   const { books } = opened;
   shutdown.add("books", () => {
     books.close();
-    opened.mirror?.close();
+    opened.mirror.close();
   });
   const inUse = engine.replica.revision > 0;
   assertStoreNotLost(data, inUse, books.rows);
   return { engine, texts, secrecy, opened, inUse, failed, diskFailed: resolve };
+}
+
+function hasOtherBox({ role, replica }: Engine): boolean {
+  let members = 0;
+  for (const { removed, awaited } of createRecordReader(replica).scan("/q/box/"))
+    if (!removed && !awaited && ++members > 1) return true;
+  return role === "observer";
 }
 
 async function unlockSecrets(
@@ -252,8 +265,7 @@ function watchAssertions(log: Log): Pick<StartupCore, "brokenAssertions"> & Pick
 }
 
 interface LedgerParts
-  extends OpenedLedger,
-    Partial<Pick<MirroredLedger, "mirror" | "isBeyondRepair">>,
+  extends MirroredLedger,
     Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart" | "mendLedger">,
     Pick<BoxBasics, "data" | "box" | "config" | "log" | "shutdown"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
@@ -288,11 +300,10 @@ async function openLedger(engine: Engine, parts: LedgerParts) {
   });
   isDamaged = () => verifier.isDamaged;
   if (loss) verifier.reportDamage(loss);
-  const mirror =
-    parts.mirror && new MirrorUpkeep({ isBeyondRepair: false, ...parts, mirror: parts.mirror, verifier });
+  const mirror = new MirrorUpkeep({ ...parts, verifier });
   const repair =
     clustered && together
-      ? new LedgerRepair({ ...parts, ...together, clustered, accounting, verifier })
+      ? new LedgerRepair({ ...parts, ...together, clustered, accounting, verifier, incarnation })
       : mirror;
   return { accounting, access, keeper, verifier, repair, mirror };
 }

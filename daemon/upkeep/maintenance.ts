@@ -24,7 +24,6 @@ const trimEveryMs = 10 * 60_000;
 
 interface MaintenanceParts extends Pick<StartupCore, "clock" | "log" | "shutdown"> {
   readonly books: Books;
-  /** Present only on a lone box. */
   readonly mirror?: LedgerMirror;
   readonly accounting: BoxAccounting;
   /**

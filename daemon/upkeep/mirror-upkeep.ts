@@ -1,4 +1,4 @@
-// Keeps the mirror of a lone box's ledger whole, and restarts the box to have a damaged ledger rebuilt from it.
+// Keeps the ledger's mirror whole, and restarts a lone box to have a damaged ledger rebuilt from it.
 import { findDerivedDamage } from "#books/derived-tables.ts";
 import type { Verifier } from "#books/index.ts";
 import { pauseAfterRepairs } from "#books/ledger-files.ts";
@@ -23,6 +23,7 @@ export class MirrorUpkeep implements MirrorState {
   readonly #notBefore: number;
   /** The verification after which the mirror was last refreshed. */
   #followed: Verifier["last"];
+  #wasNeeded = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -48,9 +49,12 @@ export class MirrorUpkeep implements MirrorState {
   }
 
   async #check(): Promise<void> {
-    const { verifier, books, clock, mendLedger } = this.#parts;
+    const { verifier, books, mirror, clock, mendLedger } = this.#parts;
     const { last } = verifier;
     const { signal } = this.#stopping;
+    // A box whose last companion is removed needs a mirror at once.
+    if (mirror.isNeeded && !this.#wasNeeded) this.#followed = undefined;
+    this.#wasNeeded = mirror.isNeeded;
     if (last === undefined || last === this.#followed || signal.aborted) return;
     if (!last.ok) {
       if (this.stage && clock.monotonic() >= this.#notBefore) mendLedger(last.sentence);
@@ -59,6 +63,7 @@ export class MirrorUpkeep implements MirrorState {
     this.#followed = last;
     try {
       await this.refresh();
+      if (!mirror.isNeeded) return;
       const damage = await finishInTurns(findDerivedDamage(books.file), signal);
       if (damage !== undefined) verifier.reportDamage(damage);
     } catch (error) {

@@ -1,4 +1,5 @@
-// Repairs a damaged ledger from the other boxes. The damaged file stays in use until a copy is whole and verified.
+// Repairs a damaged ledger from the other boxes, or from its mirror if there are none. The damaged file stays in use
+// until a copy is whole and verified.
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxAccounting } from "#accounting.ts";
@@ -9,7 +10,10 @@ import {
   pauseAfterRepairs,
   removeUnverifiedCopy,
 } from "#books/ledger-files.ts";
+import type { LedgerMirror } from "#books/ledger-mirror.ts";
 import type { RepairStage } from "#books/ledger-reader.ts";
+import { noteRepair } from "#books/mirror-files.ts";
+import { rebuildFromMirror } from "#books/mirror-repair.ts";
 import { verifyLedgerAgainstAccounts } from "#books/reviews/balance-check.ts";
 import type { StartupCore } from "#core.ts";
 import { hourMs } from "#domain/time-units.ts";
@@ -23,7 +27,9 @@ interface Parts extends OpenedLedger, Pick<StartupCore, "data" | "box" | "clock"
   readonly verifier: Pick<Verifier, "isDamaged">;
   readonly accounting: BoxAccounting;
   readonly clustered: Pick<ClusterAccess, "peers" | "neighbours" | "replica" | "voters">;
-  readonly replication: Pick<LedgerReplication, "isComplete" | "isInStep">;
+  readonly replication: Pick<LedgerReplication, "isComplete" | "isInStep" | "getTrimmedRevision">;
+  readonly mirror: LedgerMirror;
+  readonly incarnation: () => string;
   readonly restart: () => void;
 }
 
@@ -66,7 +72,8 @@ export class LedgerRepair {
   constructor(parts: Parts) {
     this.#parts = parts;
     const { repairs, clock } = parts;
-    this.#isUntold = repairs > 0;
+    // A repair from the mirror has a finding of its own.
+    this.#isUntold = repairs > 0 && !parts.mirror.isNeeded;
     this.#notBefore = clock.monotonic() + pauseAfterRepairs(repairs);
     const task = runEvery(checkIntervalMs, "mend the ledger", () => this.#check(), parts);
     parts.shutdown.add("ledger repair", () => {
@@ -95,11 +102,22 @@ export class LedgerRepair {
     this.#sources = sources;
     if (clock.monotonic() < Math.max(this.#dueAt, this.#notBefore)) return;
     try {
-      await this.#attempt(others);
+      if (!(await this.#attemptWithMirror())) await this.#attempt(others);
     } finally {
       this.#dueAt = clock.monotonic() + this.#pauseMs;
       this.#pauseMs = Math.min(maxPauseMs, 3 * this.#pauseMs);
     }
+  }
+
+  async #attemptWithMirror(): Promise<boolean> {
+    const { data, books, mirror, replication, restart } = this.#parts;
+    const parts = { ...this.#parts, trimmedRevision: () => replication.getTrimmedRevision() };
+    if (!mirror.isNeeded || mirror.rows === 0 || !(await rebuildFromMirror(books, mirror, parts)))
+      return false;
+    await noteRepair(parts, join(data, "books.sqlite"), "It has failed its verification.");
+    this.#isStopping = true;
+    restart();
+    return true;
   }
 
   async #attempt(others: readonly string[]): Promise<void> {

@@ -75,7 +75,8 @@ export class LedgerReplication {
     return position?.incarnation === this.#incarnation ? position.revision : -1;
   }
 
-  #getTrimmedRevision(): number {
+  /** Returns the store revision up to which rows have left the outbox. */
+  getTrimmedRevision(): number {
     return parseRevision(this.#parts.replica.get(keys.trimmed)?.value, this.#incarnation);
   }
 
@@ -84,7 +85,7 @@ export class LedgerReplication {
    * ledger be used to detect repeated commands (state/decide/repeat).
    */
   isComplete(books = this.#parts.books): boolean {
-    return this.#hasFullScope && this.#getCopiedRevision(books) >= this.#getTrimmedRevision();
+    return this.#hasFullScope && this.#getCopiedRevision(books) >= this.getTrimmedRevision();
   }
 
   /** Whether this voter lacks rows that left the outbox on its word, as when its file was exchanged for an old one. */
@@ -94,7 +95,7 @@ export class LedgerReplication {
     const { incarnation = this.#incarnation } = books.file.readCopyPosition() ?? {};
     if (!store || incarnation !== this.#incarnation) return false;
     const acked = parseRevision(replica.get(keys.ack(node))?.value, this.#incarnation);
-    return acked > 0 && this.#getCopiedRevision() < Math.min(acked, this.#getTrimmedRevision());
+    return acked > 0 && this.#getCopiedRevision() < Math.min(acked, this.getTrimmedRevision());
   }
 
   /**
@@ -244,7 +245,7 @@ export class LedgerReplication {
     let lastError: unknown;
     for (const voter of voters().filter((name) => name !== node)) {
       const accepts = ({ incarnation, revision, hash }: TransferHeader): boolean => {
-        if (incarnation !== this.#incarnation || revision < this.#getTrimmedRevision()) return false;
+        if (incarnation !== this.#incarnation || revision < this.getTrimmedRevision()) return false;
         if (books.rows === 0 || hash === books.hashOf(books.rows)) return true;
         this.hasStrayed = books.file.readCopyPosition()?.incarnation !== this.#incarnation;
         throw new Fault(

@@ -1,10 +1,10 @@
 // Stores this box's cluster role on its disk. The role is read first at start-up because it says where the
 // state lives; a box without one is standalone.
 import { existsSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { mirrorFolderOf } from "#books/mirror-files.ts";
+import { ledgerMirrorOf, mirrorFolderOf } from "#books/mirror-files.ts";
 import type { NodeIdentity } from "#cluster/index.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
@@ -125,8 +125,13 @@ export async function removeClusterData(data: string): Promise<void> {
   await rm(getClusterDirectory(data), { recursive: true, force: true });
 }
 
-/** Removes a formerly standalone box's own store and its mirrors, which would conflict with the cluster's state. */
+/** Removes a formerly standalone box's own store and that store's mirror, which would conflict with the cluster's state. */
 export async function removeOwnStore(data: string): Promise<void> {
-  for (const path of [mirrorFolderOf(data), join(data, "store")])
+  const folder = mirrorFolderOf(data);
+  const mirrors = existsSync(folder) ? (await readdir(folder)).map((name) => join(folder, name)) : [];
+  for (const path of [
+    ...mirrors.filter((path) => !path.startsWith(ledgerMirrorOf(data))),
+    join(data, "store"),
+  ])
     await rm(path, { recursive: true, force: true });
 }

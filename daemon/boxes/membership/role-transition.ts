@@ -5,6 +5,7 @@ import { appendFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { openBooks, sortInAccountOrder } from "#books/index.ts";
 import { ledgerCopyFiles, listQuarantinedLedgers, withLogFiles } from "#books/ledger-files.ts";
+import { mirrorFolderOf } from "#books/mirror-files.ts";
 import {
   type KeyValue,
   moveToEtcd,
@@ -35,7 +36,7 @@ import {
   writeRole,
 } from "./box-role.ts";
 
-const ledgerFiles = withLogFiles("books.sqlite");
+const ledgerFiles = [mirrorFolderOf(""), ...withLogFiles("books.sqlite")];
 
 /** A running voter's store, and the function that stops it. */
 export type VoterStore = Pick<RunningVoter, "close"> & { readonly store: StateStore };

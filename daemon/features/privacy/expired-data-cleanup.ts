@@ -38,7 +38,7 @@ export interface PrivacyUpkeepParts extends Pick<Core, "data" | "box" | "clock" 
   readonly ledgerCaughtUp: () => Promise<void>;
   /** Verifies the ledger. */
   readonly isLedgerSound: () => Promise<boolean>;
-  /** Deletes from a lone box's mirror of the ledger what the ledger has deleted. */
+  /** Deletes from the ledger's mirror what the ledger has deleted. */
   readonly refreshMirror?: () => Promise<void> | undefined;
   readonly logFiles: Pick<LogFiles, "forget">;
   /** Returns false if the clock is wrong. A clock set a year ahead would make everything look expired. */

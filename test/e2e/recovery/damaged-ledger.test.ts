@@ -1,8 +1,10 @@
-// A main box with real etcd, whose ledger is damaged while the ordinary box is off.
+// A main box with real etcd, whose ledger is damaged while the ordinary box is off, or before there is one.
 
 import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { withLogFiles } from "#books/ledger-files.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
@@ -57,4 +59,31 @@ test("a damaged ledger takes no money, and is repaired from a box that was off",
   await assertMended(site, main, "third");
   assert.equal((await site.sendWithRetries(main, "GET", "users/ann"))["balance"], 30_000);
   assert.equal(listSetAside(site, main).length, 1);
+});
+
+test("a cluster's only box asks where copies go, and repairs a deleted ledger from its mirror", {
+  skip: needs("etcd"),
+}, async () => {
+  await using site = await Site.start({ boxes: 1, links: proxyLinks() });
+  await site.sendWithRetries(main, "POST", "users", { login: "ann", name: "Ann", limited: true });
+  await pay(site, main, "alone");
+  await site.formCluster(1);
+  await pay(site, main, "founded");
+  await until(async () => query(site, main, "SELECT 1 FROM row WHERE kind = 'top-up'")[1], "it is booked");
+  const read = () => query(site, main, "SELECT seq, hex(hash) AS hash FROM row WHERE kind = 'top-up'");
+  const before = read();
+  await site.stop(main);
+  for (const file of withLogFiles(join(site.at(main).data, "books.sqlite"))) rmSync(file, { force: true });
+  await site.restart(main);
+  await until(async () => (await readLedgerStatus(site, main)).verified?.ok, "the ledger is mended");
+  assert.deepEqual(read(), before);
+  assert.equal((await pay(site, main, "mended")).outcome, "done");
+  assert.equal((await site.sendWithRetries(main, "GET", "users/ann"))["balance"], 30_000);
+  assert.equal((await site.sendWithRetries(main, "GET", "ledger/verification"))["ok"], true);
+  const { findings } = await site.sendWithRetries(main, "GET", "findings");
+  const codes = (findings as { code: string }[]).map(({ code }) => code);
+  assert.deepEqual(codes.filter((code) => /^(backup|data|books)-/.test(code)).sort(), [
+    "backup-none",
+    "data-mended",
+  ]);
 });

@@ -330,7 +330,8 @@ test("a ledger that was set aside outlasts an erasure and its age, until the pre
   assert.ok(user);
   await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
   await place.keep();
-  for (const now of [start + 60_000, statSync(folder).ctimeMs + 91 * day]) await place.upkeepAt(now, true, false);
+  for (const now of [start + 60_000, statSync(folder).ctimeMs + 91 * day])
+    await place.upkeepAt(now, true, false);
   assert.equal(existsSync(folder), true);
   await place.upkeepAt(start + 120_000);
   assert.equal(existsSync(folder), false);
