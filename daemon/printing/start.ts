@@ -120,7 +120,6 @@ export async function startPrinting(
     ...(documents ? { documents } : {}),
   });
   shutdown.add("releases", () => releases.close());
-
   const inspection = parts.inspection ?? startInspection(parts);
   const reads = inspection.formats(); // not awaited yet, so that it runs while the spool is being checked
   shutdown.add("deletions", () => deletions.finish());
@@ -137,8 +136,7 @@ export async function startPrinting(
   const locks: Locks = createLocks(parts, { spool, intake, inspection });
   const services = { spool, intake, arrivals, releases, monitor, delivery };
   const { stops, retention } = await resumeJobs(parts, services, documents);
-  const printed: Printing["printed"] = (job, pdf) =>
-    retention.keeps(job) ? spool.read(job, pdf) : undefined;
+  const printed = readIfKept(spool, retention);
   return {
     ...printers,
     ...arrivalServices,
@@ -383,3 +381,9 @@ function createDocumentReplicas(
   shutdown.add("copies", () => copies.close());
   return copies;
 }
+
+/** Reads a printed document only while it is kept for a reprint. */
+const readIfKept =
+  (spool: Spool, retention: { keeps(job: JobId): boolean }): Printing["printed"] =>
+  (job, pdf) =>
+    retention.keeps(job) ? spool.read(job, pdf) : undefined;

@@ -116,10 +116,7 @@ export async function planList(
   const { list: whole, earlier, unknown } = recalled;
   const { sheets, sheet } = found;
   const units = await ListedUnits.read(accounting);
-  const settled = {
-    dates: asked.dates ?? dateOrders.find((order) => order === earlier?.dates),
-    logins: asked.logins ?? loginOrigins.find((origin) => origin === earlier?.logins),
-  };
+  const settled = settleChoices(asked, earlier);
   const group = units.toName("group", asked.group ?? "");
   const choices = { ...asked, ...(asked.recall ? defined(settled) : {}), group };
   const kept = await KeptGroups.of(recalled, units, choices);
@@ -219,3 +216,9 @@ const listKeptEnds = (rows: ImportPlan["same"], people: KnownPeople): Promise<st
   flatMapInTurns(rows, ({ login, endsAt, isOff }) =>
     !isOff && endsAt === undefined && people.byLogin(login)?.endsAt !== undefined ? [login] : [],
   );
+
+/** What is asked now wins over what was chosen for the same list before. */
+const settleChoices = (asked: ReadingChoices, earlier: ReturnType<typeof recallList>["earlier"]) => ({
+  dates: asked.dates ?? dateOrders.find((order) => order === earlier?.dates),
+  logins: asked.logins ?? loginOrigins.find((origin) => origin === earlier?.logins),
+});

@@ -1,5 +1,6 @@
 // A small IPP client for tests: it sends one request over node:http with our own codec, from any loopback
 // address.
+
 import { request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
 import { defined } from "#domain/defined.ts";
@@ -9,6 +10,7 @@ import { decode, encode } from "#ipp-protocol/codec.ts";
 import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 
 export interface IppRequest {
@@ -133,7 +135,9 @@ export async function startIppServer(
   // Drop errors that an earlier test file in this process may have caused on purpose.
   loggedErrors.length = 0;
   const log = createLog({ level: "error", sink: { write: (line) => void loggedErrors.push(line) } });
-  const server = createIppServer({ service, clock: systemClock, log, ...parts });
+  // Timers are real, and the date is the service's.
+  const clock = { ...systemClock, now: () => testStart };
+  const server = createIppServer({ service, clock, log, ...parts });
   const { port } = await server.listen("0.0.0.0", 0);
   context?.after(() => server.close());
   return port;

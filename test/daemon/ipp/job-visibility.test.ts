@@ -7,7 +7,6 @@ import type { BoxId, JobId } from "#domain/ids.ts";
 import { boolean, groupsOf, integer, keyword, numberOf, textOf, textsOf, uri } from "#ipp-protocol/build.ts";
 import { jobStates, operations, statuses } from "#ipp-protocol/codes.ts";
 import { tags } from "#ipp-protocol/message.ts";
-import { systemClock } from "#runtime/clock.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import {
   attributeNames,
@@ -22,7 +21,7 @@ import { basic, print, startServer } from "./people-fixture.ts";
 
 test("a user name never gets a job's title, and changes the job only for a minute after sending", async (context) => {
   const { service } = await startServer(context);
-  const clock = new ManualClock(systemClock.now());
+  const clock = new ManualClock();
   const port = await startIppServer(service, { clock }, context);
   const send = async () => jobIdOf(await sendIpp(port, print("/ipp/print/named")));
   const [first, second] = [await send(), await send()];

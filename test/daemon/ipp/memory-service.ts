@@ -24,9 +24,9 @@ import type {
 } from "#ipp/server/print-service-interface.ts";
 import type { Computers } from "#printing/jobs/job-sender.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
-import { systemClock } from "#runtime/clock.ts";
 import type { Command, CommandName, Outcome } from "#state/commands.ts";
 import type { Answer, Query, QueryName } from "#state/queries.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import { fullCapabilities, toner } from "./full-capabilities.ts";
 import { memoryOperators } from "./memory-operators.ts";
 
@@ -38,7 +38,7 @@ interface MemoryJob {
   document?: Uint8Array;
 }
 
-/** The service has no running clock; its timestamps start from the time at which it was made. */
+/** The service has no running clock; its timestamps start from a constant. */
 export class MemoryService implements PrintService {
   readonly box = "box" as BoxId;
   readonly reads: readonly DocumentFormat[] = [
@@ -78,7 +78,7 @@ export class MemoryService implements PrintService {
   readonly faults: Error[] = [];
   incoming = 0;
   #number = 0;
-  #now = systemClock.now();
+  #now = testStart;
 
   addUser(login: string, password = "secret"): User {
     const user: User = {

@@ -5,6 +5,7 @@ import { createTransport } from "nodemailer";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, printJob, startBoxProcess, until } from "../support/box-process.ts";
 import { fetchHeldJobs, startHallInOwnProcess, waitForPricedJobs } from "../support/hall.ts";
@@ -59,6 +60,6 @@ mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${port}" }
   assert.equal((await fetchHeldJobs(box)).length, 1);
 
   await switchOffFor(95);
-  await until("the document's expiry", async () => (await fetchHeldJobs(box)).length === 0 || undefined);
+  await untilEqual("the waiting documents", async () => (await fetchHeldJobs(box)).length, 0);
   assert.equal((await fetchScans()).length, 1);
 });

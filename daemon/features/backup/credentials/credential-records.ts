@@ -37,8 +37,13 @@ const pick = <T extends object>(record: T, fields: readonly (keyof T)[]): object
   Object.fromEntries(fields.map((field) => [field, record[field]]));
 const whole = (record: object): object => record;
 
+/** A method, so that each reducer may name the type of its own records. */
+interface Reducing {
+  reduce(record: unknown): object | undefined;
+}
+
 /** For each key or prefix, reduces a record to what the log keeps. Undefined keeps nothing. */
-const reducers: Readonly<Record<string, (record: never) => object | undefined>> = {
+const reducers: Readonly<Record<string, Reducing["reduce"]>> = {
   "/q/user/": (user: User) =>
     pick(user, [
       ...credentialFields,
@@ -68,4 +73,4 @@ const findPrefix = (key: string): string | undefined =>
 export const isLogged = (key: string): boolean => findPrefix(key) !== undefined;
 
 export const reduceRecord = (key: string, record: unknown): object | undefined =>
-  record === undefined ? undefined : reducers[findPrefix(key) ?? ""]?.(record as never);
+  record === undefined ? undefined : reducers[findPrefix(key) ?? ""]?.(record);
