@@ -15,7 +15,6 @@ import { deliveredScanName } from "./incomplete-scans.ts";
 import { buildKioskScanView, startKioskScan } from "./kiosk-scan.ts";
 import type { ScanAction } from "./personal-scans.ts";
 import type { routes, ScanView } from "./routes.ts";
-import { downloadScan } from "./scan-download.ts";
 import { removeScanner, saveScanner, saveScanning } from "./scan-setup.ts";
 import type { ScansContext } from "./service.ts";
 import {
@@ -106,7 +105,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
   },
 
   "GET /api/v1/me/scans/{scan}/document": async (context, { me, params, browser, language }) => {
-    const found = await downloadScan(context, me, params.scan, browser.shown("session"));
+    const found = await context.scans.personal.read(me.id, params.scan, browser.shown("session"));
     if (isRefusal(found)) return found;
     const { scan, document } = found;
     return {

@@ -4,8 +4,8 @@
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
-import type { ScanTarget } from "#domain/jobs/scans/scan.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { rightByScanTarget, type ScanTarget } from "#domain/jobs/scans/scan.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type OtherBoxes, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
@@ -26,7 +26,7 @@ export interface UserScans {
 export interface PersonalScansParts extends Pick<Core, "box" | "log"> {
   readonly scans: Pick<
     Scans,
-    "of" | "claimable" | "mayWaitAtDesk" | "assign" | "keep" | "removeSoon" | "send" | "read"
+    "of" | "claimable" | "mayWaitAtDesk" | "assign" | "keep" | "removeSoon" | "send" | "targets" | "download"
   >;
   readonly accounting: Pick<Accounting, "query">;
   /** Access to the other boxes. Absent if this box is not in a cluster. */
@@ -55,7 +55,7 @@ export class PersonalScans {
     this.#calls?.serve(documentRoute, async ({ user, query }) => {
       const found = this.#findOwnScan(user, query["scan"] as ScanId);
       return found
-        ? { body: parts.scans.read(found.id) }
+        ? { body: parts.scans.download(found.id) }
         : { status: 404, body: { code: "no-scan", problem: "this box has no such scan" } };
     });
   }
@@ -101,6 +101,7 @@ export class PersonalScans {
     return localResult;
   }
 
+  /** Opens a user's scan for download, if they may receive scans from its scanner in the portal. */
   async read(
     user: UserId,
     id: ScanId,
@@ -108,9 +109,12 @@ export class PersonalScans {
   ): Promise<{ readonly scan: Scan; readonly document: AsyncIterable<Uint8Array> } | Refusal> {
     const scan = (await this.list(user, browserToken)).scans.find((each) => each.id === id);
     if (!scan || scan.arrived) return unknownScan(id);
+    // Another box sends the document at once and marks it as fetched, so the right is checked first.
+    if (!this.#parts.scans.targets(user, scan.scanner).includes("portal"))
+      return refuse("right-missing", { function: rightByScanTarget.portal, name: scan.scanner });
     // The record is read anew, because the scan may have become a PDF while the other boxes were asked.
     const local = this.#findOwnScan(user, id);
-    if (local) return { scan: local, document: this.#parts.scans.read(id) };
+    if (local) return { scan: local, document: this.#parts.scans.download(id) };
     for (const box of this.#reachableBoxes()) {
       const document = await this.#calls
         ?.call(box, documentRoute, { user, query: { scan: id }, body: {} }, browserToken)

@@ -293,8 +293,13 @@ export class Scans {
     this.#notify();
   }
 
+  /** Streams a scan for the box's own use, which does not count as fetching it. */
+  read(id: ScanId): AsyncIterable<Uint8Array> {
+    return this.#parts.store.read(id);
+  }
+
   /** Streams a scan to its owner. It counts as fetched once its last byte has been read. */
-  async *read(id: ScanId): AsyncIterable<Uint8Array> {
+  async *download(id: ScanId): AsyncIterable<Uint8Array> {
     const { store, holds, log } = this.#parts;
     yield* store.read(id);
     if (store.get(id)?.fetchedAge !== undefined) return;

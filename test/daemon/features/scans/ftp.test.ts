@@ -229,6 +229,18 @@ answer(wrong, ftp.size("a.pdf"))`);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });
 
+test("a scan to which an append is refused does not count as fetched", { skip }, async (t) => {
+  const { python, made } = await startSite(t);
+  const seen = await python(`
+put("a.pdf", pdf)
+answer(refusal(lambda: put("a.pdf", bytes(1_000_000), "APPE")) is not None)`);
+  assert.deepEqual(seen, [true]);
+  assert.deepEqual(
+    made.scans.all().map(({ bytes, fetchedAge }) => [bytes, fetchedAge]),
+    [[pdf.length, undefined]],
+  );
+});
+
 test("a scan whose FTP upload breaks off is marked incomplete and not charged, and is replaced when the copier resends it", {
   skip,
 }, async (t) => {

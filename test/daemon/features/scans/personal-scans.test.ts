@@ -29,10 +29,17 @@ interface Site {
   readonly holder?: BoxId;
   /** Gathers the boxes that were shown the session's token. */
   readonly told?: Set<string>;
+  /** Where Ann may have her scans sent. */
+  readonly targets?: readonly string[];
+  /** Gathers the boxes that handed the scan out. */
+  readonly downloads?: BoxId[];
 }
 
 /** Sets up three connected boxes, of which only the office has a vote in the cluster. */
-function setUpBoxes(session: object, { at = branch, holder = office, told }: Site = {}) {
+function setUpBoxes(
+  session: object,
+  { at = branch, holder = office, told, targets = ["portal"], downloads }: Site = {},
+) {
   const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
   const boxes = [office, branch, annex].map((id) => ({ id, role: id === office ? "voter" : "observer" }));
   const ask = ({ name, id }: { name: string; id?: string }): unknown => {
@@ -72,7 +79,11 @@ function setUpBoxes(session: object, { at = branch, holder = office, told }: Sit
       claimable: () => [],
       mayWaitAtDesk: () => false,
       removeSoon: async () => void own.pop(),
-      read: () => bytes("the letter"),
+      targets: () => targets,
+      download: () => {
+        downloads?.push(box);
+        return bytes("the letter");
+      },
     };
     const others = { peers, neighbours: { of: () => undefined } };
     return new PersonalScans({
@@ -121,4 +132,19 @@ test("a non-voting box can fetch a user's scans from other boxes only with that 
     0,
     "a session that it opened itself proves nothing",
   );
+});
+
+test("only an owner who may scan to the portal downloads a scan, and a refusal fetches it from no box", async () => {
+  const downloads: BoxId[] = [];
+  const download = async (user: string, holder: BoxId, targets: readonly string[]): Promise<string> => {
+    const here = setUpBoxes({}, { at: office, holder, targets, downloads });
+    const outcome = await here.read(user as UserId, letter.id, "token");
+    return isRefusal(outcome) ? outcome.refused : "done";
+  };
+  for (const holder of [office, annex]) {
+    assert.equal(await download(ann, holder, ["mail"]), "right-missing");
+    assert.equal(await download("bob", holder, ["portal"]), "no-such-thing");
+    assert.equal(await download(ann, holder, ["mail", "portal"]), "done");
+  }
+  assert.deepEqual(downloads, [office, annex]);
 });

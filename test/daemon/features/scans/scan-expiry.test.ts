@@ -75,7 +75,7 @@ test("a downloaded scan leaves its owner's message, and is deleted two weeks lat
   const { fixture, countOn, readSentences } = await startSummer(t, [hers]);
   await countOn(80);
   const scans = await fixture.again();
-  for (const { id } of scans.all()) await buffer(scans.read(id));
+  for (const { id } of scans.all()) await buffer(scans.download(id));
   await scans.close();
   assert.deepEqual([await countOn(93), readSentences(), await countOn(95)], [1, [], 0]);
 });
