@@ -1,6 +1,7 @@
 // Tests that a restore revives nothing that the box knows to be revoked, and locks nobody out.
 
 import assert from "node:assert/strict";
+import { globSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -170,4 +171,29 @@ test("a spare box that once restored an old backup does not bring its passwords 
 
   await restore(recent, spare);
   assert.equal(await signIn(await restartBoxProcess(t, spare), "odile", newPassword), "done");
+});
+
+test("a card that is revoked between two restores stays so, although the box died after the later backup", async (t) => {
+  const { box } = await startHallInOwnProcess(t);
+  const [old, recent] = [join(await directory(t), "old.backup"), join(await directory(t), "recent.backup")];
+  await box.quoin("backup", old);
+  await box.client.call("PUT /api/v1/establishment", { body: { name: "No credential changes" } });
+  const [log = ""] = globSync(join(box.data, "credentials/*"));
+  const countLines = async (): Promise<number> => (await readFile(log, "utf8")).split("\n").length;
+  const before = await countLines();
+  await box.quoin("backup", recent);
+  await until("the log to note the backup", async () => (await countLines()) > before || undefined);
+  await box.kill();
+
+  await rm(join(box.data, "store"), { recursive: true });
+  await restore(old, box.data);
+  const restored = await restartBoxProcess(t, box.data);
+  await restored.client.call("POST /api/v1/users/{login}/cards/remove", {
+    params: { login: "amelie" },
+    body: { number: "C0FFEE" },
+  });
+  await restored.stop();
+
+  await restore(recent, box.data);
+  assert.equal(await opens(await restartBoxProcess(t, box.data), "C0FFEE"), false);
 });

@@ -46,7 +46,9 @@ export class CredentialLogWriter {
         if (key.startsWith("/q/erased/")) this.#wasErased = true;
         if (isLogged(key)) this.#changed.add(key);
       }
-      if (!isQueued && this.#changed.size > 0) void this.#write();
+      // A log that ends before a backup's revision would seem older than that backup, and so would its successors.
+      const isBackedUp = changes.some(({ key }) => key === keys.lastBackup);
+      if (!isQueued && (isBackedUp || this.#changed.size > 0)) void this.#write();
     });
     void this.#write();
   }

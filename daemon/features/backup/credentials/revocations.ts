@@ -26,11 +26,11 @@ function* scan<T extends object>(state: ReadableKeys, prefix: string): Generator
     yield [key, parseStored(key, value, (part) => state.get(part)) as T];
 }
 
-/** Lists the people of the restored state whom the log knows. Somebody who had left by then has nothing to lose. */
+/** Lists the people of the restored state whom the log knows. Leavers are among them, since they may come back. */
 export function* matchUsers({ state, logged }: Sides): Generator<[User, LoggedUser]> {
   for (const [key, user] of scan<User>(state, "/q/user/")) {
     const later = logged.records.get(key) as LoggedUser | undefined;
-    if (later && !user.closed && user.leavingSince === undefined) yield [user, later];
+    if (later && !user.closed) yield [user, later];
   }
 }
 

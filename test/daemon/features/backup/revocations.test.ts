@@ -64,6 +64,20 @@ test("roles, their scope and an account's end only narrow", () => {
   );
 });
 
+test("somebody who had left in the backup does not come back with what was revoked since", () => {
+  const leaver = { ...zoe, leavingSince: 3 };
+  assert.deepEqual(
+    restore(
+      {
+        "/q/user/zoe": { ...leaver, roles: ["cashier"], email: "old@school.example" },
+        "/q/factor/zoe": { user: "zoe", secret: "lost phone" },
+      },
+      { "/q/user/zoe": { ...zoe, roles: [], email: "new@school.example" } },
+    ),
+    { "/q/user/zoe": { ...leaver, roles: [], email: "new@school.example" } },
+  );
+});
+
 const revocable = {
   "/q/token/t": { id: "t", user: "zoe" },
   "/q/delegation/zoe/paul": { from: "zoe", to: "paul" },
