@@ -1,5 +1,6 @@
 // The settings, the site's language, currency and time zone, and the establishment's name and logo.
 import type { StartupCore } from "#core.ts";
+import { scheduleRaiseOfPreset } from "./library-preset.ts";
 import { createLocaleService } from "./locale.ts";
 import type { SettingsService } from "./service.ts";
 
@@ -12,5 +13,6 @@ interface SettingsNeeds extends Pick<SettingsService, "restart" | "addresses"> {
 }
 
 export function start(core: StartupCore, { restart, moneyMoved, addresses }: SettingsNeeds): SettingsService {
+  scheduleRaiseOfPreset(core);
   return { restart, addresses, locale: createLocaleService({ ...core, restart, moneyMoved }) };
 }
