@@ -5,6 +5,7 @@ import type { Core } from "#core.ts";
 import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
 import {
   type BrowserSession,
+  hasJustPaid,
   isMailedLink,
   isOwnDevice,
   isSessionExpired,
@@ -108,15 +109,16 @@ export function identifyByCookie(
     (session.onlyAt ?? context.box) !== context.box
   )
     return { kind: "anonymous" };
-  const isIdle = isSessionExpired(session, context.clock.now());
-  if (isIdle && !(admitsIdleWindow && hasWindowCookie(context, request, session)))
-    return { kind: "anonymous" };
   const storedUser = context.accounting.query({ name: "user", id: session.user });
   if (
     !storedUser ||
     !isUserActive(storedUser, context.clock.now()) ||
     !isSessionOfCurrentStay(session, storedUser)
   )
+    return { kind: "anonymous" };
+  const isIdle =
+    isSessionExpired(session, context.clock.now()) && !isVisitResumed(context, session, storedUser);
+  if (isIdle && !(admitsIdleWindow && hasWindowCookie(context, request, session)))
     return { kind: "anonymous" };
   if (!isIdle && isUse(request, session) && isTouchDue(session, context.clock.now()))
     touchSession(context, session.id);
@@ -136,6 +138,9 @@ export function identifyByCookie(
   if (!isIdle) context.signedInPeople.seen(request.ip, session);
   return { kind: "person", user, session };
 }
+
+const isVisitResumed = ({ accounting, clock }: Core, session: BrowserSession, { id, visit }: User): boolean =>
+  visit !== undefined && hasJustPaid(session, accounting.query({ name: "payments", user: id }), clock.now());
 
 /**
  * A page asks the box by itself all day. So on a shared device, a browser's request counts as use only if the page

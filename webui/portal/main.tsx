@@ -12,6 +12,7 @@ import "#shared/layout/thumbs.css";
 import { prefetchPortal } from "./first-answers.ts";
 import { InstalledWindowSize } from "./jobs/installed-window-size.ts";
 import { Portal } from "./portal.tsx";
+import { isBackFromProvider } from "./visit/payment-return.ts";
 
 const VisitPage = lazySection(() => import("./visit/visit.tsx").then((file) => file.VisitPage), 640);
 const VisitStartPage = lazySection(
@@ -67,6 +68,8 @@ const pages = {
 };
 
 relayServiceProof();
+// Providers return to the account page, which would ask a visitor whose session is idle to sign in.
+if (isBackFromProvider) history.replaceState(null, "", `/guest${location.search}`);
 const [, firstSegment = ""] = location.pathname.split("/");
 const page =
   firstSegment === "trust" || firstSegment === "guest" || firstSegment === "add"

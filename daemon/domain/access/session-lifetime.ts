@@ -1,5 +1,6 @@
 // Browser sessions, and how long they last.
 import type { BoxId, ProviderName, UserId } from "../ids.ts";
+import type { Payment } from "../money/payment.ts";
 import { hasValidSlip, passwordChoiceMs } from "../people/slip.ts";
 import type { User } from "../people/user.ts";
 import { mailedAddressPrefix } from "../people/visit.ts";
@@ -98,3 +99,21 @@ export const isSessionLapsed = ({ createdAt, seenAt, lastsMs }: BrowserSession, 
 export const isSessionExpired = (session: BrowserSession, now: number): boolean =>
   isSessionLapsed(session, now) ||
   (!isOwnDevice(session) && !isMailedLink(session) && Math.abs(now - session.seenAt) >= sharedIdleTimeoutMs);
+
+/** How long a visitor may take on a payment provider's page. */
+const maxCheckoutMs = hourMs;
+/** A payment began in a browser if that was the browser's last use, which is stored up to a minute late. */
+const lastUseToleranceMs = 2 * minuteMs;
+
+/**
+ * Whether a visitor left this browser for a provider's page, and has just paid there. That counts as a use, since
+ * they cannot sign in again. An open payment does not, because whoever abandons one leaves it to the next person.
+ */
+export const hasJustPaid = ({ seenAt }: BrowserSession, payments: readonly Payment[], now: number): boolean =>
+  payments.some(
+    ({ state, at, endedAt = 0 }) =>
+      state === "paid" &&
+      Math.abs(at - seenAt) <= lastUseToleranceMs &&
+      endedAt - at <= maxCheckoutMs &&
+      Math.abs(now - endedAt) < sharedIdleTimeoutMs,
+  );

@@ -1,8 +1,7 @@
 // The API handlers of the people feature.
 
 import type { Core } from "#core.ts";
-import { isSessionExpired } from "#domain/access/session-lifetime.ts";
-import { isPhoneAgent } from "#domain/access/shared-device.ts";
+import { isOwnDevice, isSessionExpired } from "#domain/access/session-lifetime.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
@@ -10,7 +9,7 @@ import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts"
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
-import { buildSessionView, openSession, openVisitSession } from "#features/sign-in/index.ts";
+import { buildSessionView, describeDevice, openSession, openVisitSession } from "#features/sign-in/index.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "#http/find-user.ts";
 import type { Caller, Handlers } from "#http/handler.ts";
 import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "#http/lists.ts";
@@ -462,18 +461,14 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     return user?.visit === undefined ? notFound("visit", "") : openVisitSession(context, user, browser);
   },
 
-  "POST /api/v1/visits": async (context, { browser, language }) => {
+  "POST /api/v1/visits": async (context, { browser, body, language }) => {
     const token = context.secrets.newToken();
     const hash = context.secrets.tokenHash(token);
-    const user = await context.visits.begin({
-      hash,
-      address: browser.address,
-      agent: browser.agent,
-      language,
-    });
+    const device = describeDevice(context, browser.agent, body.ownDevice);
+    const user = await context.visits.begin({ hash, address: browser.address, ...device, language });
     if (isRefusal(user)) return user;
     context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
-    browser.remember("session", token, isPhoneAgent(browser.agent));
+    browser.remember("session", token, isOwnDevice(device));
     return buildSessionView(context, user, hash);
   },
 

@@ -37,6 +37,7 @@ export interface Visitor {
   readonly hash: string;
   readonly address: string;
   readonly agent: string;
+  readonly ownDevice?: boolean;
   readonly language: Language;
 }
 
@@ -117,7 +118,7 @@ export class Visits {
   }
 
   async #open(
-    { id, hash, address, agent, language }: Visitor,
+    { id, hash, address, agent, ownDevice, language }: Visitor,
     group?: string,
     hours = 1,
   ): Promise<User | Refusal> {
@@ -137,7 +138,7 @@ export class Visits {
     } as const;
     for (let attempt = 0, digits = visitDigits(0); attempt < maxAttempts; attempt++) {
       const index = secrets.codeIndex(this.#deriveCode(user, attempt).slice(0, digits));
-      const session = { hash, address, agent: agent.slice(0, maxUserAgentLength) };
+      const session = { hash, address, agent: agent.slice(0, maxUserAgentLength), ...defined({ ownDevice }) };
       const outcome = await accounting.execute({
         name: "begin-visit",
         ...identity,

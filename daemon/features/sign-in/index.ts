@@ -27,7 +27,7 @@ export { tryProvider } from "./providers/provider-trial.ts";
 export { makeRecoveryCode } from "./recovery-codes.ts";
 export { withoutProtectedRoles } from "./second-factor.ts";
 export type { SessionService, SignInService } from "./service.ts";
-export { buildSessionView, endSessions, openSession, openVisitSession } from "./sessions.ts";
+export { buildSessionView, describeDevice, endSessions, openSession, openVisitSession } from "./sessions.ts";
 export { addSignInServices, isSignInServiceMessage } from "./sign-in-service-pages.ts";
 export { listOfferedProviders } from "./sign-in-services.ts";
 export type { SignedInPeople } from "./signed-in-addresses.ts";

@@ -127,12 +127,19 @@ function describeNewSession(
 ): SignInRequest["session"] {
   const others = accounting.query({ name: "sessions", user: user.id }).filter((each) => !isMailedLink(each));
   const oldest = findSessionToEnd(others, clock.now())?.id;
-  // The previous release does not store the answer. Without its agent, a borrowed phone still counts as shared.
-  const device = accounting.query({ name: "every-box-updated" })
-    ? { agent, ...defined({ ownDevice }) }
-    : { agent: ownDevice === false && isPhoneAgent(agent) ? "" : agent };
+  const device = describeDevice({ accounting }, agent, ownDevice);
   return { hash: secrets.tokenHash(token), address, ...device, ...defined({ oldest }) };
 }
+
+/** The previous release does not store the answer. Without its agent, a borrowed phone still counts as shared. */
+export const describeDevice = (
+  { accounting }: Pick<Core, "accounting">,
+  agent: string,
+  ownDevice: boolean | undefined,
+): Pick<BrowserSession, "agent" | "ownDevice"> =>
+  accounting.query({ name: "every-box-updated" })
+    ? { agent, ...defined({ ownDevice }) }
+    : { agent: ownDevice === false && isPhoneAgent(agent) ? "" : agent };
 
 /** An expired session may still serve a small window, so it stays while there is room. */
 const findSessionToEnd = (sessions: readonly BrowserSession[], now: number): BrowserSession | undefined =>

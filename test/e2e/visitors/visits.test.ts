@@ -54,6 +54,16 @@ const codeOn = async (page: Window["page"]): Promise<string> => {
 const open = (box: TestBox) =>
   box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
 
+const offerCards = (box: TestBox, address: string) =>
+  box.client.call("PUT /api/v1/payment-contracts/{contract}", {
+    params: { contract: "cards" },
+    body: {
+      provider: "stripe",
+      offered: true,
+      fields: { key: stripeKey, endpoint: stripeWebhookSecret, address },
+    },
+  });
+
 test("a visitor pays for and prints four pages with a six-digit code, and no data remains after an hour", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
@@ -65,14 +75,7 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
     body: { mono: 1_000, color: 2_000 },
   });
   await using stripe = await startStripe();
-  await box.client.call("PUT /api/v1/payment-contracts/{contract}", {
-    params: { contract: "cards" },
-    body: {
-      provider: "stripe",
-      offered: true,
-      fields: { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address },
-    },
-  });
+  await offerCards(box, stripe.address);
   await open(box);
   const browser = await openBrowser(t);
   const { page, picture, assertAccessible: accessible } = await openWindow(t, browser, { size: "phone" });
@@ -208,4 +211,31 @@ test("a visitor's page that is left open at a computer closes after a quarter of
   await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
   assert.equal(await page.getByText("Secret").count(), 0);
   assert.equal((await fetchHeldJobs(box)).length, 1, "its code still prints the document");
+});
+
+test("a visitor at a computer who spends twenty minutes on the provider's page comes back to their code", {
+  skip: needs("chromium-headless-shell", "faketime"),
+  timeout,
+}, async (t) => {
+  const clock = await createJumpingClock(t);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
+  await using stripe = await startStripe();
+  await offerCards(box, stripe.address);
+  await open(box);
+  const { page, picture } = await openWindow(t, await openBrowser(t), { size: "desk" });
+  await page.goto(new URL("/guest", box.ready.http).href);
+  await page.getByRole("checkbox", { name: say("fr", "sign-in.own-device"), checked: false }).waitFor();
+  await picture("visit-start-computer");
+  await choose(page, pdf("Dossier", 1));
+  await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
+  const code = await codeOn(page);
+  await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).click();
+  await page.waitForURL(({ origin }) => origin !== new URL(box.ready.http).origin);
+  await clock.forward(box, 20 * minutes);
+  await page.getByRole("button", { name: "Pay" }).click();
+  await page.waitForURL(/\/guest\?paid=back$/);
+  // The box then asks the provider again.
+  await clock.forward(box, minutes);
+  await page.getByText(say("fr", "visit.paid"), { exact: true }).waitFor();
+  assert.equal(await codeOn(page), code);
 });

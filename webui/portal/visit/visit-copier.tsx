@@ -12,6 +12,7 @@ import { SignedIn, useSession } from "#shared/sign-in/session.tsx";
 import { depositSentence, listTariff } from "#words/printing/photocopy-sentences.ts";
 import { findCopierTicket } from "../account/copier-ticket.ts";
 import { meQuery } from "../me-query.ts";
+import { PaymentWait } from "./payment-wait.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
 import { LeaveDevice, useVisitMemory } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
@@ -21,13 +22,17 @@ const usualPages = 5;
 const maxPages = 200;
 
 export const VisitCopierPage = () => (
-  <SignedIn start={VisitBeginning}>
+  <SignedIn start={VisitBeginning} signedOut={PaymentWait}>
     <CopierPayment ticket={findCopierTicket() ?? ""} />
   </SignedIn>
 );
 
 function VisitBeginning({ entered }: { readonly entered: (session: SessionView) => void }) {
-  const { mutate, error } = useApiAction("POST /api/v1/visits", {}, { onSuccess: entered, refetch: false });
+  const { mutate, error } = useApiAction(
+    "POST /api/v1/visits",
+    { body: {} },
+    { onSuccess: entered, refetch: false },
+  );
   useEffect(() => mutate(), [mutate]);
   return error ? (
     <VisitFrame>

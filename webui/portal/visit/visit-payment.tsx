@@ -7,6 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { VoucherForm } from "../credit/voucher.tsx";
+import { leaveForProvider } from "./payment-return.ts";
 
 /** Polling interval after a payment. The provider notifies the box within seconds. */
 const pollMs = 2_000;
@@ -19,7 +20,7 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
   const pay = useApiAction(
     "POST /api/v1/me/payments",
     (body: Body<"POST /api/v1/me/payments">) => ({ body }),
-    { onSuccess: ({ page }) => location.assign(page), refetch: false },
+    { onSuccess: ({ page }) => leaveForProvider(page), refetch: false },
   );
   useEffect(() => {
     if (hasReturned) void callApi("POST /api/v1/me/payments/return").catch(() => undefined);

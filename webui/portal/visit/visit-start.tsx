@@ -10,30 +10,47 @@ import { useApiAction } from "#shared/actions.ts";
 import { CurrencyContext, useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { isOwnDevice, OwnDeviceChoice } from "#shared/sign-in/own-device.tsx";
 import { paperNames } from "#words/money/size-prices.ts";
 import { KeptFor } from "../jobs/kept-for.tsx";
 import { buildAcceptAttribute } from "../upload/upload-button.tsx";
 import { queueUploads } from "../upload/upload-queue.ts";
+import { PaymentWait } from "./payment-wait.tsx";
 import classes from "./visit.module.css";
 import { VisitFrame } from "./visit-frame.tsx";
 import { EndedVisit } from "./visit-memory.tsx";
 import { VisitPlace } from "./visit-place.tsx";
 
-export function VisitStartPage({ entered }: { readonly entered: (session: SessionView) => void }) {
+interface Props {
+  readonly entered: (session: SessionView) => void;
+}
+
+export const VisitStartPage = ({ entered }: Props) => (
+  <PaymentWait>
+    <NewVisit entered={entered} />
+  </PaymentWait>
+);
+
+function NewVisit({ entered }: Props) {
   const { say } = useWords();
   const client = useQueryClient();
   const { data, error } = useApi("GET /api/v1/visits");
-  const begin = useApiAction("POST /api/v1/visits", (_files: readonly File[]) => ({}), {
-    onSuccess: (session, files) => {
-      entered(session);
-      void queueUploads(files, client);
+  const begin = useApiAction(
+    "POST /api/v1/visits",
+    (_files: readonly File[]) => ({ body: { ownDevice: isOwnDevice() } }),
+    {
+      onSuccess: (session, files) => {
+        entered(session);
+        void queueUploads(files, client);
+      },
+      refetch: false,
     },
-    refetch: false,
-  });
+  );
   if (error && !data) return <UnreachableNotice />;
   const foot = data?.open && (
     <>
       <ProblemNotice error={begin.error} />
+      <OwnDeviceChoice />
       <FileButton
         onChange={(files) => files.length > 0 && begin.mutate(files)}
         accept={buildAcceptAttribute(data.documentFormats)}

@@ -1,7 +1,7 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 
 import { z } from "zod";
-import { sessionView } from "#features/sign-in/routes.ts";
+import { ownDeviceAnswer, sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
@@ -112,6 +112,7 @@ export const visitRoutes = defineRoutes("session", {
     },
     who: "anyone",
     ...usualSafeguards,
+    body: z.strictObject({ ownDevice: ownDeviceAnswer }),
     answer: sessionView,
   },
   "POST /api/v1/visits/link": {

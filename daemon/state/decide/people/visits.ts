@@ -40,7 +40,7 @@ export interface VisitCommands {
       hours?: number;
       index: string;
       digits: number;
-      session: { hash: string; address: string; agent: string };
+      session: { hash: string; address: string; agent: string; ownDevice?: boolean };
     };
     answer: User;
   };
@@ -117,6 +117,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     seenAt: view.at,
     address: session.address,
     agent: session.agent,
+    ...defined({ ownDevice: session.ownDevice }),
     ...(hours > 1 ? { lastsMs: visitMs(hours) } : {}),
     ...(isObserverBox(view) ? { begunAt: view.box } : {}),
   });

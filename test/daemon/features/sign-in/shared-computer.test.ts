@@ -2,13 +2,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract } from "#contract.ts";
+import type { PaymentId, UserId } from "#domain/ids.ts";
 import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 
 const computer = "Mozilla/5.0 (Windows NT 10.0) Chrome/131.0 Safari/537.36";
 const phone = "Mozilla/5.0 (iPhone) Version/18.1 Mobile/15E148 Safari/604.1";
 const used = { "quoin-used": "1" };
+const fourDays = { open: true, keepHours: 96, queue: "", group: "", offered: false };
 
 async function startLibrary() {
   const clock = new ManualClock();
@@ -116,4 +119,59 @@ test("a browser in which several people sign in is not offered a personal print 
     obstacles.push((await browser.ask("GET /api/v1/me/addresses")).json.network);
   }
   assert.deepEqual(obstacles, [undefined, undefined, "shared", undefined]);
+});
+
+test("a visitor's answer about the device decides the session's end and the cookie's", async () => {
+  await using library = await startLibrary();
+  library.it.box.config.visits = fourDays;
+  for (const [agent, answer, lasts] of [
+    [computer, {}, false],
+    [computer, { ownDevice: true }, true],
+    [phone, {}, true],
+    [phone, { ownDevice: false }, false],
+  ] as const) {
+    const browser = library.openBrowser(agent);
+    const { headers } = await browser.ask("POST /api/v1/visits", {}, answer);
+    library.pass(72 * hourMs);
+    const outlastsBrowser = /^quoin-session=[^,]*Max-Age/.test(String(headers["set-cookie"]));
+    assert.deepEqual([await browser.isSignedIn(), outlastsBrowser], [lasts, lasts], agent);
+  }
+});
+
+test("a visitor who takes long to pay gets the visit back, and an abandoned payment opens nothing", async () => {
+  await using library = await startLibrary();
+  const { world, config, deps } = library.it.box;
+  config.visits = fourDays;
+  /** Begins a visit, and its payment `afterMs` later. */
+  const leaveToPay = async (afterMs = 0) => {
+    const browser = library.openBrowser();
+    const { login } = (await browser.ask("POST /api/v1/visits", {}, {})).json;
+    const user = (world.get(keys.login("local", login)) ?? assert.fail()) as UserId;
+    library.pass(afterMs);
+    const payment = { id: `of-${user}` as PaymentId, user, at: deps.clock.now() };
+    const record = (more: object): void =>
+      world.apply(new Map([[keys.payment(payment.id), { ...payment, ...more }]]));
+    record({ state: "open" });
+    return { ...browser, end: (state = "paid") => record({ state, endedAt: deps.clock.now() }) };
+  };
+  const elsewhere = await leaveToPay(5 * minuteMs);
+  const [slow, gone, late, failed] = [
+    await leaveToPay(),
+    await leaveToPay(),
+    await leaveToPay(),
+    await leaveToPay(),
+  ];
+  library.pass(40 * minuteMs);
+  assert.equal(await slow.isSignedIn(used), false, "the payment is still open");
+  for (const visitor of [slow, gone, elsewhere]) visitor.end();
+  failed.end("failed");
+  library.pass(10 * minuteMs);
+  assert.equal(await slow.isSignedIn(used), true);
+  assert.equal(await failed.isSignedIn(used), false);
+  assert.equal(await elsewhere.isSignedIn(used), false, "another browser began that payment");
+  library.pass(11 * minuteMs);
+  late.end();
+  assert.equal(await slow.isSignedIn(), true, "the return was a use");
+  assert.equal(await gone.isSignedIn(used), false, "it was paid more than 15 minutes ago");
+  assert.equal(await late.isSignedIn(used), false, "it took more than an hour");
 });
