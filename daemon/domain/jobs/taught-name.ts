@@ -70,14 +70,14 @@ export function resemblesPerson(
 export const isNumbered = (named: string): boolean => /\d/.test(accountInName(named));
 
 /**
- * Says whether a login is one that a stranger's computer would hardly have as its account: `amelie.brunel`, `abrunel`
- * or `e20417`, but not `amelie`, `brunel` or `user1`.
+ * Says whether a login is one that a stranger's computer would hardly have as its account: `amelie.brunel` or
+ * `e20417`, but not `amelie`, `abrunel` or `marie2`.
  */
 export function isDistinctiveLogin(named: string, { name }: Pick<User, "name">): boolean {
   if (isGenericName(named)) return false;
   const letters = wordsOf(accountInName(named)).join("");
   const parts = wordsOf(name).filter((part) => part.length >= minResemblingLetters);
-  return isNumbered(named) || (!parts.includes(letters) && parts.some((part) => letters.includes(part)));
+  return /\d{3}/.test(accountInName(named)) || parts.filter((part) => letters.includes(part)).length > 1;
 }
 
 /** Returns the form in which two spellings of one user name are equal. */

@@ -7,7 +7,7 @@ import type { Accounting } from "#accounting.ts";
 import type { Verifier } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
-import { type ClockTrust, isClockInDoubt } from "#domain/boxes/clock-trust.ts";
+import type { ClockTrust } from "#domain/boxes/clock-trust.ts";
 import {
   type BackupFile,
   type BackupSecrets,
@@ -239,9 +239,9 @@ export class NightlyBackups {
     const { data, accounting, clock, trust } = this.#parts;
     const plan = accounting.query({ name: "nightly-backup" });
     if (!plan) return [];
-    // Expire nothing by age if the clock is wrong: a clock set forward would make every backup look too old.
+    // Expire by age only if the clock is confirmed: a clock set forward would make every backup look too old.
     const { backups: days } = accounting.query({ name: "retention" });
-    const until = isClockInDoubt(trust()) ? 0 : daysAgo(clock.now(), days);
+    const until = trust().trusted ? daysAgo(clock.now(), days) : 0;
     const folder = this.#folderOf(plan);
     const deletedNames: string[] = [];
     for (const file of listExpiredBackups(plan, until)) {

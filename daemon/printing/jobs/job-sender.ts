@@ -133,8 +133,9 @@ export function readName({ named, address }: Origin, state: State, { isTrusted =
   if (carriesLogins) return { ...found, isBare: true };
   const taught = readTaughtName(named, state);
   if (taught) return taught;
-  // `jdupont` may be the account of another J. Dupont's own laptop.
+  // `jean.dupont` may be the account of a namesake's own laptop, and `jean.dupont@firm.example` a visitor's.
   const isUnmistakable =
+    !named.includes("@") &&
     isDistinctiveLogin(named, match.user) &&
     (isNumbered(named) || state.query({ name: "is-own-name", user: match.user.id, named }));
   return isUnmistakable ? { ...marked, isBare: true } : { fits, steps: ["name-not-believed"] };

@@ -57,7 +57,7 @@ async function askedOrKept(request, face) {
   try {
     const answer = await fetch(request);
     // A link can also lead to a download, such as a script with a personal address.
-    if (answer.ok && !answer.headers.get("cache-control")?.includes("no-store"))
+    if (answer.ok && answer.headers.get("content-type")?.startsWith("text/html"))
       await pages.put(face, answer.clone());
     return answer;
   } catch (error) {

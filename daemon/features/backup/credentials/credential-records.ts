@@ -1,5 +1,5 @@
 // Says which records let somebody in or can be spent, and what the credential log keeps of each. PURE.
-import type { Voucher, VoucherBatch } from "#domain/money/voucher.ts";
+import type { VoucherBatch } from "#domain/money/voucher.ts";
 import { isAdministrator, type User } from "#domain/people/user.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -61,7 +61,6 @@ const reducers: Readonly<Record<string, Reducing["reduce"]>> = {
   [keys.apiKeys]: whole,
   [keys.recovery]: whole,
   "/q/source/": ({ token }: Source) => token && { token },
-  "/q/voucher/": ({ usedAt }: Voucher) => (usedAt === undefined ? undefined : { usedAt }),
   "/q/voucher-batch/": ({ ended }: VoucherBatch) => ended && { ended },
 };
 

@@ -49,9 +49,9 @@ export function* listRevocations(sides: Sides): Generator<RecordWrite> {
   }
   for (const [key, { token, ...source }] of scan<Source>(state, "/q/source/"))
     if (token) yield [key, { ...source, ...follow(key, { token }) }];
-  for (const prefix of ["/q/voucher/", "/q/voucher-batch/"])
-    for (const [key, record] of scan(state, prefix))
-      if (records.has(key)) yield [key, { ...record, ...records.get(key) }];
+  // A voucher that was redeemed since is valid again, because the restored ledger lacks its credit.
+  for (const [key, batch] of scan(state, "/q/voucher-batch/"))
+    if (records.has(key)) yield [key, { ...batch, ...records.get(key) }];
 }
 
 /** The people come last, so that a repetition after a crash still finds their former cards. */

@@ -73,11 +73,11 @@ test("where no logins are believed, one that no stranger would have leads to its
     site.add(login, name);
   site.describeNetwork({ logins: true }, { loginsElsewhere: false });
   const describe = (job: Job) => [site.whose(job), hasOnlyTypedName(job)];
-  for (const login of ["abrunel", "noe.garcin", "e20417"]) {
+  for (const login of ["noe.garcin", "e20417"]) {
     assert.deepEqual(describe(site.send(login, away)), [`${login} named`, true]);
     assert.deepEqual(describe(site.send(login)), [`${login} named`, false]);
   }
-  for (const login of ["marie", "user1"])
+  for (const login of ["marie", "user1", "abrunel", "noe.garcin@firm.example"])
     assert.deepEqual(describe(site.send(login, away)), ["nobody", false]);
 });
 
@@ -104,12 +104,12 @@ test("the next person at a common account can neither see nor cancel a job that 
 
 test("where no logins are believed, a login that a namesake's laptop could send leads to nobody", () => {
   const site = new Site();
-  site.add("jdupont", "Jean Dupont");
-  site.add("jdupont2", "Julie Dupont");
+  site.add("jean.dupont", "Jean Dupont");
+  site.add("jean.dupont2", "Jean Dupont");
   site.describeNetwork({ logins: true }, { loginsElsewhere: false });
   assert.deepEqual(
-    ["jdupont", "jdupont2"].map((named) => site.whose(site.send(named, away))),
-    ["nobody", "jdupont2 named"],
+    ["jean.dupont", "JEAN.DUPONT"].map((named) => site.whose(site.send(named, away))),
+    ["nobody", "nobody"],
   );
 });
 
