@@ -45,7 +45,7 @@ interface WrittenJob {
   readonly charge: string;
   readonly job: string;
   readonly jobRowId: string;
-  readonly facts: readonly SQLInputValue[];
+  readonly facts: Readonly<Record<string, SQLInputValue>>;
   readonly user: string;
   readonly amount: number;
 }
@@ -73,22 +73,27 @@ function buildJobRows(n: number, at: number, { people, describeJob }: LargeLedge
   const sizes = `{"a4":[${mono},${color}]}`;
   const report = `{"department":"${department}","format":"application/pdf","groups":["${group}"],"sides":${sizes},"source":"ipp","twoSided":0}`;
   const job = `{"activity":"${activity}","at":${at},${by},"charged":${amount},"ended":"completed","id":"${jobRowId}",${pages},"job":"${names.job}","kind":"job",${login}"named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}",${salt}"sheets":${mono + color},"spoolBox":"${box}","strength":"proven","title":"","user":"${user}"}`;
-  const facts = [
+  const facts = {
     at,
     user,
     printer,
     department,
     activity,
-    "application/pdf",
-    "ipp",
+    format: "application/pdf",
+    source: "ipp",
     mono,
     color,
-    mono + color,
-    0,
-    amount,
-    "{}",
-  ];
-  return { charge, job, jobRowId, user, amount, facts: [...facts, `["${group}"]`, sizes, null, 0, 0] };
+    sheets: mono + color,
+    two_sided: 0,
+    charged: amount,
+    saved: "{}",
+    groups: `["${group}"]`,
+    sizes,
+    service: null,
+    budgets: 0,
+    establishment: 0,
+  };
+  return { charge, job, jobRowId, user, amount, facts };
 }
 
 function makeUpNames(n: number, people: number): JobNames {
@@ -138,7 +143,7 @@ export function writeLedger(ledger: LargeLedger): void {
     put(`settle.r${n}/0`, at, "charge", `r${n}`, charge);
     putDebit.run(`user.${user}`, seq, amount);
     put(jobRowId, at, "job", `r${n}`, job);
-    putFacts.run(seq, ...facts);
+    putFacts.run({ seq, ...facts });
     if ((2 * n) % rowsAtOnce === 0) database.exec("COMMIT; BEGIN");
   }
   database.exec(`INSERT INTO leg (account, currency, seq, place, amount)
