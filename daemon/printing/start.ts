@@ -82,15 +82,9 @@ export async function startPrinting(
   const { conversion, ...printers } = await startPrinters(parts, spool);
   const { monitor, delivery } = printers;
   const documents = createDocuments(parts, spool);
-  const deliverOnce = madeFor(
-    delivery,
-    conversion,
-    {
-      toPdf: keepLargePdfsOnDisk((...of) => inspection.toPdf(...of), conversion.keep),
-      stamp: (...of) => inspection.stamp(...of),
-    },
-    parts,
-  );
+  const toPdf = keepLargePdfsOnDisk((...of) => inspection.toPdf(...of), conversion.keep);
+  const stamp: Inspection["stamp"] = (...of) => inspection.stamp(...of);
+  const deliverOnce = madeFor(delivery, conversion, { toPdf, stamp }, parts);
   const unreadable = findUnreadable(parts, spool);
   const unreachableBox = watchAwayBoxes(parts);
   const deletions = new PendingJobDeletions(clock);

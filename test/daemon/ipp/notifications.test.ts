@@ -269,13 +269,13 @@ test("an IPP subscription survives a restart of the box, and its subscriber gets
   const id = subscriptionIn(
     await send(first.port, { code: operations.createPrinterSubscriptions }, template),
   );
-  const short = [ippget, integer("notify-lease-duration", 60)];
+  const short = [ippget, integer("notify-lease-duration", 20)];
   const gone = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, short));
   const sent = await send(first.port, { code: operations.printJob, document: pdf }, [ippget]);
   const [last = 0] = sequences(await pollEvents(first, id));
   await first.end();
 
-  clock.advance(120_000);
+  clock.advance(30_000);
   const second = await life();
   const result = await pollEvents(second, id, {}, last + 1);
   assert.deepEqual([result.status, eventsOf(result)], [statuses.ok, ["printer-state-changed"]]);
@@ -307,7 +307,7 @@ test("an IPP subscription survives a restart of the box, and its subscriber gets
   assert.ok(next > (sequences(result)[0] ?? 0), "numbers only grow");
   await third.end();
   assert.equal((await pollEvents(third, ofJob)).status, statuses.okEventsComplete);
-  clock.advance(500_000);
+  clock.advance(590_000);
   const fourth = await life();
   assert.equal(
     (await pollEvents(fourth, id)).status,
