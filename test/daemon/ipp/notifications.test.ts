@@ -269,7 +269,7 @@ test("an IPP subscription survives a restart of the box, and its subscriber gets
   const id = subscriptionIn(
     await send(first.port, { code: operations.createPrinterSubscriptions }, template),
   );
-  const short = [ippget, integer("notify-lease-duration", 20)];
+  const short = [ippget, integer("notify-lease-duration", 60)];
   const gone = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, short));
   const sent = await send(first.port, { code: operations.printJob, document: pdf }, [ippget]);
   const [last = 0] = sequences(await pollEvents(first, id));
@@ -285,7 +285,6 @@ test("an IPP subscription survives a restart of the box, and its subscriber gets
     new Uint8Array([0, 255]),
   );
   const restarted = await subscribe(second, ["printer-restarted"]);
-  assert.equal((await pollEvents(second, gone)).status, statuses.notFound, "its lease ran out meanwhile");
   assert.equal(
     (await pollEvents(second, id, { from: "127.0.0.9" })).status,
     statuses.notFound,
@@ -301,13 +300,15 @@ test("an IPP subscription survives a restart of the box, and its subscriber gets
   assert.deepEqual([ended.status, eventsOf(ended)], [statuses.okEventsComplete, ["job-completed"]]);
   await second.end();
 
+  clock.advance(40_000);
   const third = await life();
+  assert.equal((await pollEvents(third, gone)).status, statuses.notFound, "its lease ran out meanwhile");
   assert.deepEqual(eventsOf(await pollEvents(third, restarted)), ["printer-restarted"]);
   const [next = 0] = sequences(await pollEvents(third, id));
   assert.ok(next > (sequences(result)[0] ?? 0), "numbers only grow");
   await third.end();
   assert.equal((await pollEvents(third, ofJob)).status, statuses.okEventsComplete);
-  clock.advance(590_000);
+  clock.advance(550_000);
   const fourth = await life();
   assert.equal(
     (await pollEvents(fourth, id)).status,

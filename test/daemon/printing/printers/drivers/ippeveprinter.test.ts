@@ -1,11 +1,12 @@
 // Tests printing to CUPS's sample printer, with a print command that reports impressions and with one that
 // does not.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
+import { type AddressInfo, connect, createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
-import { createPassingHabits } from "#domain/printers/printer-habits.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
@@ -127,13 +128,22 @@ test("ippeveprinter at an ipp: address outside the box is reached over TLS, beca
 }, async (t) => {
   const printer = await startIppeveprinter({ command: counts });
   t.after(printer.close);
-  const habits = createPassingHabits();
-  const open = (uri: string) =>
-    createIppPrinter(uri, { clock: systemClock, trust: { accept: async () => true }, habits });
-  await open(printer.uri).capabilities(t.signal);
-  assert.equal(habits.has("needs-tls"), false);
+  let onTheLine = "";
+  const relay = createServer((socket) => {
+    const inner = connect(Number(new URL(printer.uri).port), "127.0.0.1");
+    for (const each of [socket, inner]) each.on("error", () => each.destroy());
+    socket.on("data", (chunk) => (onTheLine += chunk.toString("latin1")));
+    socket.pipe(inner).pipe(socket);
+  }).listen(0, "127.0.0.1");
+  t.after(() => relay.close());
+  await once(relay, "listening");
+  const printAt = async (host: string): Promise<[final: string, wasReadable: boolean]> => {
+    onTheLine = "";
+    const device = deviceOf(`ipp://${host}:${(relay.address() as AddressInfo).port}/ipp/print`);
+    const { final } = await device.print(real(1), createRecordingWatcher());
+    return [final, onTheLine.includes("%PDF")];
+  };
+  assert.deepEqual(await printAt("127.0.0.1"), ["completed", true]);
   // The box does not take this spelling of 127.0.0.1 for its own address.
-  const remote = open(printer.uri.replace(/localhost|127\.0\.0\.1/, "[::ffff:127.0.0.1]"));
-  const { final } = await remote.print(real(3), createRecordingWatcher());
-  assert.deepEqual([final, habits.has("needs-tls")], ["completed", true]);
+  assert.deepEqual(await printAt("[::ffff:127.0.0.1]"), ["completed", false]);
 });
