@@ -1,6 +1,6 @@
 // Watches the system clock: whether it is synchronised, and whether someone has changed it since it was last
 // trusted, and whether the other boxes agree. This knowledge survives a restart of the daemon. After a reboot,
-// only the last trusted time and the last agreed one are kept.
+// only the last trusted time, the last agreed one and the calendar's last one are kept.
 import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { uptime } from "node:os";
@@ -10,8 +10,11 @@ import {
   type ClockAnchor,
   type ClockReading,
   type ClockTrust,
+  calendarTimeOf,
   clockToleranceMs,
   compareClocks,
+  doClocksDiffer,
+  findLeap,
   judgeClock,
 } from "#domain/boxes/clock-trust.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
@@ -51,6 +54,8 @@ const storedAnchor = z.object({
   last: z.number().exactOptional(),
   /** When another box, a time server or a person last confirmed the time, and no box contradicted it. */
   agreed: z.number().exactOptional(),
+  /** The calendar's latest time, confirmed or not, by which the next start tells whether the clock has leapt. */
+  seen: z.object({ now: z.number(), up: z.number(), boot: z.string() }).exactOptional(),
 });
 type StoredAnchor = Stored<typeof storedAnchor>;
 
@@ -79,10 +84,13 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
   let { agreed = 0 } = stored;
 
   const reading = (): ClockReading => ({ now: clock.now(), up: machine.up() });
+  let beforeLeap = stored.seen && findLeap(stored.seen, reading(), stored.seen.boot === boot);
   const judge = (): ClockTrust => {
     const { now, up } = reading();
     const others = otherClocks();
-    const own = judgeClock({ reading: { now, up }, ...facts, ...stored });
+    // Two clocks do not leap alike, so the box was really off that long.
+    if (others.some((other) => !doClocksDiffer(other, now))) beforeLeap = undefined;
+    const own = judgeClock({ reading: { now, up }, ...facts, ...stored, beforeLeap });
     const trust = compareClocks(own, { now, others, agreed });
     // This advances without other boxes too, since one may return with the time at which it was switched off.
     const isConfirmed = others.length > 0 || (own.trusted && own.by !== "chip");
@@ -95,6 +103,18 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
     stored = { ...stored, anchor, ...(isDue && { last: clock.now() }) };
     if (isDue) await replaceFile(file, JSON.stringify(stored));
   };
+  /** Only a trusted clock takes the saved time back, since a dead battery would take it back by decades. */
+  const saveCalendarTime = async (): Promise<void> => {
+    const trust = judge();
+    const now = calendarTimeOf(trust, clock.now());
+    const passedMs = now - (stored.seen?.now ?? 0);
+    if ((trust.trusted ? Math.abs(passedMs) : passedMs) < saveIntervalMs) return;
+    stored = { ...stored, seen: { now, up: machine.up(), boot } };
+    // A box with a full disk must still start.
+    await replaceFile(file, JSON.stringify(stored)).catch((error: unknown) =>
+      log.warn("the time was not written down", { error }),
+    );
+  };
   const checkClock = async (): Promise<void> => {
     facts = { ...facts, synchronised: await machine.synchronised(clock.now()) };
     const trust = judge();
@@ -105,6 +125,7 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
       stored = { ...stored, agreed };
       await replaceFile(file, JSON.stringify(stored));
     }
+    await saveCalendarTime();
     // Treat the clock as not synchronised until the next check. It is then judged only by comparing it with
     // the last trusted time plus the uptime since, so that a change to the clock is noticed at once.
     facts = { ...facts, synchronised: false };
@@ -119,6 +140,7 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
       const { now, up } = reading();
       if (Math.abs(referenceTime - now) > clockToleranceMs) return refuse("time-differs");
       await saveAnchor({ now, up, by: "person" });
+      await saveCalendarTime();
       return undefined;
     },
     stop: () => checkTask.stop(),

@@ -1,6 +1,6 @@
 // Judges the box's clock for the code that decides commands and deletes old data.
 import type { Books } from "#books/index.ts";
-import { mayJudgeAge } from "#domain/boxes/clock-trust.ts";
+import { calendarTimeOf, mayJudgeAge } from "#domain/boxes/clock-trust.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { ClockWatch } from "#runtime/clock-watch.ts";
 
@@ -15,7 +15,7 @@ export function skewOf(time: Pick<ClockWatch, "trust">): { readonly skew?: numbe
 
 /** Returns the time by which decisions count periods. Whatever shows a limit must go by it too. */
 export const todayOf = ({ time, clock }: { time: Pick<ClockWatch, "trust">; clock: Clock }): number =>
-  clock.now() - (skewOf(time).skew ?? 0);
+  calendarTimeOf(time.trust(), clock.now());
 
 /**
  * Returns a function that says whether the clock is reliable enough to tell how old data is. It compares the

@@ -27,6 +27,8 @@ export interface ClockFacts {
   readonly anchor?: ClockAnchor;
   /** The last time at which the clock was known to be right, including earlier boots. */
   readonly last?: number;
+  /** What the clock should have shown at this start, if it had leapt: see `findLeap`. */
+  readonly beforeLeap?: ClockReading | undefined;
 }
 
 /** What a box knows of its clock without asking the others. */
@@ -34,8 +36,8 @@ type OwnClockTrust =
   | { readonly trusted: true; readonly by: ClockSource; readonly anchor: ClockAnchor }
   /**
    * The clock is not trusted. `why` is "unset" if nothing has confirmed the time since boot, "stepped" if the
-   * clock has jumped by `byMs` since it was confirmed, or "back" if it shows a time before the last trusted
-   * one.
+   * clock has jumped by `byMs` since it was confirmed or while the box was off, or "back" if it shows a time
+   * before the last trusted one.
    */
   | { readonly trusted: false; readonly why: "unset" | "stepped" | "back"; readonly byMs?: number };
 
@@ -49,22 +51,46 @@ export type ClockTrust =
  * hour or day is well above.
  */
 export const clockToleranceMs = 5 * 60_000;
-/** A hardware clock that claims the box was off for longer than this is more likely wrong than right. */
-const maxPowerOffMs = 400 * 24 * 60 * 60_000;
+/**
+ * A clock that claims the box was off for longer than this is more likely wrong than right. The longest summer
+ * holidays are shorter, and a wrong year is longer.
+ */
+const maxPowerOffMs = 150 * 24 * 60 * 60_000;
+/** A site that has booked nothing for longer than this more likely has a wrong clock. */
+const maxIdleMs = 400 * 24 * 60 * 60_000;
+
+/** Returns how far the clock has moved since an earlier reading of this boot, beyond the time that has passed. */
+const measureStep = (from: ClockReading, to: ClockReading): number => to.now - from.now - (to.up - from.up);
+
+/**
+ * Compares the clock at a start with the box's last reading before it stopped. If more time has passed than a
+ * box is plausibly off, returns the reading from which the calendar goes on meanwhile.
+ */
+export function findLeap(
+  seen: ClockReading,
+  start: ClockReading,
+  isSameBoot: boolean,
+): ClockReading | undefined {
+  const expected = isSameBoot ? seen : { now: seen.now, up: 0 };
+  return measureStep(expected, start) > maxPowerOffMs ? expected : undefined;
+}
 
 /**
  * Decides whether the clock is trusted, and if not, why. It can be confirmed by a time server, by an earlier
  * confirmation since boot (`anchor`), or by the hardware clock.
  */
-export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockFacts): OwnClockTrust {
+export function judgeClock(facts: ClockFacts): OwnClockTrust {
+  const { reading, synchronised, chip, anchor, last, beforeLeap } = facts;
   const trustBy = (by: ClockSource): OwnClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
   if (synchronised) return trustBy("network");
   if (anchor) {
-    const byMs = reading.now - anchor.now - (reading.up - anchor.up);
+    const byMs = measureStep(anchor, reading);
     return Math.abs(byMs) <= clockToleranceMs
       ? { trusted: true, by: anchor.by, anchor }
       : { trusted: false, why: "stepped", byMs };
   }
+  const leapMs = beforeLeap ? measureStep(beforeLeap, reading) : 0;
+  if (leapMs > maxPowerOffMs) return { trusted: false, why: "stepped", byMs: leapMs };
   if (last !== undefined && reading.now < last - clockToleranceMs)
     return { trusted: false, why: "back", byMs: reading.now - last };
   // Trust the hardware clock only if this box has had the right time before, and not too long ago.
@@ -89,6 +115,10 @@ export function compareClocks(
 
 export const ownTrustOf = (trust: ClockTrust): OwnClockTrust => ("own" in trust ? trust.own : trust);
 
+/** Returns the time that the calendar keeps while the clock shows `now`. */
+export const calendarTimeOf = (trust: ClockTrust, now: number): number =>
+  trust.trusted ? now : now - (trust.byMs ?? 0);
+
 /** Whether something speaks against the clock. What cannot be undone then waits. */
 export const isClockInDoubt = (trust: ClockTrust): boolean => !trust.trusted && trust.byMs !== undefined;
 
@@ -101,4 +131,4 @@ export const mayJudgeAge = (
   { now, up }: ClockReading,
   last: number | undefined,
 ): boolean =>
-  trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= maxPowerOffMs));
+  trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= maxIdleMs));

@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { calendarTimeOf, isClockInDoubt } from "#domain/boxes/clock-trust.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type ClockWatch, type MachineTime, watchClock } from "#runtime/clock-watch.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -11,6 +12,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 
 const log = createLog({ level: "error" });
 const hour = 60 * 60_000;
+const day = 24 * hour;
 
 /** Simulates a machine whose wall clock and uptime the test controls. */
 async function machine(t: TestContext) {
@@ -112,4 +114,60 @@ test("a box that returns with the time at which it was switched off does not tak
   const watching = await watch();
   it.others = [offAt];
   assert.partialDeepStrictEqual(watching.trust(), { why: "disputed", byMs: 0 });
+});
+
+for (const [kind, before] of [
+  ["that nobody ever confirmed", {}],
+  ["that a time server once set", { ntp: true, chip: true }],
+] as const) {
+  test(`a clock ${kind} is in doubt if it starts a year ahead, until somebody confirms it`, async (t) => {
+    const { it, clock, wall, watch } = await machine(t);
+    Object.assign(it, before);
+    await watch();
+    Object.assign(it, { ntp: false, boot: "second", step: 366 * day });
+    assert.deepEqual((await watch()).trust(), { trusted: false, why: "stepped", byMs: 366 * day });
+    // Neither a restart nor a reboot confirms it, and the calendar goes on by the time that the box runs.
+    clock.advance(3 * day);
+    assert.equal(calendarTimeOf((await watch()).trust(), wall.now()), clock.now());
+    Object.assign(it, { boot: "third", up: -clock.monotonic() });
+    const watching = await watch();
+    assert.equal(calendarTimeOf(watching.trust(), wall.now()), clock.now());
+    await watching.confirm(wall.now());
+    assert.equal(watching.trust().trusted, true);
+    it.boot = "fourth";
+    assert.equal(isClockInDoubt((await watch()).trust()), false);
+  });
+
+  test(`a clock ${kind} is not in doubt after four months of holidays`, async (t) => {
+    const { it, watch } = await machine(t);
+    Object.assign(it, before);
+    await watch();
+    Object.assign(it, { ntp: false, boot: "second", step: 122 * day });
+    assert.equal(isClockInDoubt((await watch()).trust()), false);
+  });
+}
+
+test("a time server, another box or setting the clock back ends the doubt about a leap", async (t) => {
+  for (const remedy of ["time server", "another box", "set back"]) {
+    const { it, wall, watch } = await machine(t);
+    await watch();
+    Object.assign(it, { boot: "second", step: 366 * day });
+    let watching = await watch();
+    if (remedy === "another box") it.others = [wall.now()];
+    else if (remedy === "set back") it.step = 0;
+    else {
+      it.ntp = true;
+      watching = await watch();
+    }
+    assert.equal(isClockInDoubt(watching.trust()), false, remedy);
+  }
+});
+
+test("the right time is no leap after a start at which a dead battery had reset the clock", async (t) => {
+  const { it, watch } = await machine(t);
+  await watch();
+  Object.assign(it, { boot: "second", step: -7_000 * day });
+  await watch();
+  Object.assign(it, { boot: "third", step: day });
+  assert.deepEqual((await watch()).trust(), { trusted: false, why: "unset" });
 });
