@@ -15,6 +15,7 @@ const stages: ReadonlySet<string> = new Set([
   "job-transforming",
   "processing-to-stop-point",
   "quoin-counter-went-back",
+  "quoin-work-unseen",
 ]);
 
 /** Keywords that accompany a cause, and say little without it. */

@@ -42,6 +42,8 @@ export const sidesIgnoredReason = "sides-ignored";
 export const colorIgnoredReason = "color-ignored";
 /** The printer took the whole document and went idle, but forgot the job or tells nothing of jobs. */
 export const endUntoldReason = "job-end-untold";
+/** Besides, neither the job nor the printer was ever seen at work. */
+export const workUnseenReason = "quoin-work-unseen";
 /** A printer that counts has taken the document, and has counted no page. */
 export const printedNothingReason = "printer-printed-nothing";
 
@@ -154,10 +156,12 @@ export function madeNoPage(evidence: Evidence, counting: CountingProfile | undef
  * Marks a job that was completed with a count of 0, although calibration has shown that this counter works. The job
  * may be lost or the counter broken, so it is charged like any without a count, and its owner is told.
  */
-export function markDoubtfulZero(evidence: Evidence, counting: CountingProfile | undefined): Evidence {
+export const markDoubtfulZero = (evidence: Evidence, counting: CountingProfile | undefined): Evidence =>
+  isDoubtfulZero(evidence, counting) ? withReasons(evidence, [printedNothingReason]) : evidence;
+
+function isDoubtfulZero(evidence: Evidence, counting: CountingProfile | undefined): boolean {
   const isProven = typeof counting === "object" && counting.source === evidence.source;
-  const isDoubtful = isProven && evidence.final === "completed" && reportsZero(evidence);
-  return isDoubtful ? withReasons(evidence, [printedNothingReason]) : evidence;
+  return isProven && evidence.final === "completed" && reportsZero(evidence);
 }
 
 /**
@@ -216,14 +220,14 @@ export function judgeEvidence(
 /**
  * Whether it is normal for this printer to complete a job without a page count, so that the job need not be
  * flagged for review. It is normal for printers read by their lifetime counter, which is unusable while
- * someone else makes copies, and for those that tell no job's end.
+ * someone else makes copies, and for those that tell no job's end. It never is if nothing shows that the job began.
  */
-const isMissingCountNormal = (
-  { source, reasons }: Evidence,
-  counting: CountingProfile | undefined,
-): boolean =>
-  reasons?.includes(endUntoldReason) ||
-  (counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp");
+function isMissingCountNormal(evidence: Evidence, counting: CountingProfile | undefined): boolean {
+  const { source, reasons = [] } = evidence;
+  if (reasons.includes(workUnseenReason)) return false;
+  if (reasons.includes(endUntoldReason)) return !isDoubtfulZero(evidence, counting);
+  return counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp";
+}
 
 interface CountEvidence {
   /** Count as the printer reports it. */

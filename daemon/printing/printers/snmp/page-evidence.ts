@@ -1,7 +1,13 @@
 // Counts a job's pages from the printer's lifetime page counter, for printers whose driver gives no count.
 // The result is the difference between the counter before the job and the counter once it has stopped rising.
 
-import type { Evidence, ExpectedPages } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  type Evidence,
+  type ExpectedPages,
+  endUntoldReason,
+  printedNothingReason,
+  withReasons,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import {
   type CountingWay,
   computeCounterIncrement,
@@ -90,6 +96,11 @@ export class LifeCountEvidence {
       evidence.final === "completed"
     )
       return { ...evidence, final: "unknown", keeps: true };
+    // The job has vanished, and a counter that counted the last whole job stands still.
+    if (moved?.pages === 0 && moved.over && this.#learntWays && evidence.reasons?.includes(endUntoldReason))
+      return withReasons({ ...evidence, source: "snmp", final: "aborted", impressions: 0 }, [
+        printedNothingReason,
+      ]);
     // A counter that never moved either does not count or updates much later.
     if (moved === undefined || moved.pages === 0) return evidence;
     const isAllOut = moved.pages >= highest;

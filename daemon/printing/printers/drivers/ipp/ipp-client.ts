@@ -43,6 +43,8 @@ export class IppPrinterClient {
   readonly uri: string;
   readonly clock: Clock;
   readonly habits: KnownHabits;
+  /** Set once this printer has been seen to count the pages of a job that it had not ended. */
+  countsWhilePrinting = false;
   readonly #line: Omit<IppCallOptions, "signal">;
   readonly #offeredLine: Omit<IppCallOptions, "signal">;
   readonly #version: IppVersion;

@@ -6,6 +6,7 @@ import {
   endUntoldReason,
   type FinalState,
   rejectedReason,
+  workUnseenReason,
 } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { JobState } from "#domain/jobs/job-phase.ts";
 import type { JobReading } from "./ipp-messages.ts";
@@ -75,13 +76,13 @@ const completedCountOf = (reading: number | undefined, { highest }: Counter): nu
 
 function readCounts(summary: ReadingSummary, final: FinalState): Pick<JobReading, "impressions" | "sheets"> {
   const { last, impressions, sheets } = summary;
-  if (final === "completed")
-    return finalStateOf(last?.state) === undefined
-      ? {}
-      : defined({
-          impressions: completedCountOf(last?.impressions, impressions),
-          sheets: completedCountOf(last?.sheets, sheets),
-        });
+  if (final === "completed" && finalStateOf(last?.state) !== undefined)
+    return defined({
+      impressions: completedCountOf(last?.impressions, impressions),
+      sheets: completedCountOf(last?.sheets, sheets),
+    });
+  // The last count of a job that has vanished may lack pages, so only a 0 is worth telling.
+  if (final === "completed" && hasCounted(summary)) return {};
   return defined({ impressions: finalCountOf(impressions), sheets: finalCountOf(sheets) });
 }
 
@@ -100,6 +101,8 @@ interface Ending {
   readonly keeps?: boolean | undefined;
   /** Why the box canceled the job, if the printer itself had given it up or had refused its document. */
   readonly cause?: string | undefined;
+  /** Set if the job has vanished from a printer that stayed idle throughout. */
+  readonly isWorkUnseen?: boolean | undefined;
 }
 
 /** Turns a printer's reports about a job into the final account of what was printed. */
@@ -107,7 +110,7 @@ export function buildIppEvidence(
   summary: ReadingSummary,
   reported: FinalState,
   sent: boolean,
-  { keeps = false, cause }: Ending = {},
+  { keeps = false, cause, isWorkUnseen }: Ending = {},
 ): Evidence {
   const { last } = summary;
   // An HP ENVY calls a job that it cannot read completed.
@@ -120,6 +123,7 @@ export function buildIppEvidence(
     ...(isRejected ? [rejectedReason] : []),
     ...(cause === undefined || final === "completed" ? [] : [cause]),
     ...(isUntold ? [endUntoldReason] : []),
+    ...(isWorkUnseen ? [workUnseenReason] : []),
     ...ownReasons,
     ...(summary.impressions.wentBack ? [counterWentBackReason] : []),
   ]);

@@ -53,6 +53,7 @@ export async function transfer(client: IppPrinterClient, parts: Transfer): Promi
     habits: client.habits,
     progress: watcher.progress,
     expected: order.expected,
+    counter: client,
     isLocked: order.original?.locked === true,
   };
   const signal = AbortSignal.any([watcher.signal, upload.broken.signal]);
@@ -77,6 +78,7 @@ export async function transfer(client: IppPrinterClient, parts: Transfer): Promi
   return buildIppEvidence(counted.seen, counted.final ?? "unknown", hasBegun, {
     keeps: counted.keeps,
     cause,
+    isWorkUnseen: watched.isWorkUnseen,
   });
 }
 

@@ -59,6 +59,8 @@ export interface WatchDeps {
   readonly progress: JobWatcher["progress"];
   /** Unknown after a restart. */
   readonly expected?: ExpectedPages;
+  /** What earlier jobs have shown of the printer's count of a job's pages. The watch adds to it. */
+  readonly counter?: { countsWhilePrinting: boolean };
   /** Set for a PIN-protected print, which the printer may hold for days. */
   readonly isLocked?: boolean;
   /** How long the printer may be silent before the job's end counts as unknown. Unlimited by default. */
@@ -73,6 +75,8 @@ export interface WatchResult {
   readonly keeps?: boolean;
   /** Why the job will never print, although it has not ended at the printer. */
   readonly cause?: string;
+  /** True if the job counts as completed although nothing showed that it had begun. */
+  readonly isWorkUnseen?: boolean;
 }
 
 /**
@@ -103,6 +107,8 @@ const warmUpMs = 20_000;
  * needed because CUPS also shows a job as stopped briefly between two attempts to print it.
  */
 const setAsideAfterMs = 2_000;
+/** At 120 pages a minute. No office printer is faster. */
+const minSideMs = 500;
 
 /** Watches until the job ends, the signal aborts, or the printer has been silent for `lostAfterMs`. */
 export async function watchJob(
@@ -134,7 +140,7 @@ export const tryPoll = (view: WatchedJob, signal: AbortSignal): Promise<JobSight
 export const isReading = (found: JobSighting | Fault): found is JobReading =>
   typeof found === "object" && !(found instanceof Error);
 
-type End = Pick<WatchResult, "final" | "cause">;
+type End = Pick<WatchResult, "final" | "cause" | "isWorkUnseen">;
 
 class JobWatch {
   readonly #deps: WatchDeps;
@@ -179,7 +185,7 @@ class JobWatch {
   }
 
   async #followReading(reading: JobReading, now: number): Promise<End | undefined> {
-    const { view, isLocked, habits } = this.#deps;
+    const { view, isLocked, habits, counter } = this.#deps;
     const before = this.summary;
     this.summary = addReading(before, reading);
     this.#readAt = now;
@@ -193,6 +199,7 @@ class JobWatch {
       habits.forget("silent-about-jobs");
       return { final };
     }
+    if (counter && hasCounted(this.summary)) counter.countsWhilePrinting = true;
     const unmovedMs = now - this.movedAt;
     if (isLocked && view.hasDocument && waitsForPin(reading, unmovedMs)) return { final: "completed" };
     if (unmovedMs <= setAsideAfterMs || reading.state === "processing") return undefined;
@@ -226,7 +233,7 @@ class JobWatch {
     if (isLost) return { final: "unknown" };
     if (sighting === "gone" || !this.summary.last)
       habits.learn(sighting === "gone" ? "forgets-jobs" : "silent-about-jobs");
-    return { final: "completed" };
+    return { final: "completed", isWorkUnseen: !untold.hasWorked && !hasCounted(this.summary) };
   }
 
   /** Says whether the last reading had the job stopped, or too far from its end to have reached it by `endedAt`. */
@@ -234,8 +241,12 @@ class JobWatch {
     const { last, impressions, sheets } = this.summary;
     const counted = impressions.highest || (sheets.highest ?? 0) * (this.#deps.expected?.duplex ? 2 : 1);
     const { impressions: all = 0, duplex = false } = this.#deps.expected ?? {};
-    const atItsPace = (counted * (endedAt - this.#readAt)) / Math.max(1, this.#readAt - this.#startedAt);
-    const isShort = counted > 0 && counted + (duplex ? 2 : 1) + Math.floor(atItsPace) < all;
+    // Many printers count 0 until a job ends, so a 0 proves something only at one that is known not to.
+    const isZero =
+      (impressions.last ?? sheets.last) === 0 && this.#deps.counter?.countsWhilePrinting === true;
+    const sideMs = counted > 0 ? Math.max(1, this.#readAt - this.#startedAt) / counted : minSideMs;
+    const sinceReading = Math.floor((endedAt - this.#readAt) / sideMs);
+    const isShort = (counted > 0 || isZero) && counted + (duplex ? 2 : 1) + sinceReading < all;
     return isShort || (last !== undefined && isStopped(last));
   }
 

@@ -115,5 +115,9 @@ async function recall(
     : { seen: summary };
   const ended = watched.final === undefined ? await cancelJobAndConfirm(watchDeps, watched.seen) : watched;
   const { seen, final = "unknown", keeps } = await readFinalCounts(watchDeps, signal, ended);
-  return buildIppEvidence(seen, final, true, { keeps, cause: watched.cause });
+  return buildIppEvidence(seen, final, true, {
+    keeps,
+    cause: watched.cause,
+    isWorkUnseen: watched.isWorkUnseen,
+  });
 }
