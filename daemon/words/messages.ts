@@ -92,7 +92,10 @@ function eventSentence(
         });
       if (facts["decision"] !== undefined) {
         const key = facts["decision"] === "given" ? "message.refund-given" : "message.refund-refused";
-        return say(language, key, { title, refunded: refunded ?? "", reason: String(facts["reason"]) });
+        const answer = { title, refunded: refunded ?? "", reason: String(facts["reason"]) };
+        if (facts["lapsed"] === undefined) return say(language, key, answer);
+        const lapsed = formatMoney(language, money(Number(facts["lapsed"])), currency);
+        return say(language, "message.refund-lapsed", { ...answer, lapsed });
       }
       return stoppedSentence(language, message, title, refunded ?? "");
     case "expired":

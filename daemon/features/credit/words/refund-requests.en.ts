@@ -3,6 +3,8 @@
 export const refundRequests = {
   "thing.refund-request": "refund request",
   "message.refund-given": "You were refunded {refunded} for “{title}”: {reason}",
+  "message.refund-lapsed":
+    "Refund of {refunded} for “{title}”: {reason} ({lapsed} of it was free credit that has ended, and does not come back.)",
   "message.refund-pages": {
     one: "You got {n} page back for “{title}”: {reason}",
     other: "You got {n} pages back for “{title}”: {reason}",

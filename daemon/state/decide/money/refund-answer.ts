@@ -2,6 +2,7 @@
 import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
+import { isGrantExpired, sumOfGrants } from "#domain/money/grant.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
@@ -31,10 +32,12 @@ export function answerRefundRequest(view: View, request: RefundRequest, answer: 
   const decided: RefundRequest = { ...request, decision };
   view.put(keys.refundRequest(reservation), decided);
   const refund = isGranted(answer) ? findMoneyRow(view, rowId(refundCommandId(reservation), 0)) : undefined;
+  const lapsed = sumOfGrants((refund?.grants ?? []).filter((grant) => isGrantExpired(grant, view.today)));
   const facts = {
     decision: isGranted(answer) ? "given" : "refused",
     reason,
     ...(granted ? defined({ pages }) : toPurseFacts(view, refund?.purse)),
+    ...(lapsed > 0 && !refund?.purse ? { lapsed } : {}),
   };
   const user = view.get(keys.user(request.user));
   if (user && !user.closed)

@@ -9,6 +9,7 @@ import { isMoneyRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
 import {
   acceptTestJob,
   amelie,
@@ -119,6 +120,22 @@ test("free credit expires but paid-in credit does not, and a refund into expired
   refund(world, reservation, 2_000);
   assert.deepEqual(balancesOf(world), [9_000, 0]);
   checkBooks(world);
+});
+
+test("the answer to a request for a refund says how much of it was free credit that has ended", () => {
+  const readAnswer = (now: number): string => {
+    const world = createSchool(money(10_000));
+    grant(world, 3_000, "2026-09-01");
+    const reservation = print(world, "j1", 10);
+    const request = { reservation, job: "j1", pages: 10, printed: 10, amount: money(5_000), reason: "streaks" };
+    world.must({ name: "request-refund", by: asAmelie, user: amelie, request });
+    world.now = now;
+    refund(world, reservation, 5_000);
+    const answer = world.get(keys.messages(amelie))?.find(({ event }) => event === "refunded");
+    return messageSentence("en", answer ?? assert.fail("no answer"), "EUR", "Essay");
+  };
+  assert.doesNotMatch(readAnswer(Date.UTC(2026, 7, 31)), /free credit/);
+  assert.match(readAnswer(Date.UTC(2026, 8, 2)), /€0\.50 .*€0\.30\S* of it was free credit that has ended/);
 });
 
 test("free credit that expires during a print still pays for that print", () => {
