@@ -4,12 +4,22 @@ import type { JobId } from "../ids.ts";
 
 /** What a rule adds to the name, date, printer and number that every watermark has. */
 export interface Watermark {
+  /** The texts of several rules stand on a line each. */
   readonly message?: string;
   /** Set if the name and the number are also drawn across the page, where they cannot be cut off. */
   readonly diagonal?: true;
 }
 
 export const maxWatermarkMessageLength = 80;
+
+export const listWatermarkTexts = ({ message }: Watermark = {}): string[] =>
+  message ? message.split("\n") : [];
+
+/** Adds a rule's watermark to that of the rules before it. No rule takes away what another asks for. */
+export function joinWatermarks(earlier: Watermark | undefined, later: Watermark): Watermark {
+  const texts = new Set([...listWatermarkTexts(earlier), ...listWatermarkTexts(later)]);
+  return { ...earlier, ...later, ...(texts.size > 0 ? { message: [...texts].join("\n") } : {}) };
+}
 
 /** Crockford's base 32, which has no I, L, O or U. */
 const alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";

@@ -6,7 +6,7 @@ import type { PrinterName, QueueName, UserId } from "../ids.ts";
 import type { Quote } from "../jobs/charges/price.ts";
 import type { PackedFacts, SizeClass, Ticket } from "../jobs/document.ts";
 import type { JobSource } from "../jobs/job.ts";
-import type { Watermark } from "../jobs/watermark.ts";
+import { joinWatermarks, type Watermark } from "../jobs/watermark.ts";
 import type { Money } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
 import { type Hours, isWithinHours, type LocalTime } from "./opening-hours.ts";
@@ -314,7 +314,7 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
       return { ...before, activity: action.activity };
     case "watermark": {
       const { do: _, ...watermark } = action;
-      return { ...before, watermark: { ...before.watermark, ...watermark } };
+      return { ...before, watermark: joinWatermarks(before.watermark, watermark) };
     }
     case "mail":
       return { ...before };

@@ -138,6 +138,17 @@ test("a tracking-only queue ignores a print rule that refuses the job, but still
   assert.deepEqual(quote.ruled?.watermark, { diagonal: true, message: "Exam" });
 });
 
+test("a later rule adds its text to a watermark, and takes nothing away", () => {
+  const rules: readonly Rule[] = [
+    { id: "all", when: {}, action: { do: "watermark", message: "Confidential", diagonal: true } },
+    { id: "site", when: {}, action: { do: "watermark", message: "North" } },
+    { id: "again", when: {}, action: { do: "watermark", message: "North" } },
+    { id: "plain", when: {}, action: { do: "watermark" } },
+  ];
+  const { quote } = release({ rules }) as Reservation;
+  assert.deepEqual(quote.ruled?.watermark, { diagonal: true, message: "Confidential\nNorth" });
+});
+
 test("releasing a job that will be watermarked is refused unless the user's confirmation mentioned the watermark", () => {
   assert.equal(release({ effect: "none" }), "price-changed");
   assert.equal(typeof release({ effect: "watermark" }), "object");

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { hasStrength, type Job } from "#domain/jobs/job.ts";
 import { hasBlankBacks } from "#domain/jobs/options/blank-backs.ts";
-import { maxWatermarkMessageLength, watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import { listWatermarkTexts, maxWatermarkMessageLength, watermarkNumberOf } from "#domain/jobs/watermark.ts";
 import { planStampedPrint } from "#domain/jobs/watermark-plan.ts";
 import { usualMargin } from "#domain/printers/printer-capabilities.ts";
 import { capabilitiesWith } from "#domain/printers/printer-habits.ts";
@@ -89,14 +89,15 @@ function buildStampOrder(
   reservation: Reservation,
 ): StampOrder {
   const { quote, facts, ticket, at } = reservation;
-  const { message = "", diagonal } = quote.ruled?.watermark ?? {};
+  const watermark = quote.ruled?.watermark;
+  const texts = listWatermarkTexts(watermark);
   const printer = accounting.query({ name: "printer", printer: reservation.printer });
   const name = nameOwner(accounting, job, reservation);
   const number = watermarkNumberOf(job.id);
   const date = formatWhen(site.language, at, zone);
   return {
-    footer: toLines(message, name, date, printer ? displayName(printer) : reservation.printer, number),
-    diagonal: diagonal ? toLines(message, name, number) : [],
+    footer: toLines(...texts, name, date, printer ? displayName(printer) : reservation.printer, number),
+    diagonal: watermark?.diagonal ? toLines(...texts, name, number) : [],
     margin: (printer?.capabilities?.margin ?? usualMargin) * pointsPerHundredthMm,
     ...defined({ blankEvery: hasBlankBacks(facts, ticket) ? facts.driver?.blankBackEvery : undefined }),
   };
