@@ -23,6 +23,7 @@ import {
   toMyOrderView,
   toRefusalView,
   toRoomView,
+  withOwnersTitle,
 } from "./views.ts";
 
 export const handlers: Handlers<typeof routes, PrintRoomContext> = {
@@ -86,7 +87,7 @@ export const handlers: Handlers<typeof routes, PrintRoomContext> = {
 
   "POST /api/v1/me/orders": async (core, { me, body, by }) => {
     const placed = await placeOrder(core, me, body, by);
-    if (!isRefusal(placed)) return toMyOrderView(placed);
+    if (!isRefusal(placed)) return toMyOrderView(withOwnersTitle(core, placed));
     const job = placed.refused === "rule-approval-needed" && findLiveJob(core, body.job);
     if (!job) return placed;
     const print = {
@@ -96,15 +97,15 @@ export const handlers: Handlers<typeof routes, PrintRoomContext> = {
     return (await requestApproval(core.accounting, { job: job.id, ...print, by })) ?? afterRequest(placed);
   },
 
-  "PUT /api/v1/me/orders/{order}": async ({ accounting }, { me, params, body, by }) => {
-    const answered = await accounting.execute({
+  "PUT /api/v1/me/orders/{order}": async (core, { me, params, body, by }) => {
+    const answered = await core.accounting.execute({
       name: "answer-order",
       by,
       user: me.id,
       order: params.order,
       ...body,
     });
-    return isRefusal(answered) ? answered : toMyOrderView(answered);
+    return isRefusal(answered) ? answered : toMyOrderView(withOwnersTitle(core, answered));
   },
 };
 

@@ -4,6 +4,7 @@ import type { Core } from "#core.ts";
 import { siteTitleOf } from "#domain/boxes/precautions.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { countCopiesLeft, describeOrderTicket } from "#domain/jobs/order-ticket.ts";
 import {
@@ -43,6 +44,16 @@ export const toMyOrderView = ({
   ...(charged ? { part: { impressions: charged.use.pages, charged: dueFor(charged) } } : {}),
 });
 
+/** Returns an order as its owner reads it. The print room reads the stored one, so a confidential title is only in its job. */
+export function withOwnersTitle({ accounting, books }: Core, order: PrintRoomOrder): PrintRoomOrder {
+  if (order.title !== hiddenTitle) return order;
+  const job =
+    accounting.query({ name: "job", id: order.job }) ??
+    books.endedJob(order.job) ??
+    accounting.query({ name: "ended-job", id: order.job })?.job;
+  return { ...order, title: job?.title ?? order.title };
+}
+
 const findJobOf = ({ accounting }: Core, order: PrintRoomOrder): Job | undefined =>
   isOpenOrder(order) ? accounting.query({ name: "job", id: order.job }) : undefined;
 
@@ -70,7 +81,7 @@ export const listMyOrders = (core: Core, user: UserId, language: Language): MyOr
     const estimate = order.state === "quoted" ? estimateOrder(core, order, language) : undefined;
     const isByList = estimate !== undefined && estimate.total === order.price;
     return {
-      ...toListedView(core, order),
+      ...toListedView(core, withOwnersTitle(core, order)),
       ...(isByList && { breakdown: { lines: estimate.lines, surcharges: estimate.surcharges } }),
       ...defined({
         offer: core.accounting.query({ name: "order-offer", order: order.id }),

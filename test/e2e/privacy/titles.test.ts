@@ -160,7 +160,15 @@ test("a title under “Only I can print it” is its owner's alone, while it wai
   await mustRequest(amelie, "POST me/refund-requests", { job: jobs[0], reason: "smudged" });
   const ada = await signIn(box, "ada", { roles: ["administrator"] });
   await mustRequest(ada, "PUT print-room", { open: true, papers: [], bindings: [] });
-  await mustRequest(amelie, "POST me/orders", { job: jobs[1], copies: 2 });
+  const order = await mustRequest(amelie, "POST me/orders", { job: jobs[1], copies: 2 });
+  await mustRequest(ada, `PUT orders/${order.id}/quote`, { price: 1_000 });
+  const accepted = await mustRequest(amelie, `PUT me/orders/${order.id}`, { price: 1_000 });
+  const made = await mustRequest(ada, `PUT orders/${order.id}/state`, { state: "printed" });
+  assert.deepEqual(
+    [order.title, accepted.title, made.title],
+    [`${secret} ordered`, `${secret} ordered`, "•••"],
+  );
+  assert.doesNotMatch(JSON.stringify(await mustRequest(amelie, "GET me/messages")), /•••/);
   await mustRequest(ada, `DELETE jobs/${jobs[2]}`);
   await mustRequest(ada, "POST terminals/hall/card", { number: "C0FFEE" });
   for (
@@ -177,7 +185,7 @@ test("a title under “Only I can print it” is its owner's alone, while it wai
   assert.equal(unmoved.title, "•••");
   for (const query of ["search=dismissal", "ended=true&search=dismissal"])
     assert.deepEqual((await mustRequest(ada, `GET jobs?${query}`)).jobs, [], query);
-  const own = ["me/jobs", "me/history", "me/statement", "me/messages"];
+  const own = ["me/jobs", "me/history", "me/statement", "me/messages", "me/orders"];
   assert.deepEqual(
     await findTitledPaths(
       amelie,

@@ -25,6 +25,7 @@ import type { PrintUse } from "#domain/limits/quota.ts";
 import type { Attribution, CountedUse } from "#domain/limits/quota-usage.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { totalAmount } from "#domain/sum.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -57,6 +58,7 @@ function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "sto
   const user = view.get(keys.user(order.user));
   if (!user || user.closed) return;
   const { id, title, answer = "" } = order;
+  const job = view.get(keys.job(order.job));
   const paidBy =
     state === "printed" ? toPaidByFacts(view, order.attribution?.purse, order.offered) : undefined;
   const partly = state === "refused" && order.charged ? { partly: 1 } : {};
@@ -65,7 +67,10 @@ function notifyOwner(view: View, order: PrintRoomOrder, state: OrderState | "sto
   const message = { id: `order ${id} ${state}`, title, facts, ...defined({ amount }) };
   // An order waits for its owner, who is therefore mailed whatever their preferences.
   const isMailed = state !== "stopped" && !unfinished && user.email !== undefined;
-  notifyUserAlways(view, isMailed ? { ...user, mailed: [] } : user, "printed", message);
+  // The order holds no confidential title. A box of the previous release would show one in a message to the staff.
+  const ownTitle =
+    job?.confidential && isEveryBoxUpdated(view) ? { title: job.title, confidential: job.confidential } : {};
+  notifyUserAlways(view, isMailed ? { ...user, mailed: [] } : user, "printed", { ...message, ...ownTitle });
   if (!isMailed) return;
   const numbered = { ...message, facts: { ...facts, ...defined({ number: order.number }) } };
   enqueueMail(view, {
