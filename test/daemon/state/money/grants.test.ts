@@ -8,6 +8,7 @@ import { ownMoney } from "#domain/money/account.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
 import { keys } from "#state/storage/keys.ts";
 import { messageSentence } from "#words/messages.ts";
 import {
@@ -131,7 +132,8 @@ test("the answer to a request for a refund says how much of it was free credit t
     world.must({ name: "request-refund", by: asAmelie, user: amelie, request });
     world.now = now;
     refund(world, reservation, 5_000);
-    const answer = world.get(keys.messages(amelie))?.find(({ event }) => event === "refunded");
+    const messages = world.get(keys.messages(amelie)) as readonly Message[];
+    const answer = messages.find(({ event }) => event === "refunded");
     return messageSentence("en", answer ?? assert.fail("no answer"), "EUR", "Essay");
   };
   assert.doesNotMatch(readAnswer(Date.UTC(2026, 7, 31)), /free credit/);
