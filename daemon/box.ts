@@ -24,7 +24,6 @@ import {
   prepareRestore,
   type RestoreState,
   recordRestore,
-  repeatErasuresAfterRestore,
   restoreBox as restoreWithEngine,
   runPendingRestore,
   startFeatures,
@@ -248,7 +247,7 @@ async function build(
   followPlaceUsage(base);
   const keys = secrets.fingerprints;
   await waitForMissedErasures(engine, clock);
-  if (!raising) await repeatErasuresAfterRestore(base).then(() => keepRevocations(base, engine));
+  if (!raising) await keepRevocations(base, engine);
   recordSettingChanges(engine, settings, { ...base, keys });
   await encryptStoredSecrets(base);
   const { books } = ledger;

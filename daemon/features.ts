@@ -466,6 +466,5 @@ export {
   runPendingRestore,
 } from "./features/backup/index.ts";
 
-export { repeatErasuresAfterRestore } from "./features/privacy/index.ts";
 export { listDeviceProblems } from "./features/terminals/index.ts";
 export { isOnTrial, prepareRaising } from "./features/updates/index.ts";

@@ -9,13 +9,11 @@ import type { BackupFile, BackupPlan, BackupProblem } from "#domain/boxes/nightl
 import { errorMessage } from "#domain/error-message.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { resolveScanFolder } from "#domain/jobs/scans/scan.ts";
-import { type ErasedList, erasedListFileName } from "#features/privacy/index.ts";
 import { syncDirectory } from "#runtime/files.ts";
 import {
   deleteFromFolder,
   deliverToFolder,
   readFromFolder,
-  replaceInFolder,
   type SharedFolderAccess,
 } from "#runtime/outgoing/smb-client.ts";
 
@@ -46,8 +44,6 @@ export interface BackupFolder {
   fetch(backup: BackupFile, to: string): Promise<FolderFailure | undefined>;
   /** Deletes a backup file and returns whether it no longer exists. */
   remove(file: BackupFile): Promise<boolean>;
-  /** Stores the list of erased users next to the backups. */
-  keepErased(erased: ErasedList): Promise<void>;
 }
 
 /** SHA-256 of a file, in hexadecimal digits. */
@@ -122,9 +118,6 @@ export function createLocalBackupFolder({
         // never look for it again. In a cluster, the same path can lead to a different disk on each box.
         (error: NodeJS.ErrnoException) => error.code === "ENOENT" && (maker === box || isRemoved(maker)),
       ),
-    // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains the list of erased users for all
-    // local backups.
-    keepErased: async () => undefined,
   };
 }
 
@@ -210,9 +203,5 @@ export function createSharedBackupFolder({
       return failure && { problem: failure.problem as BackupProblem, told: failure.response };
     },
     remove: async ({ name }) => account !== undefined && deleteFromFolder(account, name, clock),
-    async keepErased(erased) {
-      if (account && erased.length > 0)
-        await replaceInFolder(account, { name: erasedListFileName, text: JSON.stringify(erased) }, clock);
-    },
   };
 }

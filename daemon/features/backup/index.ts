@@ -3,10 +3,12 @@
 import type { OpenLedger } from "#books/ledger-reader.ts";
 import type { Cluster } from "#boxes/cluster.ts";
 import type { StartupCore } from "#core.ts";
+import { repeatErasuresAfterRestore } from "#features/privacy/index.ts";
 import { encryptStoredSecrets } from "#settings/settings-encryption.ts";
 import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
 import { CredentialLogWriter } from "./credentials/credential-log.ts";
 import { repeatRevocations } from "./credentials/repeat-revocations.ts";
+import { bringFromShare } from "./credentials/share-copies.ts";
 import { encryptReplacedSecrets } from "./restore/replaced-secrets.ts";
 import type { BackupService } from "./service.ts";
 import { createTakeover } from "./takeover.ts";
@@ -34,10 +36,12 @@ export interface BackupNeeds
   readonly cluster: Cluster;
 }
 
-/** Must run before the box serves anybody. A restored box always starts alone. */
+/** Repeats erasures and revocations, before the box serves anybody. A restored box always starts alone. */
 export async function keepRevocations(core: Omit<StartupCore, "catchUp">, engine: Engine): Promise<void> {
   const { replica, store } = engine;
   const parts = { ...core, replica, log: core.log.child("backup") };
+  if (core.role === "alone") await bringFromShare(parts);
+  await repeatErasuresAfterRestore(core);
   if (core.role === "alone" && store) await repeatRevocations({ ...parts, store });
   const writer = new CredentialLogWriter(parts);
   core.shutdown.add("credential log", () => writer.stop());

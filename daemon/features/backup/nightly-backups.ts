@@ -200,7 +200,7 @@ export class NightlyBackups {
   }
 
   async #write(plan: NightlyBackup): Promise<Omit<BackupFile, "box"> | FolderFailure> {
-    const { data, accounting, backup, record, clock, boxName } = this.#parts;
+    const { data, backup, record, clock, boxName } = this.#parts;
     const at = clock.now();
     const passphrase = this.#secret("passphrase");
     if (passphrase === undefined) return { problem: "passphrase-lost" };
@@ -224,7 +224,6 @@ export class NightlyBackups {
         passphrase,
         isOnOwnDisk(plan),
       );
-      await folder.keepErased(accounting.query({ name: "erasures" }));
       return { name: saved.name, at, bytes };
     } finally {
       await rm(file, { force: true });

@@ -133,16 +133,36 @@ export async function deleteFromFolder(
   );
 }
 
-/** Writes a small text file, overwriting any existing one. */
+/** Writes a text file. An existing one is replaced only once the new one has arrived whole. */
 export async function replaceInFolder(
   account: SharedFolderAccess,
   { name, text }: { name: string; text: string },
   clock: Clock,
-): Promise<void> {
+): Promise<FolderRefusal | undefined> {
+  const content = Buffer.from(text);
   const document = async function* (): AsyncGenerator<Uint8Array> {
-    yield Buffer.from(text);
+    yield content;
   };
-  await runIfInstalled({ account, commands: [`put - "${name}"`], clock, document });
+  const partial = `.${name}.part`;
+  const sent = await runIfInstalled({ account, commands: [`put - "${partial}"`], clock, document });
+  if (sent === undefined) return { problem: "folder-program", response: "" };
+  if (/NT_STATUS|no answer/.test(sent)) return toFailure(account, sent);
+  const listed = (await runIfInstalled({ account, commands: [`ls "${partial}"`], clock })) ?? "";
+  if (!listedBytes(listed, partial).includes(content.length)) return toFailure(account, listed);
+  const commands = [`rename "${partial}" "${name}" -f`];
+  const renamed = (await runIfInstalled({ account, commands, clock })) ?? "";
+  return /NT_STATUS|no answer/.test(renamed) ? toFailure(account, renamed) : undefined;
+}
+
+/** Lists those names in the folder that consist of ASCII letters, digits and `.-_`. */
+export async function listFolder(
+  account: SharedFolderAccess,
+  clock: Clock,
+): Promise<readonly string[] | FolderRefusal> {
+  const listed = await runIfInstalled({ account, commands: ["ls"], clock });
+  if (listed === undefined) return { problem: "folder-program", response: "" };
+  if (/NT_STATUS|no answer/.test(listed)) return toFailure(account, listed);
+  return Array.from(listed.matchAll(/^ {2}([\w.-]+) +[A-Z]* +\d+ /gm), ([, name = ""]) => name);
 }
 
 /** Runs smbclient and returns its output, or undefined if it is not installed. */

@@ -129,7 +129,7 @@ test("nightly backups on a file server are encrypted, verified and pruned to the
   assert.equal((await waitForBackup(box)).last?.files, 1);
   await box.client.call("POST /api/v1/nightly-backup/run", {});
   const [file = "", ...others] = (await readdir(join(server.folder, "quoin"))).filter(
-    (name) => name !== "erased.json",
+    (name) => !name.includes(".credentials"),
   );
   assert.deepEqual([others, (await planAt(box)).last?.name], [[], file]);
 

@@ -7,6 +7,8 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { runQuoin } from "#test/daemon/cli/quoin.ts";
 import { password, requestApi } from "#test/daemon/http/api-fixture.ts";
+import { startFileServer } from "#test/fakes/smbd.ts";
+import { needs } from "#test/setup/tools.ts";
 import { newDirectory, removeDirectory, type TestBox, until } from "../support/box-process.ts";
 import { ApiBrowser, outcomeOf } from "../support/browser/api-browser.ts";
 import { addAdministrator } from "../support/browser/console.ts";
@@ -20,8 +22,8 @@ async function directory(t: TestContext): Promise<string> {
   return path;
 }
 
-async function restore(file: string, data: string): Promise<void> {
-  const { code, stderr } = await runQuoin(["restore", file, "--data", data]);
+async function restore(file: string, data: string, input = ""): Promise<void> {
+  const { code, stderr } = await runQuoin(["restore", file, "--data", data], { input });
   assert.equal(code, 0, stderr);
 }
 
@@ -196,4 +198,34 @@ test("a card that is revoked between two restores stays so, although the box die
 
   await restore(recent, box.data);
   assert.equal(await opens(await restartBoxProcess(t, box.data), "C0FFEE"), false);
+});
+
+test("a new box that is given only a backup from a file server learns there what was revoked since", {
+  skip: needs("smbd", "smbclient", "root"),
+  timeout: 180_000,
+}, async (t) => {
+  await using server = await startFileServer({ password: "secret" });
+  const { box } = await startHallInOwnProcess(t);
+  await addAdministrator(box);
+  const { key = "" } = await box.client.call("PUT /api/v1/nightly-backup", {
+    body: { folder: server.share, user: server.user, password: "secret" },
+  });
+  const listLogs = (): string[] => globSync(join(server.folder, "*.credentials"));
+  const log = await until("the log to reach the server", async () => listLogs()[0]);
+  await box.client.call("POST /api/v1/users/{login}/cards/remove", {
+    params: { login: "amelie" },
+    body: { number: "C0FFEE" },
+  });
+  const before = await readFile(log, "utf8");
+  await until("the change to follow", async () => (await readFile(log, "utf8")) !== before || undefined);
+  await box.kill();
+
+  const [backup = ""] = globSync(join(server.folder, "*.backup"));
+  const [alone, data] = [join(await directory(t), "night.backup"), await directory(t)];
+  await writeFile(alone, await readFile(backup));
+  await restore(alone, data, key);
+  const restored = await restartBoxProcess(t, data);
+  assert.equal(await opens(restored, "C0FFEE"), false);
+  await restored.stop();
+  assert.deepEqual(listLogs(), [log], "a rehearsal leaves no log of its own on the server");
 });

@@ -36,12 +36,13 @@ const extension = ".credentials";
 
 export const logFolderOf = (data: string): string => join(data, "credentials");
 export const logNameOf = (incarnation: string): string => `quoin-${incarnation}${extension}`;
+export const isLogName = (name: string): boolean => name.endsWith(extension);
 
 export const encodeLine = (secrets: Pick<Secrets, "encrypt">, line: LogLine): string =>
   `${secrets.encrypt(JSON.stringify(line))}\n`;
 
 const listLogNames = async (folder: string): Promise<string[]> =>
-  (await readdir(folder).catch(() => [])).filter((name) => name.endsWith(extension));
+  (await readdir(folder).catch(() => [])).filter(isLogName);
 
 /** Opens the logs of a data directory. Those of another site cannot be decrypted, and are left out. */
 export async function openLogs(data: string, secrets: Pick<Secrets, "decrypt">): Promise<CredentialLog[]> {

@@ -1,8 +1,7 @@
-// Keeps a copy of the site's credentials outside the store, and beside the backups in local folders. After a
-// restore it tells what was revoked since the backup, also if the store can no longer be read.
+// Keeps a copy of the site's credentials outside the store, and beside the backups. After a restore
+// it tells what was revoked since the backup, also if the store can no longer be read.
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { Engine } from "#boxes/engine.ts";
 import type { StartupCore } from "#core.ts";
 import { listBackupFolders } from "#features/privacy/index.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -12,10 +11,10 @@ import { keys, type Meta } from "#state/storage/keys.ts";
 import { findOwnerOfPart, parseStored } from "#state/storage/long-records.ts";
 import { type Coverage, encodeLine, logFolderOf, logNameOf, openLogs } from "./credential-file.ts";
 import { isLogged, loggedPrefixes, reduceRecord } from "./credential-records.ts";
+import { createShareCopier, type ShareParts } from "./share-copies.ts";
 
-export interface CredentialLogParts extends Pick<StartupCore, "data" | "role" | "clock" | "log"> {
+export interface CredentialLogParts extends ShareParts, Pick<StartupCore, "role"> {
   readonly secrets: Pick<StartupCore["secrets"], "encrypt" | "decrypt">;
-  readonly replica: Engine["replica"];
 }
 
 const recordsPerLine = 200;
@@ -30,15 +29,19 @@ export class CredentialLogWriter {
   readonly #enqueue = createSerialQueue();
   /** A folder that hangs must not hold back the box's own file. */
   readonly #enqueueCopy = createSerialQueue();
+  readonly #copyToShare: (logFile: string) => Promise<void>;
   readonly #changed = new Set<string>();
   readonly #unfollow: () => void;
   /** Undefined while the file has to be begun anew. */
   #file: { readonly path: string; readonly firstBytes: number; bytes: number } | undefined;
   #wasErased = false;
   #cancelCopy: (() => void) | undefined;
+  /** A copy that waits for its turn. It will take all changes until then. */
+  #queuedCopy: Promise<void> | undefined;
 
   constructor(parts: CredentialLogParts) {
     this.#parts = parts;
+    this.#copyToShare = createShareCopier(parts);
     this.#unfollow = parts.replica.follow(({ changes }) => {
       const isQueued = this.#changed.size > 0;
       for (const change of changes) {
@@ -47,7 +50,7 @@ export class CredentialLogWriter {
         if (isLogged(key)) this.#changed.add(key);
       }
       // A log that ends before a backup's revision would seem older than that backup, and so would its successors.
-      const isBackedUp = changes.some(({ key }) => key === keys.lastBackup);
+      const isBackedUp = changes.some(({ key }) => key === keys.lastBackup || key === keys.nightlyBackup);
       if (!isQueued && (isBackedUp || this.#changed.size > 0)) void this.#write();
     });
     void this.#write();
@@ -56,8 +59,10 @@ export class CredentialLogWriter {
   /** Records the last revision, by which the log is known to cover every backup so far. */
   async stop(): Promise<void> {
     this.#unfollow();
+    const isCopyDue = this.#cancelCopy !== undefined || this.#changed.size > 0;
     await this.#write();
-    await this.#copyBesideBackups();
+    // A file server that is away would delay every stop.
+    await this.#copyBesideBackups(isCopyDue);
   }
 
   #write(): Promise<void> {
@@ -141,15 +146,18 @@ export class CredentialLogWriter {
     return found && parseStored(key, found.value, (part) => replica.get(part));
   }
 
-  /** A folder whose disk is away gets the log after the next change. */
-  #copyBesideBackups(): Promise<void> {
+  /** A folder that is away gets the log after the next change or backup. */
+  #copyBesideBackups(includesShare = true): Promise<void> {
     this.#cancelCopy?.();
     this.#cancelCopy = undefined;
-    const path = this.#file?.path;
-    return this.#enqueueCopy(async () => {
+    this.#queuedCopy ??= this.#enqueueCopy(async () => {
+      const path = this.#file?.path;
+      const folders = await listBackupFolders(this.#parts.data).finally(() => (this.#queuedCopy = undefined));
       if (path === undefined) return;
-      for (const folder of await listBackupFolders(this.#parts.data))
+      for (const folder of folders)
         await replaceFile(join(folder, basename(path)), await readFile(path)).catch(() => undefined);
+      if (includesShare) await this.#copyToShare(path);
     }).catch(() => undefined);
+    return this.#queuedCopy;
   }
 }
