@@ -50,6 +50,8 @@ export interface OpenOptions {
   readonly salts?: boolean;
   /** Opens a file whose last row is damaged, for a caller that verifies it next. */
   readonly opensDamaged?: boolean;
+  /** The data directory that has the key of the titles, if the file lies elsewhere. */
+  readonly data?: string;
 }
 
 /** The ledger's file is damaged, and reading it again will not help. */
@@ -98,7 +100,7 @@ export class BooksFile {
   /** Throws the Fault data-damaged, with a readable message, if the file is damaged. */
   constructor(file: string, options: OpenOptions = {}) {
     this.#file = file;
-    this.#titles = new TitleCipher(dirname(file));
+    this.#titles = new TitleCipher(options.data ?? dirname(file));
     const readOnly = options.readOnly ?? false;
     this.database = this.guard(() => new DatabaseSync(file, { readOnly }));
     try {

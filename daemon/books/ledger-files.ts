@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { hourMs, minuteMs } from "#domain/time-units.ts";
-import { Fault, isLastingDamage } from "#runtime/faults.ts";
+import { Fault, isFault, isLastingDamage } from "#runtime/faults.ts";
 import { ignoreMissing, makeDirectory, syncDirectory } from "#runtime/files.ts";
 import { type Books, openBooks } from "./index.ts";
 import { NewerLedger } from "./schema.ts";
@@ -23,6 +23,31 @@ export async function removeUnverifiedCopy(data: string): Promise<void> {
 /** Lists the folders into which damaged ledgers were moved. */
 export const listQuarantinedLedgers = async (data: string): Promise<string[]> =>
   (await readdir(data)).filter((name) => name.startsWith(quarantinePrefix));
+
+/**
+ * Opens for reading the longest ledger of this store that was set aside, if it has more rows than the one in use.
+ * One damaged row can stop a start, and that file may be the only one with the newest rows.
+ */
+export async function openLongerLedger(
+  data: string,
+  inUse: Pick<Books, "rows">,
+  incarnation: string,
+): Promise<Books | undefined> {
+  let longest: Books | undefined;
+  for (const folder of await listQuarantinedLedgers(data)) {
+    let books: Books | undefined;
+    try {
+      books = openBooks(join(data, folder, "books.sqlite"), { readOnly: true, opensDamaged: true, data });
+      if (books.rows > (longest ?? inUse).rows && books.file.readCopyPosition()?.incarnation === incarnation)
+        [longest, books] = [books, longest];
+    } catch (error) {
+      if (!isFault(error)) throw error;
+    } finally {
+      books?.close();
+    }
+  }
+  return longest;
+}
 
 export interface OpenedLedger {
   readonly books: Books;

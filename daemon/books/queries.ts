@@ -496,7 +496,7 @@ export function findCommand(books: BooksFile, id: CommandId): Row[] {
 /**
  * Returns the highest job number that this box issued among the ledger's last `recentJobs` jobs. Older jobs
  * need not be searched, because numbers increase and the highest belongs to a job that ended recently.
- * Damage is reported and gives 0: every start asks this, and a start that fails costs a cluster's box its whole ledger.
+ * Damage is reported and gives 0: every start asks this, and a cluster's box sets its ledger aside if one fails.
  */
 export function findHighestJobNumber(books: BooksFile, box: BoxId, recentJobs: number): number {
   const select = `SELECT max(json_extract(json, '$.number')) AS number

@@ -7,6 +7,7 @@ import { type Books, openBooks, type Verifier } from "#books/index.ts";
 import {
   ledgerCopyFiles,
   type OpenedLedger,
+  openLongerLedger,
   pauseAfterRepairs,
   removeUnverifiedCopy,
 } from "#books/ledger-files.ts";
@@ -101,16 +102,20 @@ export class LedgerRepair {
     if (sources !== this.#sources) [this.#dueAt, this.#pauseMs] = [0, checkIntervalMs];
     this.#sources = sources;
     if (clock.monotonic() < Math.max(this.#dueAt, this.#notBefore)) return;
+    const { data, books, incarnation } = this.#parts;
+    const setAside = await openLongerLedger(data, books, incarnation());
     try {
-      if (!(await this.#attemptWithMirror())) await this.#attempt(others);
+      const own = setAside ?? books;
+      if (!(await this.#attemptWithMirror(own))) await this.#attempt(own, others);
     } finally {
+      setAside?.close();
       this.#dueAt = clock.monotonic() + this.#pauseMs;
       this.#pauseMs = Math.min(maxPauseMs, 3 * this.#pauseMs);
     }
   }
 
-  async #attemptWithMirror(): Promise<boolean> {
-    const { data, books, mirror, replication, restart } = this.#parts;
+  async #attemptWithMirror(books: Books): Promise<boolean> {
+    const { data, mirror, replication, restart } = this.#parts;
     const parts = { ...this.#parts, trimmedRevision: () => replication.getTrimmedRevision() };
     if (!mirror.isNeeded || mirror.rows === 0 || !(await rebuildFromMirror(books, mirror, parts)))
       return false;
@@ -120,19 +125,19 @@ export class LedgerRepair {
     return true;
   }
 
-  async #attempt(others: readonly string[]): Promise<void> {
-    const { data, books, accounting, replication, log, restart } = this.#parts;
+  async #attempt(books: Books, others: readonly string[]): Promise<void> {
+    const { data, accounting, replication, log, restart } = this.#parts;
     const file = join(data, ledgerCopyFiles.unverified);
     const own = { rows: books.rows, waiting: new Set(accounting.rows(Infinity).map(({ row }) => row.id)) };
     this.#hasObserversRows = false;
     await removeUnverifiedCopy(data);
     const copy = openBooks(file);
     try {
-      const haveAllAnswered = await this.#fill(copy, others);
+      const haveAllAnswered = await this.#fill(copy, books, others);
       // The other boxes may trim the outbox meanwhile.
       const pause = async (): Promise<void> => {
         await yieldToEventLoop();
-        if (!replication.isComplete(copy)) await this.#fill(copy, others);
+        if (!replication.isComplete(copy)) await this.#fill(copy, books, others);
       };
       const isSound =
         replication.isComplete(copy) &&
@@ -157,8 +162,8 @@ export class LedgerRepair {
    * Takes sound rows from each box in turn, this one last: a box that was off lacks the newest rows, and two boxes
    * are seldom damaged in the same one. Returns whether all others answered.
    */
-  async #fill(copy: Books, others: readonly string[]): Promise<boolean> {
-    const { books, box, clustered, replication, log } = this.#parts;
+  async #fill(copy: Books, books: Books, others: readonly string[]): Promise<boolean> {
+    const { box, clustered, replication, log } = this.#parts;
     const follows = ({ incarnation, hash }: TransferHeader): boolean =>
       [clustered.replica.position.incarnation, unfinished.incarnation].includes(incarnation) &&
       hash === copy.hashOf(copy.rows);

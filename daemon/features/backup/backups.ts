@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { normalizePassphrase } from "#access/site-proof.ts";
 import type { Accounting } from "#accounting.ts";
+import { openLongerLedger } from "#books/ledger-files.ts";
 import type { OpenLedger } from "#books/ledger-reader.ts";
 import type { Cluster } from "#boxes/cluster.ts";
 import type { Engine } from "#boxes/engine.ts";
@@ -181,14 +182,18 @@ export const createBackupWriter =
     const purpose = takeover && { isTakeover: true as const };
     const made = () => ({ madeAt: clock.now(), box, name: boxName, version, ...purpose });
     const authority = () => loadBackupAuthority(data, { ...parts, boxName });
+    const setAside =
+      isDamaged && clustered && store
+        ? await openLongerLedger(data, books, clustered.replica.position.incarnation)
+        : undefined;
     const moment = async () => {
       const snapshot =
         clustered && !store && cluster.contact().cutOffSince
           ? await takeObserverSnapshot(parts, clustered, takeover?.spendsCode)
-          : await takeSnapshot(engine, books, clock, isDamaged);
+          : await takeSnapshot(engine, setAside ?? books, clock, isDamaged);
       return isDamaged && !isRefusal(snapshot)
-        ? salvageLedger(snapshot, books, { box, at: clock.now() })
+        ? salvageLedger(snapshot, setAside ?? books, { box, at: clock.now() })
         : snapshot;
     };
-    return backupBox(file, { ...parts, made, authority, moment }, passphrase);
+    return backupBox(file, { ...parts, made, authority, moment }, passphrase).finally(() => setAside?.close());
   };

@@ -5,6 +5,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { withLogFiles } from "#books/ledger-files.ts";
+import { decryptBackup } from "#features/backup/backup-encryption.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
@@ -59,6 +60,54 @@ test("a damaged ledger takes no money, and is repaired from a box that was off",
   await assertMended(site, main, "third");
   assert.equal((await site.sendWithRetries(main, "GET", "users/ann"))["balance"], 30_000);
   assert.equal(listSetAside(site, main).length, 1);
+});
+
+/** Leaves the payment "missed" at the main box alone, in a ledger whose last row stops the next start. */
+async function spoilStart(site: Site, change?: string): Promise<void> {
+  await site.sendWithRetries(main, "POST", "users", { login: "ann", name: "Ann", limited: true });
+  await site.formCluster(1);
+  await pay(site, main, "first");
+  await site.stop(annex);
+  await pay(site, main, "missed");
+  await until(async () => query(site, main, "SELECT 1 FROM row WHERE kind = 'top-up'")[1], "it is booked");
+  // The voter removes a row from the outbox a few seconds after it has it.
+  await until(async () => !(await isInOutbox(site, "missed")), "it has left the outbox");
+  await site.stop(main);
+  if (change !== undefined) await changeRow(site, main, change);
+  query(site, main, "UPDATE row SET at = 1 << 62 WHERE seq = (SELECT max(seq) FROM row)");
+  await site.restart(main);
+  assert.equal(listSetAside(site, main).length, 1);
+  await site.restart(annex);
+}
+
+test("a ledger that was set aside at the start gives the repair the rows that no other box has", {
+  skip: needs("etcd"),
+}, async () => {
+  await using site = await Site.start({ boxes: 2, links: proxyLinks() });
+  await spoilStart(site);
+  await assertMended(site, main, "third");
+  assert.equal(query(site, main, "SELECT 1 FROM row WHERE kind = 'top-up'").length, 3);
+});
+
+test("a backup saves the sound rows of a ledger that was set aside and cannot be repaired", {
+  skip: needs("etcd"),
+}, async () => {
+  await using site = await Site.start({ boxes: 2, links: proxyLinks() });
+  await spoilStart(site, "missed");
+  const readStage = async () => (await readLedgerStatus(site, main)).repair;
+  await untilEqualInCluster("the repair is given up", readStage, "impossible");
+  const [file, passphrase] = [join(site.at(main).data, "salvaged.backup"), "twelve letters and more"];
+  const { code, stderr } = await runQuoinInProcess(
+    ["backup", file, "--passphrase", "--data", site.at(main).data],
+    { input: passphrase },
+  );
+  assert.equal(code, 0, stderr);
+  const text = await Array.fromAsync((await decryptBackup(file, async () => passphrase)).text);
+  const [, rows = ""] = text.join("").split('{"section":"books"}');
+  assert.deepEqual(rows.match(/"(reason":"first|means":"carried-over)"/g), [
+    '"reason":"first"',
+    '"means":"carried-over"',
+  ]);
 });
 
 test("a cluster's only box asks where copies go, and repairs a deleted ledger from its mirror", {
