@@ -27,6 +27,7 @@ import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb/usb.ts";
 import { HabitBook } from "./habit-book.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
+import { publicCommunity } from "./snmp/connection.ts";
 import { decryptSnmpUser, type SnmpUser } from "./snmp/user.ts";
 
 export interface PrinterCondition {
@@ -215,7 +216,13 @@ export class PrinterMonitor {
 
   /** Asks which device answers at any address, without a printer's secrets and without pinning a certificate. */
   async identify(uri: string): Promise<DeviceIdentity | undefined> {
-    const device = openPrinter(uri, { ...this.#deps, trust: trustWithoutPinning });
+    const { snmp, accounting } = this.#deps;
+    const host = deviceOf({ uri });
+    const isSetUp = accounting.query({ name: "printers" }).some((printer) => deviceOf(printer) === host);
+    // Any device can announce itself, so only the printers' networks vouch for one that nobody has set up.
+    const isStranger = snmp && !isSetUp && !snmp.access.networks?.length;
+    const limited = isStranger && { snmp: { access: { ...snmp.access, community: publicCommunity }, random: snmp.random } };
+    const device = openPrinter(uri, { ...this.#deps, ...limited, trust: trustWithoutPinning });
     if (isRefusal(device)) return undefined;
     try {
       const signal = this.#timeout(unreachableTimeoutMs);

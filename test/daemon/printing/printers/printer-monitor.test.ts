@@ -1,5 +1,8 @@
 // Tests that an unreachable printer is reported with its own failure reason, and not another printer's.
 import assert from "node:assert/strict";
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import type { SnmpAccess } from "#printing/printers/snmp/connection.ts";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -46,13 +49,14 @@ const ann = "u-ann" as UserId;
 interface MonitorOptions {
   readonly clock?: Clock;
   readonly user?: SnmpUser;
+  readonly access?: Partial<SnmpAccess>;
 }
 
 async function setUp(
   t: TestContext,
   uri: string,
   snmpPort?: number,
-  { clock = systemClock, user }: MonitorOptions = {},
+  { clock = systemClock, user, access: ownAccess }: MonitorOptions = {},
 ) {
   const { deps, world, hold } = fakeBox();
   const { accounting } = deps;
@@ -68,7 +72,7 @@ async function setUp(
   const directory = await createTempDirectory(t);
   const trust = await openTrust(join(directory, "certificates.json"));
   const parts = { accounting, trust, clock, random: systemRandom, log: discardingLog, box };
-  const access = { community: "public", port: snmpPort ?? 0 };
+  const access = { community: "public", port: snmpPort ?? 0, ...ownAccess };
   const monitor = new PrinterMonitor(
     snmpPort === undefined
       ? parts
@@ -539,4 +543,21 @@ test("a job that was priced for a colour printer is not sent to a black one", as
   const order = { ...buildPrintOrder(1), checkDevice: monitor.expectDevice(hall) };
   const black = monitor.deviceFor(hall, await printerAt(t, { color: false }));
   await assert.rejects(black.print(order, createRecordingWatcher()), { trouble: "printer-replaced" });
+});
+
+test("a device that a search has found gets the site's SNMP community only in the printers' networks", async (t) => {
+  const found = await printerAt(t, {});
+  const overhear = async (setUpAt: string, networks: readonly string[]): Promise<string | undefined> => {
+    await using agent = createSocket("udp4");
+    await once(agent.bind(0, "127.0.0.1"), "listening");
+    const access = { community: "ours-alone", networks };
+    const { monitor } = await setUp(t, setUpAt, agent.address().port, { access });
+    const [[packet]] = await Promise.all([once(agent, "message"), monitor.identify(found)]);
+    return /ours-alone|public/.exec(String(packet))?.[0];
+  };
+  const elsewhere = found.replace("127.0.0.1", "127.0.0.2");
+  assert.deepEqual(
+    await Promise.all([overhear(elsewhere, []), overhear(elsewhere, ["127.0.0.1"]), overhear(found, [])]),
+    ["public", "ours-alone", "ours-alone"],
+  );
 });
