@@ -1,7 +1,9 @@
 // The API handlers of the backup feature.
+import { dirname } from "node:path";
 import { defined } from "#domain/defined.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
+import { isOnOtherDisk } from "./backup-destinations.ts";
 import { saveBackupPlan } from "./nightly-backup-setup.ts";
 import { buildNightlyBackupView } from "./nightly-backup-view.ts";
 import { findPrivateTmp, readMounts } from "./private-tmp.ts";
@@ -22,6 +24,9 @@ export const handlers: Handlers<typeof routes, BackupContext> = {
   "POST /api/v1/backups": async (context, { body }) => {
     const directory = findPrivateTmp(body.file, await readMounts());
     if (directory !== undefined) return badInput("file", "private-tmp", { directory });
+    // A key beside the file gives nothing away only on the disk that has the data itself.
+    const leaves = await isOnOtherDisk(dirname(body.file), context.data).catch(() => false);
+    if (leaves && body.passphrase === undefined) return badInput("passphrase", "other-disk");
     const written = await context.backup(body.file, body.passphrase);
     return isRefusal(written) ? written : { file: body.file, ...written };
   },

@@ -2,11 +2,11 @@
 // Finally the last backup file is restored on another box.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { NightlyBackupView } from "#features/backup/routes/nightly-backup.ts";
-import { runQuoin } from "#test/daemon/cli/quoin.ts";
+import { runQuoin, runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { startFileServer } from "#test/fakes/smbd.ts";
 import { needs } from "#test/setup/tools.ts";
 import { newDirectory, removeDirectory, type TestBox, until } from "../support/box-process.ts";
@@ -139,4 +139,20 @@ test("nightly backups on a file server are encrypted, verified and pruned to the
     input: `${wrong.key}\n`,
   });
   assert.equal(restored.code, 0, restored.stderr);
+});
+
+test("a backup by command leaves no key on another disk, and asks for a passphrase there", async (t) => {
+  const { box } = await startHall(t);
+  const stick = await mkdtemp("/dev/shm/quoin-stick-");
+  t.after(() => rm(stick, { recursive: true }));
+  const command = ["backup", join(stick, "monday.backup"), "--data", box.data];
+  const refused = await runQuoinInProcess(command);
+  assert.match(refused.stderr, /another disk needs one\. Add --passphrase/);
+  assert.deepEqual([refused.code, await readdir(stick)], [1, []]);
+  assert.equal((await runQuoinInProcess([...command, "--passphrase"], { input: passphrase })).code, 0);
+  const names = await readdir(stick);
+  assert.deepEqual(
+    names.filter((name) => name.startsWith("monday")),
+    ["monday.backup"],
+  );
 });

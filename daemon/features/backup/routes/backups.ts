@@ -20,8 +20,8 @@ export const backupRoutes = defineRoutes("box", {
   },
   "POST /api/v1/backups": {
     summary: {
-      en: "Write a backup to a file on the box. Without a passphrase, a key is generated and saved beside it",
-      fr: "Écrire une sauvegarde dans un fichier du boîtier. Sans phrase secrète, une clé est générée et enregistrée à côté",
+      en: "Write a backup to a file on the box. Only on the data's own disk can a key beside it replace the passphrase",
+      fr: "Écrire une sauvegarde dans un fichier du boîtier. Une clé enregistrée à côté ne remplace la phrase secrète que sur le disque des données",
     },
     who: "owner",
     ...usualSafeguards,
