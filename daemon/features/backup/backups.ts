@@ -195,5 +195,7 @@ export const createBackupWriter =
         ? salvageLedger(snapshot, setAside ?? books, { box, at: clock.now() })
         : snapshot;
     };
-    return backupBox(file, { ...parts, made, authority, moment }, passphrase).finally(() => setAside?.close());
+    return backupBox(file, { ...parts, made, authority, moment }, passphrase).finally(() =>
+      setAside?.close(),
+    );
   };

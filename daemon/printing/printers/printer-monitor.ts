@@ -221,7 +221,9 @@ export class PrinterMonitor {
     const isSetUp = accounting.query({ name: "printers" }).some((printer) => deviceOf(printer) === host);
     // Any device can announce itself, so only the printers' networks vouch for one that nobody has set up.
     const isStranger = snmp && !isSetUp && !snmp.access.networks?.length;
-    const limited = isStranger && { snmp: { access: { ...snmp.access, community: publicCommunity }, random: snmp.random } };
+    const limited = isStranger && {
+      snmp: { access: { ...snmp.access, community: publicCommunity }, random: snmp.random },
+    };
     const device = openPrinter(uri, { ...this.#deps, ...limited, trust: trustWithoutPinning });
     if (isRefusal(device)) return undefined;
     try {

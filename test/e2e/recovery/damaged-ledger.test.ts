@@ -62,6 +62,20 @@ test("a damaged ledger takes no money, and is repaired from a box that was off",
   assert.equal(listSetAside(site, main).length, 1);
 });
 
+/** Makes a backup at the main box, and returns the text of its state and of its ledger. */
+async function readBackup(site: Site): Promise<{ state: string; rows: string }> {
+  const { data } = site.at(main);
+  const [file, passphrase] = [join(data, "read.backup"), "twelve letters and more"];
+  const { code, stderr } = await runQuoinInProcess(["backup", file, "--passphrase", "--data", data], {
+    input: passphrase,
+  });
+  assert.equal(code, 0, stderr);
+  const text = await Array.fromAsync((await decryptBackup(file, async () => passphrase)).text);
+  rmSync(file);
+  const [state = "", rows = ""] = text.join("").split('{"section":"books"}');
+  return { state, rows };
+}
+
 /** Leaves the payment "missed" at the main box alone, in a ledger whose last row stops the next start. */
 async function spoilStart(site: Site, change?: string): Promise<void> {
   await site.sendWithRetries(main, "POST", "users", { login: "ann", name: "Ann", limited: true });
@@ -69,9 +83,10 @@ async function spoilStart(site: Site, change?: string): Promise<void> {
   await pay(site, main, "first");
   await site.stop(annex);
   await pay(site, main, "missed");
-  await until(async () => query(site, main, "SELECT 1 FROM row WHERE kind = 'top-up'")[1], "it is booked");
-  // The voter removes a row from the outbox a few seconds after it has it.
-  await until(async () => !(await isInOutbox(site, "missed")), "it has left the outbox");
+  await until(
+    async () => !/\/k\/row\/.*missed/.test((await readBackup(site)).state),
+    "it has left the outbox",
+  );
   await site.stop(main);
   if (change !== undefined) await changeRow(site, main, change);
   query(site, main, "UPDATE row SET at = 1 << 62 WHERE seq = (SELECT max(seq) FROM row)");
@@ -96,14 +111,7 @@ test("a backup saves the sound rows of a ledger that was set aside and cannot be
   await spoilStart(site, "missed");
   const readStage = async () => (await readLedgerStatus(site, main)).repair;
   await untilEqualInCluster("the repair is given up", readStage, "impossible");
-  const [file, passphrase] = [join(site.at(main).data, "salvaged.backup"), "twelve letters and more"];
-  const { code, stderr } = await runQuoinInProcess(
-    ["backup", file, "--passphrase", "--data", site.at(main).data],
-    { input: passphrase },
-  );
-  assert.equal(code, 0, stderr);
-  const text = await Array.fromAsync((await decryptBackup(file, async () => passphrase)).text);
-  const [, rows = ""] = text.join("").split('{"section":"books"}');
+  const { rows } = await readBackup(site);
   assert.deepEqual(rows.match(/"(reason":"first|means":"carried-over)"/g), [
     '"reason":"first"',
     '"means":"carried-over"',

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
-import type { SnmpAccess } from "#printing/printers/snmp/connection.ts";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -20,6 +19,7 @@ import { Releases } from "#printing/jobs/release.ts";
 import { Calibrator } from "#printing/printers/calibrator.ts";
 import { openTrust } from "#printing/printers/drivers/ipp/certificate-pinning.ts";
 import { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import type { SnmpAccess } from "#printing/printers/snmp/connection.ts";
 import {
   deriveSnmpUser,
   encryptSnmpUser,
