@@ -44,7 +44,7 @@ export interface RefusalFacts extends ExtraFacts {
   "box-cut-off": None; // this needs the other boxes, which are unreachable
   "box-quarantined": None; // the box's data does not match what its cluster has recorded
   "box-shut-out": None; // the cluster does not let this box back in, so it takes no money
-  "ledger-damaged": None; // the box takes no money until its ledger is repaired
+  "ledger-damaged": None; // the box takes no money and gives no report until its ledger is repaired
   "ledger-no-room": None; // the box's disk is full, and nothing was booked
   "not-in-suspense": None; // the row never was on the suspense account, or has been cleared
   "payment-not-held": None; // the payment has been booked or dismissed already

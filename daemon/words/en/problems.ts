@@ -194,7 +194,7 @@ export const problems = {
   "refused.box-cut-off": "This box is cut off from the others. Try again later, or at another box.",
   "refused.box-shut-out": "This box takes no payments for now. Pay elsewhere and tell the administrator.",
   "refused.ledger-damaged":
-    "This box's ledger is damaged, so it takes no money for now. Tell the administrator.",
+    "This box's ledger is damaged. Payments and reports are suspended. Tell the administrator.",
   "refused.ledger-no-room":
     "Payment refused: this box's disk is full. Pay elsewhere and tell the administrator.",
   "refused.not-in-suspense": "This entry isn't in suspense, or no longer. Reload the list.",

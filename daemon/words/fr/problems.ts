@@ -207,7 +207,7 @@ export const problems: Translation<typeof english> = {
   "refused.box-shut-out":
     "Ce boîtier n'encaisse plus pour l'instant. Payez ailleurs et prévenez l'administrateur.",
   "refused.ledger-damaged":
-    "Les comptes de ce boîtier sont abîmés : il n'encaisse plus pour l'instant. Prévenez l'administrateur.",
+    "Les comptes de ce boîtier sont abîmés. Paiements et rapports sont suspendus. Prévenez l'administrateur.",
   "refused.ledger-no-room":
     "Paiement refusé : le disque de ce boîtier est plein. Payez ailleurs et prévenez l'administrateur.",
   "refused.not-in-suspense": "Cette écriture n'est pas ou plus en attente. Rechargez la liste.",
