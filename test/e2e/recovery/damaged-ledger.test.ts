@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { withLogFiles } from "#books/ledger-files.ts";
 import { decryptBackup } from "#features/backup/backup-encryption.ts";
@@ -70,9 +71,9 @@ async function readBackup(site: Site): Promise<{ state: string; rows: string }> 
     input: passphrase,
   });
   assert.equal(code, 0, stderr);
-  const text = await Array.fromAsync((await decryptBackup(file, async () => passphrase)).text);
+  const content = await text((await decryptBackup(file, async () => passphrase)).text);
   rmSync(file);
-  const [state = "", rows = ""] = text.join("").split('{"section":"books"}');
+  const [state = "", rows = ""] = content.split('{"section":"books"}');
   return { state, rows };
 }
 
