@@ -13,7 +13,8 @@ const exit = /(?<exit>\x1b%-12345X)/;
 
 const pdfStamps = anyOf(
   /\/(?:CreationDate|ModDate)\s{0,9}\([^()]{0,40}\)/,
-  /\/ID\s{0,9}\[(?:\s{0,9}<\w{0,64}>){2}/,
+  // Ghostscript writes an identifier in brackets if that is shorter than its hex digits.
+  /\/ID\s{0,9}\[(?:\s{0,9}(?:<\w{0,64}>|\((?:\\.|[^\\)]){0,64}\))){2}/,
   /\/DocChecksum\s{0,9}\/\w{1,64}/, // LibreOffice
   // The random tag of a font's subset. CUPS's texttopdf writes five letters of it, and no name.
   /\/(?:FontName|BaseFont)\s{0,9}\/(?:[A-Z]{6}\+|[A-Z]{5}\s)/,

@@ -78,6 +78,7 @@ const stamps: Readonly<Record<string, (digits: string) => string>> = {
   "HP's time of the job": (n) => withHeader(`SET JOBATTR="JobAcct4=${n}"`),
   "a name in a driver's trailer": (n) => `${withHeader("SET QTY=1")}@PJL EOJ NAME="${n}"\r\n${exit}`,
   "LibreOffice's identifiers": (n) => `%PDF-1.6\ntrailer\n<</ID [ <${n}>\n<${n}> ]\n/DocChecksum /${n}\n>>`,
+  "Ghostscript's identifiers in brackets": (n) => `%PDF-1.7\ntrailer\n<</ID [(\\)${n})(\\)${n})]\n>>`,
   "a compressed date": (n) => withPackedObjects(`<< /CreationDate (D:${n}) >>`),
 };
 
