@@ -59,3 +59,35 @@ export const isRenaming = (
   account: { readonly login: string; readonly name: string },
   name: string,
 ): boolean => account.name !== account.login && toComparableName(account.name) !== toComparableName(name);
+
+/** One changed letter makes another name of a shorter word: Léa and Léo. */
+const minRespelledLength = 4;
+
+/** Whether two words may be one name: shortened, as Liz for Elizabeth, or with one letter changed, added or swapped. */
+function isAlike(a: string, b: string): boolean {
+  const [short, long] = a.length <= b.length ? [a, b] : [b, a];
+  if (long.startsWith(short) || (short.length > 2 && long.includes(short))) return true;
+  if (long.length < minRespelledLength) return false;
+  let at = 0;
+  while (short[at] === long[at]) at++;
+  const swapped = `${short.charAt(at + 1)}${short.charAt(at)}${short.slice(at + 2)}`;
+  const rest = long.slice(at + 1);
+  return rest === short.slice(at) || rest === short.slice(at + 1) || swapped === long.slice(at);
+}
+
+/**
+ * Whether a name is evidently not that of the account's owner. A surname may change, and a name may be shortened or
+ * spelt otherwise. Another first name is another person: Lucas Martin gets the login `lmartin` after Léa Martin.
+ */
+export function namesAnotherPerson(
+  account: { readonly login: string; readonly name: string },
+  { first, last }: PersonName,
+): boolean {
+  const name = `${first} ${last}`;
+  if (!isRenaming(account, name) || toComparableName(name) === toComparableName(account.login)) return false;
+  const [known, listed] = [listNameWords(account.name), listNameWords(name)];
+  const fitsInto = (words: readonly string[], others: readonly string[]): boolean =>
+    words.every((word) => others.some((other) => isAlike(word, other)));
+  const keepsFirstName = listNameWords(first).some((word) => known.includes(word));
+  return !keepsFirstName && !fitsInto(known, listed) && !fitsInto(listed, known);
+}

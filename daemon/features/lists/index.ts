@@ -27,7 +27,7 @@ export { hasField, type ImportedList, type ListChoices, namesPeople, tellsWho } 
 export type { ImportField } from "./reading/import-fields.ts";
 export { readListSheet } from "./reading/list-sheet.ts";
 export { lacksRight, rowProblemOf } from "./reading/refused-rows.ts";
-export { type IdentityChoices, identifyRows } from "./row-identities.ts";
+export { type IdentityChoices, identifyRows, wouldTakeOthersAccount } from "./row-identities.ts";
 export type { ListsService } from "./service.ts";
 export { type RefusedRow, type RowProblem, validateRowShape } from "./user-import-plan.ts";
 export { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";

@@ -1,7 +1,7 @@
 // Finds the accounts that the people of a list without logins already have. Where two accounts or two rows could be
 // meant, the row is left to the operator.
 
-import { listNameWords, toComparableName } from "#domain/people/person-names.ts";
+import { listNameWords, namesAnotherPerson, toComparableName } from "#domain/people/person-names.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import type { KeyKind, ListedPerson } from "./listed-people.ts";
@@ -96,8 +96,15 @@ const hasBirthDateOf = ({ birthKeyAs }: ListedPerson, user: User): boolean =>
   birthKeyAs !== undefined && keyOf(user, "birth") === birthKeyAs(user.name);
 
 /** Says whether a row's national number is not the account's. The same name and birth date outweigh a mistyped one. */
-export const hasOtherNumber = (person: ListedPerson, user: User): boolean =>
+const hasOtherNumber = (person: ListedPerson, user: User): boolean =>
   differsIn("national", person, user) && !user.listKeys?.includes(person.keys.birth ?? "");
+
+/** Says whether a row is evidently not about the owner of the account that has its login. */
+export function isAnotherPerson(person: ListedPerson, user: User): boolean {
+  if (person.keys.national && keyOf(user, "national")) return hasOtherNumber(person, user);
+  const hasOtherBirthDate = differsIn("birth", person, user) && !hasBirthDateOf(person, user);
+  return hasOtherBirthDate || namesAnotherPerson(user, person.parts);
+}
 
 /** A mail address alone proves little: a sibling or a later pupil of the same name may inherit it. */
 const mayShareAddress = (person: ListedPerson, user: User): boolean =>

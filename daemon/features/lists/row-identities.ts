@@ -22,7 +22,7 @@ import { FreeLogins, loadTransliteration, toAddressLogin, toNameLogin } from "./
 import {
   AccountIndex,
   addTo,
-  hasOtherNumber,
+  isAnotherPerson,
   isProvenBy,
   type Match,
   matchPeople,
@@ -105,8 +105,8 @@ export async function identifyRows(
 }
 
 /**
- * Compares the rows that have a login with the accounts. The login decides, unless its account has another national
- * number, or the operator calls the row a new person and the name differs. A new login is added to the account that
+ * Compares the rows that have a login with the accounts. The login decides, unless its account is evidently another
+ * person's, or the operator calls the row a new person and the name differs. A new login is added to the account that
  * the person's number or birth date proves, and is shown if an account that the list does not name has their name.
  * `named` gets the login of the account that was found or chosen.
  */
@@ -148,12 +148,32 @@ async function checkLogins(
         );
         toCheck.push({ kind: "chosen", person, login: own.login, candidates });
       } else if (candidates.length > 0) toCheck.push({ kind: "namesake", person, login, candidates });
-    } else if (hasOtherNumber(person, user) || (answer === "" && isRenaming(user, person.name))) {
+    } else if (wouldTakeOthersAccount(deps, choices, person, user)) {
       byRow.set(row, { row, why: "login-of-another", what: login });
       toCheck.push({ kind: "doubt", person, candidates: [user] });
     }
   }
   return toCheck;
+}
+
+/** Says whether a row would get somebody else's account by its login, and no operator has chosen that account. */
+export function wouldTakeOthersAccount(
+  { accounting }: Pick<IdentityDeps, "accounting">,
+  { same, source }: IdentityChoices,
+  person: ListedPerson,
+  holder: User,
+): boolean {
+  const answer = same?.get(person.row);
+  if (answer && accounting.query({ name: "user-by-login", login: answer })?.id === holder.id) return false;
+  if (source !== undefined) {
+    // A source knows its own people by their number if it has one, and takes over only plain accounts made here.
+    const { sources = [], roles = [] } = holder;
+    const goesByLogin = sources.some(({ name }) => name === source)
+      ? !person.keys.number && !person.keys.national
+      : roles.length === 0 && !sources.some(({ name }) => accounting.query({ name: "source", source: name }));
+    if (!goesByLogin) return false;
+  }
+  return isAnotherPerson(person, holder) || (answer === "" && isRenaming(holder, person.name));
 }
 
 interface ReadRows {

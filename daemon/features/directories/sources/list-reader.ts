@@ -82,7 +82,7 @@ export async function* readList(
   await yieldToEventLoop();
   const { identify, staying } = makesLogins
     ? await identifyByPerson(deps, list, known, { ...options, source, same })
-    : await identifyByLogin(deps, list, known, options);
+    : await identifyByLogin(deps, list, known, { ...options, source, same });
   yield [{ problems: [], staying }];
   const reading = { group: options.group, makesLogins };
   let unknownRow: number | undefined;

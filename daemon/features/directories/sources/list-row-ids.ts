@@ -14,6 +14,7 @@ import {
   type ImportedList,
   identifyRows,
   type RefusedRow,
+  wouldTakeOthersAccount,
 } from "#features/lists/index.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { inTurns } from "#runtime/event-loop.ts";
@@ -47,26 +48,37 @@ export interface SourceRows {
 /** Begins the id of a person whose login was made. The rest says nothing about them. */
 const madeId = "made.";
 
+const findIdIn = (source: SourceName, user: User | undefined): string | undefined =>
+  user?.sources?.find(({ name }) => name === source)?.id;
+
 /** Whether a source has people whom it knows by a login or number of its list. */
 export const hasListedLogins = (known: Known): boolean =>
   known.entries().some(([id, { isGone }]) => !isGone && !id.startsWith(madeId));
 
-/** In a list with logins, a person's id is their number, or else their login. */
+/** In a list with logins, a person's id is their number, or else their login. A row under another's login is skipped. */
 export async function identifyByLogin(
-  { secrets, clock, zone }: RowIdDeps,
+  { accounting, secrets, clock, zone }: RowIdDeps,
   list: ImportedList,
   known: Known,
-  { dates }: IdentityChoices,
+  choices: IdentityChoices & { readonly source: SourceName },
 ): Promise<SourceRows> {
   const hasEnds = hasField(list, "lastDay", "active", "off");
-  const read = hasEnds ? createPersonReader(list, { mac: secrets.mac, zone, dates }) : undefined;
+  const read = createPersonReader(list, { mac: secrets.mac, zone, dates: choices.dates });
   // A list may begin to name the logins that were made for it.
   const madeIds = new Map<string, string>();
   for await (const [id, { login, isGone }] of inTurns(known))
     if (!isGone && id.startsWith(madeId)) madeIds.set(login, id);
-  const identify = (row: SheetRow): SourceRow => {
+  const doubted = new Map<number, User>();
+  for await (const row of inTurns(list.rows)) {
+    const [login] = cellsOfField(list, row, "login");
+    const holder = login && accounting.query({ name: "user-by-login", login: normalizeLogin(login) });
+    if (holder && wouldTakeOthersAccount({ accounting }, choices, read(row), holder))
+      doubted.set(row.row, holder);
+  }
+  const identify = (row: SheetRow): SourceRow | RefusedRow => {
     const [login = ""] = cellsOfField(list, row, "login");
-    const person = read?.(row);
+    if (doubted.has(row.row)) return { row: row.row, why: "login-of-another", what: login };
+    const person = hasEnds ? read(row) : undefined;
     return {
       id: madeIds.get(normalizeLogin(login)) ?? cellsOfField(list, row, "id")[0] ?? login.toLowerCase(),
       login,
@@ -75,7 +87,7 @@ export async function identifyByLogin(
       ...defined({ problem: person?.problem }),
     };
   };
-  return { identify, staying: [] };
+  return { identify, staying: [...doubted.values()].flatMap((user) => findIdIn(choices.source, user) ?? []) };
 }
 
 /** In a list without logins, people are found as an import finds them, and keep the id that they have. */
@@ -88,8 +100,7 @@ export async function identifyByPerson(
   const now = clock.now();
   const { byRow, mentioned } = await identifyRows(list, { accounting, mac: secrets.mac, zone, now }, choices);
   const byLogin = (login: string): User | undefined => accounting.query({ name: "user-by-login", login });
-  const idOf = (user: User | undefined): string | undefined =>
-    user?.sources?.find(({ name }) => name === choices.source)?.id;
+  const idOf = (user: User | undefined): string | undefined => findIdIn(choices.source, user);
   const findFormerId = await indexFormerPeople(accounting, known);
   const identify = ({ row }: SheetRow): SourceRow | RefusedRow => {
     const identity = byRow.get(row) ?? { row, why: "no-name", what: "" };

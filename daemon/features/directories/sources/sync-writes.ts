@@ -5,6 +5,8 @@ import type { Accounting } from "#accounting.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, SourceName, UserId } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { namesAnotherPerson, splitName } from "#domain/people/person-names.ts";
 import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
@@ -84,7 +86,7 @@ export async function syncPerson(
         ? fields
         : { ...fields, ...findGivenEnd(deps, context.source, personId) },
     ...defined({ aliases }),
-    adopts: true,
+    adopts: mayAdopt(deps, context.source, person),
     returning: deriveUserId(context.source, personId, clock.now()),
     ...(cards
       ? {
@@ -105,6 +107,17 @@ export async function syncPerson(
   // Without the digest, a later run tries again what this one had no right to do.
   if (refused.some(lacksRight)) await accounting.execute({ ...command, digest: "" });
   return synced.change;
+}
+
+/** An entry does not take over an account that is evidently somebody else's. A list has asked about that by now. */
+function mayAdopt(
+  { accounting }: SyncWriteDeps,
+  source: SourceName,
+  { login, fields }: FoundPerson,
+): boolean {
+  const holder = accounting.query({ name: "user-by-login", login: normalizeLogin(login) });
+  if (!holder || accounting.query({ name: "source", source })?.kind === "list") return true;
+  return !namesAnotherPerson(holder, splitName(fields.name ?? "", false));
 }
 
 /** Returns the end that a source gave a user before, if it gave one. */

@@ -87,7 +87,7 @@ export const listReading = {
     "The account of {what} is closed. If this row is to get a new one, say that it is a new person.",
   "import.why.no-such-login": "Nobody has the login {what}.",
   "import.why.login-of-another":
-    "The account {what} has another national number, or is not a new person's. Choose it, or change the login.",
+    "The account {what} seems to be somebody else's. Choose it if it's the same person, or change the login.",
   "import.why.same-number": "Row {what} has the same number or address under another name.",
   "import.why.bad-date": "“{what}” is not a date. Write it like 2015-03-24.",
   "import.why.either-date": "“{what}” can be read in two ways. Say whether the day comes first.",

@@ -99,7 +99,7 @@ export const listReading: Translation<typeof english> = {
     "Le compte de {what} est fermé. Pour en ouvrir un autre, indiquez que c'est une nouvelle personne.",
   "import.why.no-such-login": "Personne n'a l'identifiant {what}.",
   "import.why.login-of-another":
-    "Le compte {what} a un autre numéro national, ou n'est pas celui d'une nouvelle personne. Choisissez-le, ou changez l'identifiant.",
+    "Le compte {what} semble appartenir à quelqu'un d'autre. Choisissez-le si c'est la même personne, ou changez l'identifiant.",
   "import.why.same-number": "La ligne {what} porte le même numéro ou la même adresse sous un autre nom.",
   "import.why.bad-date": "« {what} » n'est pas une date. Écrivez-la ainsi : 24/03/2015.",
   "import.why.either-date": "« {what} » se lit de deux façons. Indiquez si le jour vient en premier.",

@@ -1,7 +1,7 @@
 // Tests how names from lists are split and compared.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { splitName, toComparableName } from "#domain/people/person-names.ts";
+import { namesAnotherPerson, splitName, toComparableName } from "#domain/people/person-names.ts";
 
 test("a comma or capitals mark the surname, whatever order the list uses", () => {
   for (const [whole, first, last] of [
@@ -24,4 +24,14 @@ test("without such a mark the list's order decides which word is the first name"
 
 test("names are compared without case, accents, punctuation or word order", () => {
   assert.equal(toComparableName(" N’DIAYE, Lætitia-Éva "), "eva laetitia ndiaye");
+});
+
+test("another first name is another person, and a new surname, a short form or a spelling is not", () => {
+  const isAnother = (name: string, listed: string): boolean =>
+    namesAnotherPerson({ login: "lm", name }, splitName(listed, false));
+  for (const listed of ["Lucas Martin", "MARTIN Léo", "Paul Léandre", "Roux"])
+    assert.equal(isAnother("Léa Martin", listed), true, listed);
+  for (const listed of ["Léa Roux", "ROUX Lea", "Martin Léa", "L. Martin", "Leah Matrin", "MARTIN", "lm", ""])
+    assert.equal(isAnother("Léa Martin", listed), false, listed);
+  assert.equal(isAnother("lm", "Paul Roux"), false);
 });

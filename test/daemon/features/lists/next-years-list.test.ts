@@ -219,7 +219,7 @@ test("a user import with logins flags a row whose login or name clashes with an 
   const list = ["Login;Nom;Prénom;INE;Classe", "lea.martin;MARTIN;Léa;150000002BB;6B", "proux;ROUX;Paul;;5A"];
   assert.deepEqual(kinds(await send("imports/preview", list)), ["2 doubt", "3 namesake"]);
   const done = await send("imports?same=3=paul.roux", list);
-  assert.match(done.refused[0].why, /another national number/);
+  assert.match(done.refused[0].why, /somebody else's/);
   assert.deepEqual(
     [done.added, user("lea.martin")?.department, user("paul.roux")?.department],
     [0, "3A", "5A"],
@@ -259,7 +259,7 @@ test("a mistyped pupil number in an import closes no account, and a confirmed na
   assert.equal((await send("imports/preview", ["léa;Martin;6A", "paul;Roux;6A"])).needsColumns, true);
 });
 
-test("the login decides whose row it is, and the preview and the result show each change of name", async () => {
+test("a new surname or spelling keeps the login's account, and the preview and the result show it", async () => {
   for (const [preview, route] of [
     ["imports/preview", "imports"],
     ["school-year/preview?group=staff", "school-year?group=staff"],
@@ -273,7 +273,7 @@ test("the login decides whose row it is, and the preview and the result show eac
       "js,Jon Smith,,Sales",
       "ec,Eva Cole,,Sales",
     ]);
-    const next = [head, "md,Marie Martin,1980-03-25,Legal", "js,John Smith,,Legal", "ec,Éva COLE,,Legal"];
+    const next = [head, "md,Marie Martin,1980-03-24,Legal", "js,John Smith,,Legal", "ec,Éva COLE,,Legal"];
     const renamed = [
       { login: "md", before: "Marie Dupont", after: "Marie Martin" },
       { login: "js", before: "Jon Smith", after: "John Smith" },
@@ -286,12 +286,26 @@ test("the login decides whose row it is, and the preview and the result show eac
   }
 });
 
-test("a payment is booked by its login, whatever the list calls the person", async () => {
+test("a payment is booked by its login, also under a short form of the name", async () => {
   await using school = await openSchool();
   await school.send("imports", ["login,name", "eb,Elizabeth Baker"]);
   const paid = await school.send("imports?creditAs=taken", ["login,name,credit", "eb,Liz Baker,7.00"]);
   const { balance } = (await requestApi(school.it.web, "GET", "/api/v1/users/eb")).json;
   assert.deepEqual([paid.refused, balance], [[], 70_000]);
+});
+
+test("a newcomer who has a leaver's login does not get that account, and the operator is asked", async () => {
+  for (const route of ["imports", "school-year?group=pupils"]) {
+    await using school = await openSchool();
+    const { send, user, classes } = school;
+    const head = "login,name,birth date,department";
+    await send("imports", [head, "lm,Léa Martin,,3A", "e17,Paul Roux,,3A", "ec,Eva Cole,2008-03-24,3A"]);
+    const next = [head, "lm,Lucas Martin,,6A", "e17,Zoé Noir,,6A", "ec,Eva Cole,2015-06-21,6A"];
+    assert.deepEqual(kinds(await send(route, next)), ["2 doubt", "3 doubt", "4 doubt"]);
+    assert.deepEqual([user("lm")?.name, classes("lm", "e17", "ec")], ["Léa Martin", ["3A", "3A", "3A"]]);
+    await send("imports?same=4=ec", next);
+    assert.deepEqual(classes("lm", "e17", "ec"), ["3A", "3A", "6A"]);
+  }
 });
 
 test("an operator may confirm a login's account, and a row that they call a new person does not get it", async () => {

@@ -72,6 +72,20 @@ test("a sync reports aliases and cards that already belong to other users", asyn
   ]);
 });
 
+test("a directory takes over the account of its login, unless that has another first name", async (t) => {
+  const { sync, must, accounting } = await setUp(t);
+  const [lea, marie] = ["lmartin", "marie"] as [UserId, UserId];
+  await must({ name: "add-user", by, user: lea, login: lea, displayName: "Léa Martin", limited: true });
+  await must({ name: "add-user", by, user: marie, login: marie, displayName: "Marie Roux", limited: true });
+  await sync(lea, { fields: { name: "Lucas Martin" } });
+  await sync(marie, { fields: { name: "Marie Noir" } });
+  const names = [lea, marie].map((id) => accounting.query({ name: "user", id })?.name);
+  assert.deepEqual(names, ["Léa Martin", "Marie Noir"]);
+  assert.partialDeepStrictEqual(accounting.query({ name: "local-namesakes" }), [
+    { local: { id: lea }, synced: { name: "Lucas Martin" } },
+  ]);
+});
+
 test("a sync names and leaves out a removed card and a replaced code, and ends a found card that it drops", async (t) => {
   const { sync, find, must } = await setUp(t);
   const entry = { cards: ["04a1b2c3"], code: "11112222" };

@@ -139,7 +139,7 @@ test("a damaged cell of a synchronised list takes nothing away, and a damaged ke
   assert.deepEqual([user("lea")?.department, user("lea")?.cards], ["3E2", cards]);
 });
 
-test("the preview of a synchronised list shows whom it renames, and the login decides", async () => {
+test("the preview of a synchronised list shows who gets a new surname", async () => {
   await using school = await openSchool();
   const { it, accounting, send, user } = school;
   const list = ["login,name", "md,Marie Martin"];
@@ -156,4 +156,15 @@ test("the preview of a synchronised list shows whom it renames, and the login de
   assert.deepEqual(renamed, { n: 1, names: ["Marie Dupont → Marie Martin"] });
   assert.deepEqual((await send(list)).counts, [0, 1, 0]);
   assert.equal(accounting.query({ name: "user", id })?.name, "Marie Martin");
+});
+
+test("a synchronised list gives a newcomer no account by its login, unless the operator says that it is theirs", async () => {
+  await using school = await openSchool();
+  const { it, send, user } = school;
+  await requestApi(it.web, "POST", "/api/v1/users", { body: { login: "proux", name: "Paul Roux" } });
+  await send(["login,name", "lmartin,Léa Martin", "znoir,Zoé Noir"]);
+  const next = ["login,name", "lmartin,Lucas Martin", "proux,Pierre Roux", "znoir,Zoé Noir"];
+  assert.deepEqual(await send(next), { counts: [0, 0, 0], problem: undefined, rows: ["2", "3"] });
+  await send(next, "same=3=proux");
+  assert.deepEqual([user("lmartin")?.name, user("proux")?.name], ["Léa Martin", "Pierre Roux"]);
 });
