@@ -19,6 +19,7 @@ import {
 } from "#domain/reports/user-notification.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { boxOrigin } from "#features/network/index.ts";
+import { isLeaversAddress } from "#features/people/index.ts";
 import { isAboutOneMail } from "#runtime/mail/mail-failure.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { formatWhen } from "#words/format.ts";
@@ -277,7 +278,7 @@ async function buildIncidentMails(
 /**
  * Returns the recipients of incident mails. The setting lists mail addresses and roles; a role stands for all
  * users who have it, except those whose sites do not include the printer that the incident is about. The id
- * of an incident's mail begins with the finding's code and its subject.
+ * of an incident's mail begins with the finding's code and its subject. A leaver's address gets nothing.
  */
 export function findIncidentRecipients(
   context: Core,
@@ -285,7 +286,9 @@ export function findIncidentRecipients(
   configured: readonly string[] = context.settings.config.mail.anomalies,
 ): readonly { readonly to: string; readonly language: Language }[] {
   const found = new Map(
-    configured.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), context.config.language]),
+    configured
+      .filter((each) => each.includes("@") && !isLeaversAddress(context, each))
+      .map((to) => [to.toLowerCase(), context.config.language]),
   );
   const people = findRecipientsByRole(
     context,

@@ -39,7 +39,7 @@ export const roles = {
   "doctor.leaver-head.remedy": "Choose a new head for each.",
   "doctor.leaver-rule": "Print rules name people who have left: {names}.",
   "doctor.leaver-rule.remedy": "Change these rules. A newcomer may get the same login.",
-  "doctor.leaver-alerts": "Mails about problems go to people who have left: {names}.",
+  "doctor.leaver-alerts": "Mails about problems are no longer sent to people who have left: {names}.",
   "doctor.leaver-alerts.remedy": "Replace these addresses, or choose a role instead.",
   "doctor.leaver-report": "Scheduled reports are no longer sent to people who have left: {names}.",
   "doctor.leaver-report.remedy": "Stop these mails, and schedule them again for the right people.",

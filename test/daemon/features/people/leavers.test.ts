@@ -7,6 +7,7 @@ import { noDelegationEnd } from "#domain/jobs/delegation.ts";
 import { zero } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { findIncidentRecipients } from "#features/notifications/index.ts";
 import { listApprovers } from "#state/limits/print-approvers.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -27,6 +28,7 @@ async function startOffice() {
     [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
     world,
     settings: deps.settings.config,
+    core: deps,
     query: deps.accounting.query,
     find,
     /** Reads a person from the directory, a second later. */
@@ -133,6 +135,16 @@ test("a leaver's address is reported wherever the box mails to it, until somebod
   assert.deepEqual((await office.listFindings()).sort(), ["leaver-alerts", "leaver-report", "leaver-rule"]);
   office.read("samuel", "sam");
   assert.deepEqual(await office.listFindings(), []);
+});
+
+test("alarms go to no address that only a leaver had", async (t) => {
+  await using office = await startOffice();
+  const sam = office.read("sam");
+  t.mock.property(office.settings.mail, "anomalies", ["Sam@office.example", "help@lessor.example"]);
+  const listRecipients = (): string[] => findIncidentRecipients(office.core, "").map(({ to }) => to);
+  assert.deepEqual(listRecipients(), ["sam@office.example", "help@lessor.example"]);
+  office.leave(sam);
+  assert.deepEqual(listRecipients(), ["help@lessor.example"]);
 });
 
 test("the address of a joined account is a leaver's only once the kept account is closed", async (t) => {
