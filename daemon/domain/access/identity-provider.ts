@@ -50,7 +50,7 @@ export interface IdentityProvider {
   readonly addsPeople?: true;
   /** Show this provider's button on the sign-in pages. */
   readonly offered?: true;
-  /** Whether the provider may sign in people who have a role. Absent where nobody has said; then it may. */
+  /** Whether the provider may sign in people who have a role. Absent where nobody has said (`provider-trust.ts`). */
   readonly operators?: "trusted" | "refused";
   readonly version?: number;
 }

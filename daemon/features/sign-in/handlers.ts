@@ -232,7 +232,7 @@ function toServiceView(
     ...(provider.kind === "saml" ? { signsRequests: provider.signsRequests ?? false } : {}),
     addsPeople: provider.addsPeople ?? false,
     offered: provider.offered ?? false,
-    forOperators: operators !== "refused",
+    forOperators: operators === "trusted",
     secret: hasSecret(context, "provider", stored),
     version,
     ...(origin === undefined ? {} : { register: serviceProviderUrls(origin, provider.name) }),

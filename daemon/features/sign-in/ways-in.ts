@@ -1,6 +1,7 @@
 // Says who has no way to sign in, on the pages or at a printer.
 import type { Core } from "#core.ts";
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { isTrustedWithRole } from "#domain/access/provider-trust.ts";
 import { hasPassword, listPasswordSources } from "#domain/people/password-sources.ts";
 import { patronOf } from "#domain/people/patron.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
@@ -51,7 +52,7 @@ export function isShutOutByRole(context: Core & SessionService, user: User): boo
   const providers = listOfferedProviders(context);
   return (
     providers.length > 0 &&
-    providers.every(({ operators }) => operators === "refused") &&
+    !providers.some((provider) => isTrustedWithRole(provider, user)) &&
     !hasPassword(user, listDirectories(context), context.clock.now())
   );
 }

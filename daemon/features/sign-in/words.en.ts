@@ -141,9 +141,9 @@ export const signIn = {
   "services.unlinked": "{login} is unlinked. Their next sign-in links them again.",
   "cli.help.sign-in.unlink": "Let a user sign in with another account at their sign-in services",
   "cli.option.operators": "Let it sign in people with a role, or with --no-operators refuse them",
-  "doctor.service-operators": "The sign-in service “{name}” can sign in administrators.",
+  "doctor.service-operators": "The sign-in service “{name}” signs in only those administrators who already use it.",
   "doctor.service-operators.remedy":
-    "Confirm it with quoin sign-in set {subject} --operators, or stop it with --no-operators.",
+    "Allow all with quoin sign-in set {subject} --operators, or none with --no-operators.",
   "admin.fix.sign-in": "See the services",
   "services.adds": "Create missing accounts",
   "services.offered": "Show on the sign-in page",

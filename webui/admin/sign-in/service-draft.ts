@@ -38,7 +38,8 @@ export const toDraft = (service: SignInServiceView | undefined) => ({
   departmentAttribute: service?.departmentAttribute ?? "",
   addsPeople: service?.addsPeople ?? false,
   offered: service?.offered ?? false,
-  forOperators: service?.forOperators ?? false,
+  // Undefined until it is switched, since saving an older service must not shut out the administrators who use it.
+  forOperators: service?.forOperators ? true : (undefined as boolean | undefined),
 });
 export type Draft = ReturnType<typeof toDraft>;
 
@@ -66,7 +67,7 @@ export function toRequestBody(draft: Draft) {
     departmentAttribute,
     addsPeople,
     offered,
-    forOperators,
+    ...(forOperators === undefined ? {} : { forOperators }),
     otherDomains: splitList(draft.otherDomains),
     ...(fenced === undefined ? {} : { fenced }),
   };

@@ -86,7 +86,7 @@ export const overview = {
   "home.why.source-problem": "Joiners and leavers are not being picked up.",
   "home.why.backup-overdue": "The box must stay on overnight.",
   "home.why.backup-paused": "Check their folder and passphrase.",
-  "home.why.service-operators": "Confirm or refuse this.",
+  "home.why.service-operators": "Allow all of them, or none.",
   "home.why.service-metadata": "The known keys still work.",
   "home.why.service-metadata-expired": "Check the address of its metadata.",
   "home.advice": "See what to do",

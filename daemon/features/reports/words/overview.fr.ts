@@ -96,7 +96,7 @@ export const overview: Translation<typeof english> = {
   "home.why.source-problem": "Les arrivées et les départs ne sont plus repris.",
   "home.why.backup-overdue": "Le boîtier doit rester allumé la nuit.",
   "home.why.backup-paused": "Vérifiez leur dossier et leur phrase secrète.",
-  "home.why.service-operators": "Confirmez-le ou refusez-le.",
+  "home.why.service-operators": "Acceptez-les tous, ou aucun.",
   "home.why.service-metadata": "Les clés connues servent encore.",
   "home.why.service-metadata-expired": "Vérifiez l'adresse de ses métadonnées.",
   "home.advice": "Voir quoi faire",

@@ -10,7 +10,7 @@ test("a user with a role needs a trusted service that finds them by a name set w
   const cashier = buildUser({ roles: ["cashier"], setWith: { email: {} } });
   for (const [operators, finds, isAllowed] of [
     ["trusted", "login", true],
-    [undefined, "login", true],
+    [undefined, "login", false],
     ["refused", "login", false],
     ["trusted", "email", false],
   ] as const) {

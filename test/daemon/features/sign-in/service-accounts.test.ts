@@ -95,7 +95,7 @@ test("a new sign-in service cannot sign in anybody with a role until it is trust
   assert.equal(await (await signIn("1")).status("/users"), 200);
 });
 
-test("an administrator can use a single sign-on provider whose trust for operators is not yet set, which raises a warning", async (t) => {
+test("a service whose trust for operators was never set signs in only the administrators who already use it", async (t) => {
   const { it, socket, signIn } = await startWithService(t);
   // As an earlier release has stored it.
   const [{ operators: _said, ...stored } = assert.fail()] = it.box.deps.accounting.query({
@@ -104,7 +104,12 @@ test("an administrator can use a single sign-on provider whose trust for operato
   it.box.world.apply(new Map([[keys.provider(stored.name), stored]]));
   await must(socket, "PUT /sign-in-services/sso", { title: "School" });
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
+  assert.equal((await signIn("1")).outcome, "provider-untrusted");
+  await must(socket, "PATCH /users/amelie", { roles: [] });
+  await signIn("1");
+  await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
   assert.equal(await (await signIn("1")).status("/users"), 200);
+  assert.equal((await signIn("2")).outcome, "provider-other-account");
   const hasFinding = async (): Promise<boolean> =>
     JSON.stringify(await must(socket, "GET /findings")).includes("service-operators");
   assert.equal(await hasFinding(), true);
