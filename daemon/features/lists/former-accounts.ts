@@ -1,11 +1,11 @@
 // Skips the rows of a list that would give a new account to somebody whose account is closed. An old list would
 // otherwise let a leaver in again.
 import type { Accounting } from "#accounting.ts";
-import { defined } from "#domain/defined.ts";
 import { normalizeEmail } from "#domain/people/login.ts";
 import { toComparableName } from "#domain/people/person-names.ts";
 import type { User } from "#domain/people/user.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
+import { askBeforeAdding, type CheckedPlan } from "./doubted-additions.ts";
 import { addTo, maxCandidates, sharesWord } from "./person-matching.ts";
 import { type IdentityChoices, listUsersInScope, type RowToCheck } from "./row-identities.ts";
 import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
@@ -51,35 +51,13 @@ export async function skipLeavers(
   accounting: Pick<Accounting, "query">,
   plan: ImportPlan,
   toCheck: readonly RowToCheck[],
-  { same }: IdentityChoices,
-): Promise<{ plan: ImportPlan; toCheck: readonly RowToCheck[]; formerlyClosed: readonly FormerAccount[] }> {
+  choices: IdentityChoices,
+): Promise<CheckedPlan & { readonly formerlyClosed: readonly FormerAccount[] }> {
   const found = await listFormerAccounts(accounting, plan.added);
-  const formerlyClosed = found.filter(({ row }) => same?.get(row) !== "");
-  const toRows = (some: readonly FormerAccount[]): Set<number> => new Set(some.map(({ row }) => row));
-  const [asked, skipped] = [toRows(found), toRows(formerlyClosed)];
-  const candidatesOf = new Map(toCheck.map(({ person, candidates }) => [person.row, candidates]));
-  const questions = plan.added
-    .filter(({ row }) => asked.has(row))
-    .map(
-      ({ row, login, name = login, email = "", department }): RowToCheck => ({
-        ...(skipped.has(row) ? { kind: "doubt" } : { kind: "chosen", login }),
-        person: { row, name, address: email, ...defined({ department }) },
-        candidates: candidatesOf.get(row) ?? [],
-      }),
-    );
-  const refused = formerlyClosed.map(({ row, name }) => ({
-    row,
-    why: "formerly-closed" as const,
-    what: name,
-  }));
+  const doubts = found.map(({ row, name }) => ({ row, why: "formerly-closed" as const, what: name }));
   return {
-    plan: {
-      ...plan,
-      added: plan.added.filter(({ row }) => !skipped.has(row)),
-      refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row),
-    },
-    toCheck: [...toCheck.filter(({ person }) => !asked.has(person.row)), ...questions],
-    formerlyClosed,
+    ...askBeforeAdding({ plan, toCheck }, doubts, choices),
+    formerlyClosed: found.filter(({ row }) => choices.same?.get(row) !== ""),
   };
 }
 

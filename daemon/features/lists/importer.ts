@@ -29,7 +29,8 @@ import {
   listCreditSteps,
   takeBackCredit,
 } from "./credit/credit-import.ts";
-import { type CreditPlan, type CreditSource, planCredit } from "./credit/credit-plan.ts";
+import { type CreditPlan, type CreditSource, listUnknownPayees, planCredit } from "./credit/credit-plan.ts";
+import { askBeforeAdding } from "./doubted-additions.ts";
 import type { ImportedPins } from "./imported-pins.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
 import { findPinRefusal } from "./pin-mandates.ts";
@@ -93,6 +94,8 @@ export type ImportChoices = CreditSource &
   ReadingChoices & {
     /** The reason shown on the users' account statements. */
     readonly reason: string;
+    /** Set for a school year's list, whose unknown people are newcomers also if it gives them credit. */
+    readonly listsEverybody?: true;
   };
 
 export interface ImportUndoResult {
@@ -162,7 +165,19 @@ export class PeopleImporter {
     if (isRefusal(terms)) return terms;
     if (planned.amounts.length === 0 && choices.name === undefined) return { ...planned, terms };
     const credit = await planCredit(this.#deps, planned, choices);
-    return isRefusal(credit) ? credit : { ...planned, terms, ...credit };
+    if (isRefusal(credit)) return credit;
+    const isPayingOnly = isBookedPerList(choices) && !choices.listsEverybody;
+    const unknown = isPayingOnly ? listUnknownPayees(credit.plan, credit.credit) : [];
+    if (unknown.length === 0) return { ...planned, terms, ...credit };
+    const { reading } = planned;
+    const { plan, toCheck } = askBeforeAdding(
+      { plan: planned.plan, toCheck: reading.toCheck },
+      unknown,
+      choices,
+    );
+    // The credit is planned again, because a skipped row may be the payment that seems to be gone from a list.
+    const rest = await planCredit(this.#deps, { ...planned, plan }, choices);
+    return isRefusal(rest) ? rest : { ...planned, reading: { ...reading, toCheck }, terms, ...rest };
   }
 
   async run(

@@ -97,6 +97,7 @@ export type RowProblem =
   | "source-credit-once"
   | "same-amount"
   | "credit-of-leaver"
+  | "credit-no-account"
   | "credit-account-gone"
   | "credit-too-large"
   | "credit-not-now"

@@ -168,7 +168,7 @@ test("a list of payments needs a name, and its correction shows and books only t
   const { box } = await shared();
   const file = join(box.data, "march.csv");
   await writeFile(file, "login;amount\nines;7\nomar;8\nyann;3");
-  await box.quoin("import", file, "--credit-as", "taken", "--name", "Mars");
+  await box.quoin("import", file, "--credit-as", "taken", "--name", "Mars", "--same", "2=,3=,4=");
   const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   await page.getByLabel("Ou collez une liste").fill("Identifiant;Montant\nines;12\nomar;8");

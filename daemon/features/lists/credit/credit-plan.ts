@@ -110,6 +110,18 @@ export async function planCredit(
   };
 }
 
+/**
+ * Lists the rows that would open an account for a payment or a gift, since their login or name may be mistyped. A
+ * list that names mostly new people is there to add them.
+ */
+export function listUnknownPayees({ added, changed, same }: ImportPlan, { due }: CreditPlan): RefusedRow[] {
+  const addsPeople = added.length > changed.length + same.length + 1;
+  const payees = new Set(due.map(({ login }) => login));
+  return added
+    .filter(({ login, name }) => payees.has(login) && !(addsPeople && name))
+    .map(({ row, login }) => ({ row, why: "credit-no-account", what: login }));
+}
+
 /** Each person is due the sum of their rows, less what the name has booked for them. */
 async function compareByName(
   deps: CreditPlanDeps,

@@ -32,6 +32,8 @@ export const listedCredit = {
     "The new amount of {what} is not booked: a source gives credit once. Import payments as a list.",
   "import.why.same-amount": "Same person and amount as row {what}. If both count, add them up in one row.",
   "import.why.credit-of-leaver": "{what} has left or is switched off, and gets no credit.",
+  "import.why.credit-no-account":
+    "There is no account {what}. Correct the row, or say that it is a new person.",
   "import.why.credit-account-gone":
     "{what} is not added: this amount was booked for an account that is now closed or renamed.",
   "import.why.credit-too-large": "The amount of {what} is too large for one booking.",

@@ -94,7 +94,7 @@ export class SchoolYear {
     const { group, leaveAt, quota } = choices;
     // A group's quota holds at all sites.
     if (quota && this.#deps.scope) return badInput("pages", "outside");
-    const planned = await this.#deps.importer.plan(file, choices);
+    const planned = await this.#deps.importer.plan(file, { ...choices, listsEverybody: true });
     if (isRefusal(planned)) return planned;
     if (quota && wouldWidenOffer(this.#quotaOf(group), quota.span)) return badInput("pages", "other-period");
     const { mentioned, needsColumns } = planned.reading;

@@ -70,7 +70,7 @@ test("in XLSX, a hidden row and a formula without its result are neither booked 
   const hide = async (row: number) => {
     const sheet = strFromU8(parts[path] ?? assert.fail()).replace(`<row r="${row}"`, '$& hidden="1"');
     const file = Buffer.from(zipSync({ ...parts, [path]: strToU8(sheet) }));
-    return (await send("imports?creditAs=taken&name=March", file)).json;
+    return (await send("imports?creditAs=taken&name=March&same=3=", file)).json;
   };
   const first = await hide(3);
   assert.deepEqual([first.added, first.credit.booked, first.credit.refused], [0, 20_000, 30_000]);

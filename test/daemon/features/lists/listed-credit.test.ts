@@ -23,6 +23,7 @@ for (const [query, booking, own] of [
 ] as const)
   test(`an import${query} books ${booking} once, and its undo uses the same account`, async () => {
     await using it = await startTestApi();
+    await must(it.web, "POST /users", { login: "lina" });
     const { id } = await must(it.web, `POST /imports${query}`, list);
     await must(it.web, "POST /imports?creditAs=taken", list);
     const lina = await must(it.web, "GET /users/lina");
@@ -34,7 +35,7 @@ for (const [query, booking, own] of [
 test("a balance imported from a previous system is paid out to a user who leaves, but free credit is not", async () => {
   await using it = await startTestApi();
   await must(it.web, "POST /imports?creditAs=carried-over", list);
-  await must(it.web, "POST /imports?creditAs=offered", "login;credit\nnoe;3");
+  await must(it.web, "POST /imports?creditAs=offered&same=2=", "login;credit\nnoe;3");
   assert.equal((await must(it.web, "GET /ledger/statements/lina")).rows[0].means, "carried-over");
   for (const login of ["lina", "noe"]) await must(it.web, `DELETE /users/${login}`);
   assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
@@ -43,7 +44,7 @@ test("a balance imported from a previous system is paid out to a user who leaves
 test("a user import accepts a negative balance if carried over from a previous system, but not as free credit", async () => {
   await using it = await startTestApi();
   const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
-  const offered = await must(it.web, "POST /imports/preview?creditAs=offered", debts);
+  const offered = await must(it.web, "POST /imports/preview?creditAs=offered&same=3=", debts);
   assert.deepEqual([offered.added, offered.credit.after], [2, 30_000]);
   assert.match(offered.refused[0].why, /debt of lina is left out/);
   for (const query of ["creditAs=taken&creditUntil=2099-01-01", "creditAs=offered&creditUntil=2001-01-01"])

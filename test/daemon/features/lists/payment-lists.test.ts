@@ -26,9 +26,10 @@ async function send({ web }: ServedBox, rows: string, query = "creditAs=taken") 
 const readBalances = ({ web }: ServedBox, logins = ["lea", "paul"]): Promise<number[]> =>
   Promise.all(logins.map(async (login) => (await must(web, `GET /users/${login}`)).balance / euro));
 
-async function startWithPeople(): Promise<ServedBox> {
+async function startWithPeople(...withoutCredit: readonly string[]): Promise<ServedBox> {
   const it = await startTestApi();
   await send(it, "lea;5\npaul;5", "creditAs=carried-over");
+  for (const login of withoutCredit) await must(it.web, "POST /imports", `login\n${login}`);
   return it;
 }
 
@@ -57,14 +58,14 @@ test("an equal list is booked once more for each named occasion", async () => {
 });
 
 test("a corrected or extended list books only its new rows, and another list is booked whole", async () => {
-  await using it = await startWithPeople();
+  await using it = await startWithPeople("zoe");
   const faulty = await send(it, "lea;7\npaul;eight");
   assert.deepEqual([faulty.split, faulty.credit?.unreadable], [[7, 0, 0], 1]);
   assert.deepEqual((await send(it, march)).split, [8, 7, 0]);
   const preview = await must(it.web, "POST /imports/preview?creditAs=taken", withHeader(`${march}\nzoe;3`));
   const longer = await send(it, `${march}\nzoe;3`);
   assert.deepEqual(longer.credit, preview.credit);
-  assert.deepEqual([longer.split, longer.creditedNewcomers], [[3, 15, 0], ["zoe"]]);
+  assert.deepEqual(longer.split, [3, 15, 0]);
   assert.deepEqual((await send(it, march)).split, [0, 15, 0]);
   const other = await send(it, `${march}\nzoe;4`);
   assert.deepEqual([other.split, other.overlap], [[19, 0, 0], 2]);
@@ -107,7 +108,7 @@ test("opening balances are not doubled under another product, and a changed one 
 });
 
 test("a repeated list does not bring back a closed account, but a newcomer gets their own amount", async () => {
-  await using it = await startWithPeople();
+  await using it = await startWithPeople("zoe", "noe");
   await send(it, `${march}\nzoe;3`);
   await must(it.web, "DELETE /users/paul");
   for (const again of [await send(it, `${march}\nzoe;3`), await send(it, "lea;5\npaul;5", "")])
@@ -117,6 +118,7 @@ test("a repeated list does not bring back a closed account, but a newcomer gets 
 
 test("a large list of payments waits for an approval, and so does booking it again", async () => {
   await using site = await startWithTwoAdministrators();
+  await must(site.it.web, "POST /imports", "login\nlea\npaul");
   await send(site.it, march);
   await site.switchOnApprovals();
   const post = async (query = ""): Promise<string | undefined> =>
@@ -130,7 +132,7 @@ test("a large list of payments waits for an approval, and so does booking it aga
 });
 
 test("a much longer list warns that it contains an earlier one", async () => {
-  await using it = await startWithPeople();
+  await using it = await startWithPeople("zoe", "noe");
   await send(it, march);
   assert.equal((await send(it, `${march}\nzoe;3\nnoe;4`)).overlap, 2);
 });
@@ -151,7 +153,7 @@ test("a list of payments that an earlier release booked pays only those whom it 
 });
 
 test("what an erased person got is not taken for a newcomer's, nor given again", async () => {
-  await using it = await startWithPeople();
+  await using it = await startWithPeople("zoe", "noe", "eva");
   const give = (rows: string) => send(it, `${march}\n${rows}`, "creditAs=offered");
   await give("zoe;3");
   const user = idOf(it, "zoe");

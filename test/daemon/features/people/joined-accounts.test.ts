@@ -18,6 +18,7 @@ for (const query of [
 ]) {
   test(`a list with ${query} books nothing again after a joining`, async () => {
     await using it = await startTestApi();
+    for (const login of ["lea", "paul"]) await must(it.web, "POST /users", { login });
     await send(it, query, "lea;10\npaul;5");
     await join(it);
     for (const rows of ["lea;10\npaul;5", "paul;5\nlea;10\nzoe;0"]) {
@@ -42,6 +43,7 @@ for (const origin of ["taken", "offered"])
   test(`a named list of credit that is ${origin} corrects the sum of both accounts`, async () => {
     await using it = await startTestApi();
     const query = `creditAs=${origin}&name=March`;
+    for (const login of ["lea", "paul"]) await must(it.web, "POST /users", { login });
     await send(it, query, "lea;10\npaul;5");
     await join(it);
     for (const amount of [16, 2, 3]) {

@@ -32,12 +32,18 @@ const readBalances = ({ web }: ServedBox, logins = ["lea", "paul"]): Promise<num
 const idOf = ({ box }: ServedBox, login: string): UserId =>
   box.deps.accounting.query({ name: "user-by-login", login })?.id ?? assert.fail("no account");
 
+async function startWithPeople(): Promise<ServedBox> {
+  const it = await startTestApi();
+  await must(it.web, "POST /imports", "login\nlea\npaul\nzoe\nnoe");
+  return it;
+}
+
 for (const [origin, account] of [
   ["taken", "cash"],
   ["offered", "grants"],
 ])
   test(`a corrected list of credit that is ${origin} books more, less, a new row and a row that is gone`, async () => {
-    await using it = await startTestApi();
+    await using it = await startWithPeople();
     const query = `creditAs=${origin}&name=`;
     await send(it, "lea;7\npaul;8\nzoe;3", `${query}Mars%20%C3%A9t%C3%A9`);
     const second = await send(it, "lea;9\npaul;5\nnoe;1", `${query}mars%20%20ETE`);
@@ -56,7 +62,7 @@ for (const [origin, account] of [
   });
 
 test("a payment that is taken back in parts returns all its VAT, at the rate of its day", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   const { world } = it.box;
   const readVat = (): number => totalAmount(world.rows.filter(isMoneyRow).flatMap(listVat));
   world.must({ name: "set-vat", by, vat: { due: "payment", permille: 200 } });
@@ -71,13 +77,13 @@ test("a payment that is taken back in parts returns all its VAT, at the rate of 
 });
 
 test("two equal payments on different days are booked, and a row that stands twice is refused", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   const { split, refused } = await send(it, "lea;2;2026-03-01\nlea;2;2026-03-08\nlea;2;2026-03-08");
   assert.deepEqual([split, refused.map(({ row }) => row)], [[4, 0, 2], [4]]);
 });
 
 test("nothing is taken back for a refused row, nor what has been spent", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   await send(it, "lea;7\npaul;8");
   assert.match((await send(it, "lea;6\npaul;eight")).reasons, /Nothing is taken back from paul/);
   assert.match((await send(it, "lea;5\n;8")).reasons, /from paul.*from lea/s);
@@ -88,8 +94,27 @@ test("nothing is taken back for a refused row, nor what has been spent", async (
   assert.deepEqual((await send(it, "lea;6\npaul;6")).split, [-2, 14, 0]);
 });
 
+test("a mistyped login opens no account and takes nothing back, unless the operator calls it a new person", async () => {
+  await using it = await startWithPeople();
+  const typo = await send(it, "lea;7\npual;8");
+  assert.deepEqual([typo.added, typo.split, typo.toCheck?.[0]?.kind], [0, [7, 0, 8], "doubt"]);
+  assert.match(typo.reasons, /There is no account pual/);
+  await send(it, "lea;7\npaul;8");
+  assert.equal((await send(it, "lae;7\npaul;8")).added, 0);
+  await send(it, "lea;7\npaul;8\neva;2", `${march}&same=4=`);
+  assert.deepEqual(await readBalances(it, ["lea", "paul", "eva"]), [7, 8, 2]);
+});
+
+test("a list of gifts adds its people only if it names mostly new ones", async () => {
+  await using it = await startWithPeople();
+  const countAdded = async (name: string, rows: string): Promise<number> =>
+    (await must(it.web, `POST /imports?creditAs=offered&name=${name}`, `login;name;amount\n${rows}`)).added;
+  assert.equal(await countAdded("Prize", "pual;Paul Roux;5"), 0);
+  assert.equal(await countAdded("Welcome", "eva;Eva Cole;2\nian;Ian Gray;2"), 2);
+});
+
 test("a name is refused without amounts, for balances, and for a list of the other kind", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   await send(it, "lea;7");
   for (const [query, list, detail] of [
     [march, "login;name\nlea;Léa", /no column is known to hold the amounts/],
@@ -101,7 +126,7 @@ test("a name is refused without amounts, for balances, and for a list of the oth
 });
 
 test("corrections are undone from the last to the first", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   await must(it.web, "POST /imports", "login\nlea\npaul");
   const first = await send(it, "lea;7\npaul;8");
   const second = await send(it, "lea;9");
@@ -117,7 +142,7 @@ test("corrections are undone from the last to the first", async () => {
 });
 
 test("a correction that was interrupted is completed, and of two at once each person gets one", async (t) => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   await send(it, "lea;7\npaul;8");
   const { accounting } = it.box.deps;
   const execute = accounting.execute.bind(accounting);
@@ -143,7 +168,7 @@ test("a correction that was interrupted is completed, and of two at once each pe
 });
 
 test("the row of a closed, erased or renamed person neither adds them again nor pays them again", async () => {
-  await using it = await startTestApi();
+  await using it = await startWithPeople();
   const query = "creditAs=offered&name=Prizes";
   const rows = "lea;7\npaul;8\nzoe;3";
   await send(it, rows, query);
@@ -153,7 +178,7 @@ test("the row of a closed, erased or renamed person neither adds them again nor 
   it.box.world.must({ name: "erase-user", by, user, marks, tokens: [], sessions: [] });
   await must(it.web, "PATCH /users/lea", { login: "lea.roy" });
   const again = await send(it, `${rows}\nnoe;3`, query);
-  assert.deepEqual([again.added, again.split, again.refused.length], [1, [3, 18, 0], 2]);
+  assert.deepEqual([again.added, again.split, again.refused.length], [0, [3, 18, 0], 2]);
 });
 
 test("a preview says that an import will wait for an approval, which only the difference needs", async () => {
