@@ -72,7 +72,11 @@ export function ListReview({
         <>
           {children}
           {(preview.credit ?? credit.creditAs) && (
-            <ListedCreditInput choice={credit} change={form.set("credit")} />
+            <ListedCreditInput
+              choice={credit}
+              isRepeat={preview.overlap !== undefined}
+              change={form.set("credit")}
+            />
           )}
           {preview.credit && <CreditReview importing={importing} />}
           <ListedPeople {...shown} />

@@ -1,4 +1,5 @@
 // Asks what the credit in an imported list is, and turns the answer into the import's query.
+import { CheckboxField } from "#shared/forms/choices.tsx";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import {
@@ -12,6 +13,8 @@ export interface CreditChoice {
   readonly creditAs?: CreditOrigin;
   readonly creditUntil?: string;
   readonly name?: string;
+  /** Set if the list is to be booked although it equals an earlier one. */
+  readonly isAgain?: boolean;
 }
 
 const isNewMoney = ({ creditAs }: CreditChoice): boolean => creditAs === "taken" || creditAs === "offered";
@@ -24,19 +27,22 @@ export const toCreditQuery = ({
   creditAs,
   creditUntil = "",
   name = "",
+  isAgain,
 }: CreditChoice): Record<string, string> => ({
   ...(creditAs ? { creditAs } : {}),
-  ...(creditAs !== "carried-over" && name.trim() !== "" ? { name } : {}),
+  ...(creditAs !== "carried-over" && name.trim() !== "" ? { name, ...(isAgain ? { again: name } : {}) } : {}),
   ...(creditAs === "offered" && creditUntil !== "" ? { creditUntil } : {}),
 });
 
 interface Props {
   readonly choice: CreditChoice;
+  /** Whether an earlier list had the same amounts. */
+  readonly isRepeat: boolean;
   readonly change: (choice: CreditChoice) => void;
 }
 
-export function ListedCreditInput({ choice, change }: Props) {
-  const { labelled } = useWords();
+export function ListedCreditInput({ choice, isRepeat, change }: Props) {
+  const { say, labelled } = useWords();
   return (
     <>
       <CreditOriginInput
@@ -51,6 +57,13 @@ export function ListedCreditInput({ choice, change }: Props) {
           maxLength={64}
           value={choice.name ?? ""}
           change={(name) => change({ ...choice, name })}
+        />
+      )}
+      {isNewMoney(choice) && (isRepeat || choice.isAgain) && (
+        <CheckboxField
+          label={say("import.credit.again")}
+          value={choice.isAgain ?? false}
+          change={(isAgain) => change({ ...choice, isAgain })}
         />
       )}
       {choice.creditAs === "offered" && (

@@ -26,10 +26,9 @@ export const isBookedPerList = ({
 
 export function chooseCreditTerms(
   deps: SiteTime,
-  { creditAs, creditUntil, name, again }: CreditChoice,
+  { creditAs, creditUntil, name }: CreditChoice,
 ): CreditTerms | Refusal {
-  if (name && (again || (creditAs !== "taken" && creditAs !== "offered")))
-    return badInput("name", "list-name");
+  if (name && creditAs !== "taken" && creditAs !== "offered") return badInput("name", "list-name");
   if (creditAs === "offered") return chooseGiftTerms(deps, creditUntil);
   if (creditUntil !== undefined) return badInput("until", "only-offered");
   return creditAs === undefined ? {} : { origin: creditAs };

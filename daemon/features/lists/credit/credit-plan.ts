@@ -8,6 +8,7 @@ import { maxMovementAmount } from "#domain/money/movement.ts";
 import { listOwnIds, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { flatMapInTurns, inTurns } from "#runtime/event-loop.ts";
 import type { ListPlan } from "../list-plan.ts";
@@ -25,12 +26,14 @@ import {
 } from "./booked-lists.ts";
 import { type CreditChoice, canBook, isBookedPerList } from "./credit-choice.ts";
 import { type CreditSums, completeSums } from "./credit-sums.ts";
+import { findEqualList } from "./equal-lists.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 import { readNamedList, toListPrefix } from "./named-lists.ts";
 
 export interface CreditPlanDeps extends BookedCredit {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "mac">;
+  readonly clock: Pick<Clock, "now">;
 }
 
 export interface CreditSource extends CreditChoice {
@@ -85,7 +88,7 @@ export async function planCredit(
   const sorted = { amounts, ...(await sortAmounts(deps, plan, amounts, source)) };
   const compared = await (source.name ? compareByName : compareByContent)(deps, sorted, source);
   if (isRefusal(compared)) return compared;
-  const { due, already, booked, commandIdOf, overlap } = compared;
+  const { due, already, booked, commandIdOf, overlap } = await withoutRepeat(deps, sorted, source, compared);
   const { rows, refused } = sorted;
   // A list that is sent again does not bring back somebody who has been closed or erased since.
   const staying = new Set(due.map(({ login }) => login));
@@ -120,6 +123,26 @@ export function listUnknownPayees({ added, changed, same }: ImportPlan, { due }:
   return added
     .filter(({ login, name }) => payees.has(login) && !(addsPeople && name))
     .map(({ row, login }) => ({ row, why: "credit-no-account", what: login }));
+}
+
+/** Counts a list that seems new as booked if it equals another, unless the operator says that it is booked `again`. */
+async function withoutRepeat(
+  deps: CreditPlanDeps,
+  { amounts, rows }: SortedAmounts,
+  source: CreditSource,
+  compared: Comparison,
+): Promise<Comparison> {
+  if (!isBookedPerList(source) || source.again !== undefined || compared.booked !== 0) return compared;
+  const key = computeFileKey(deps.secrets.mac, amounts);
+  const at = await findEqualList(deps, {
+    key,
+    rows,
+    isGift: source.creditAs === "offered",
+    now: deps.clock.now(),
+  });
+  if (at === undefined) return compared;
+  const already = rows.map((row) => ({ ...row, at }));
+  return { ...compared, due: [], already, booked: totalAmount(rows), overlap: rows.length };
 }
 
 /** Each person is due the sum of their rows, less what the name has booked for them. */

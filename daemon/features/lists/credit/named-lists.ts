@@ -37,6 +37,21 @@ export async function readNamedList(
   }
 }
 
+/** Yields each named list that has booked something for this person. */
+export async function* listNamedListsOf(
+  ledger: BookedCredit,
+  user: UserId,
+): AsyncGenerator<{ readonly prefix: string; readonly bookings: readonly Booking[] }> {
+  for (let after = "named."; ; await yieldToEventLoop()) {
+    const [id] = ledger.listRowIds("named.", after, 1);
+    if (id === undefined) return;
+    const prefix = `named.${id.split(".")[1]}.`;
+    const bookings = readSeries(ledger, `${prefix}${user}.`);
+    if (bookings.length > 0) yield { prefix, bookings };
+    after = `${prefix}~`;
+  }
+}
+
 export const splitBookingId = (id: string): [series: string, nth: number] => {
   const at = id.lastIndexOf(".") + 1;
   return [id.slice(0, at), Number(id.slice(at))];

@@ -16,10 +16,11 @@ export const listedCredit = {
     "An earlier list had {n} of these amounts too. If this one replaces it, undo the earlier import.",
   "import.credit.name": "Name of this list",
   "import.credit.name.hint": "Such as “March 2027, cheques”. Use the same name only to correct this list.",
+  "import.credit.again": "This is new money: book it too",
   "import.credit.corrected": "{login}: {after} instead of {before}.",
   "import.why.credit-spent": "Too little credit is left to take the difference back from {what}.",
   "import.why.credit-kept": "Nothing is taken back from {what} until the skipped rows are corrected.",
-  "detail.list-name": "only payments and gifts have one, and not when a list is booked again",
+  "detail.list-name": "only payments and gifts have one",
   "detail.list-other-kind": "a list of the other kind, payments or gifts, has it. Choose another",
   "detail.list-no-amounts": "no column is known to hold the amounts. Name it “Amount”",
   "cli.option.list-name": "The name of a list of payments or gifts; sent again, it books only the difference",
@@ -40,7 +41,6 @@ export const listedCredit = {
   "import.why.credit-not-now":
     "The amount of {what} could not be booked now. Send the same list again later.",
   "cli.option.credit-again": "Book an equal list again, once for this name, such as 2027-03",
-  "cli.import.again":
-    "These rows are not booked again. If they are new money, give the list a new name with --name.",
+  "cli.import.again": "These rows are not booked again. If they are new money, add --again and a new --name.",
   "cli.import.credited": "People: {added} new, {changed} with changed details. Amounts: {credited} new.",
 } as const;

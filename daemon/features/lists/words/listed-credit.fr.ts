@@ -20,11 +20,11 @@ export const listedCredit: Translation<typeof english> = {
   "import.credit.name": "Nom de cette liste",
   "import.credit.name.hint":
     "Par exemple « mars 2027, chèques ». Ne le réutilisez que pour corriger cette liste.",
+  "import.credit.again": "Ce sont de nouvelles sommes : les enregistrer aussi",
   "import.credit.corrected": "{login} : {after} au lieu de {before}.",
   "import.why.credit-spent": "Le crédit de {what} ne suffit plus pour reprendre la différence.",
   "import.why.credit-kept": "Rien n'est repris à {what} avant la correction des lignes ignorées.",
-  "detail.list-name":
-    "seuls les paiements et les cadeaux en ont un, et pas quand une liste est comptée de nouveau",
+  "detail.list-name": "seuls les paiements et les cadeaux en ont un",
   "detail.list-other-kind":
     "une liste de l'autre sorte, paiements ou cadeaux, le porte déjà. Choisissez-en un autre",
   "detail.list-no-amounts": "aucune colonne de montants n'est reconnue. Nommez-la « Montant »",
@@ -50,7 +50,7 @@ export const listedCredit: Translation<typeof english> = {
   "cli.option.credit-again":
     "Enregistrer de nouveau une liste identique, une fois pour ce nom, comme 2027-03",
   "cli.import.again":
-    "Ces lignes sont déjà enregistrées. Pour de nouvelles sommes, donnez un nouveau nom avec --name.",
+    "Ces lignes sont déjà enregistrées. Pour de nouvelles sommes, ajoutez --again et un nouveau --name.",
   "cli.import.credited":
     "Personnes : {added} nouvelles, {changed} dont la fiche change. Nouveaux montants : {credited}.",
 };

@@ -7,6 +7,7 @@ import { isMoneyRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { listVat } from "#domain/money/vat.ts";
 import { totalAmount } from "#domain/sum.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
@@ -54,7 +55,7 @@ for (const [origin, account] of [
     );
     assert.deepEqual((await send(it, "lea;1\npaul;4\nnoe;1", `${query}mars%20ete`)).split, [-9, 15, 0]);
     assert.deepEqual((await send(it, "lea;1\npaul;4\nnoe;1", `${query}mars%20ete`)).split, [0, 6, 0]);
-    assert.deepEqual((await send(it, "lea;1\npaul;4\nnoe;1", `${query}April`)).split, [6, 0, 0]);
+    assert.deepEqual((await send(it, "lea;1\npaul;4\nnoe;1", `${query}April&again=April`)).split, [6, 0, 0]);
     assert.deepEqual(await readBalances(it, ["lea", "paul", "zoe", "noe"]), [2, 8, 0, 2]);
     const accounts = it.box.world.rows.filter(isMoneyRow).map(({ legs }) => legs[1]?.account);
     assert.deepEqual([...new Set(accounts)], [account]);
@@ -92,6 +93,23 @@ test("nothing is taken back for a refused row, nor what has been spent", async (
   it.box.world.must({ name: "adjust", ...spending, amount: money(-6 * euro) });
   assert.match((await send(it, "lea;6\npaul;5")).reasons, /Too little credit is left .* paul/);
   assert.deepEqual((await send(it, "lea;6\npaul;6")).split, [-2, 14, 0]);
+});
+
+test("an equal list is not booked under another name or none, unless it is new money or a month later", async () => {
+  await using it = await startWithPeople();
+  const rows = "lea;7\npaul;8";
+  const split = async (query: string, list = rows) => (await send(it, list, `creditAs=taken&${query}`)).split;
+  const first = await send(it, rows);
+  for (const query of ["name=Cheques", ""]) assert.deepEqual(await split(query), [0, 15, 0]);
+  await must(it.web, `DELETE /imports/${first.id}`);
+  assert.deepEqual(await split("name=Cheques"), [15, 0, 0]);
+  assert.deepEqual(await split("name=Cash&again=Cash"), [15, 0, 0]);
+  assert.deepEqual(await split("name=Cash&again=Cash"), [0, 15, 0]);
+  assert.deepEqual(await split("name=Part", "lea;7"), [7, 0, 0]);
+  await split("", "zoe;3");
+  assert.deepEqual(await split("name=Late", "zoe;3"), [0, 3, 0]);
+  it.box.world.now += 28 * dayMs;
+  assert.deepEqual(await split("name=April"), [15, 0, 0]);
 });
 
 test("a mistyped login opens no account and takes nothing back, unless the operator calls it a new person", async () => {
