@@ -29,7 +29,7 @@ export interface PlaceNetworks {
   readonly named: readonly NamedNetwork[];
   /** What every other address allows, including one that a reverse proxy does not pass on. */
   readonly elsewhere: NetworkAccess;
-  /** `logins` for every other address, and for a network that does not say. True until a place says otherwise. */
+  /** `logins` for every other address, and for a network that does not say. */
   readonly loginsElsewhere?: boolean;
 }
 
@@ -53,8 +53,11 @@ export function findClientNetwork(networks: PlaceNetworks, address: string): Cli
   return { allows: ownAddresses.includes(address) ? "console" : networks.elsewhere, shared: false };
 }
 
-export const carriesLogins = (networks: PlaceNetworks, network: Pick<NamedNetwork, "logins">): boolean =>
-  network.logins ?? networks.loginsElsewhere ?? true;
+/** Undefined at a place that was never asked. */
+export const carriesLogins = (
+  networks: PlaceNetworks,
+  network: Pick<NamedNetwork, "logins">,
+): boolean | undefined => network.logins ?? networks.loginsElsewhere;
 
 /** A client that does not know `logins` leaves it out, which must not make the place believe more names. */
 export const keepLogins = (before: PlaceNetworks | undefined, after: PlaceNetworks): PlaceNetworks => ({

@@ -64,10 +64,10 @@ export const handlers: Handlers<typeof routes, NetworkContext> = {
       named: networks.named.map((network) => ({
         ...network,
         ranges: [...network.ranges],
-        logins: carriesLogins(networks, network),
+        logins: carriesLogins(networks, network) ?? false,
       })),
       elsewhere: networks.elsewhere,
-      loginsElsewhere: carriesLogins(networks, {}),
+      loginsElsewhere: carriesLogins(networks, {}) ?? false,
       here: { address, ...defined({ name: findClientNetwork(networks, address).name }) },
       links: boxOrigin(context, "site"),
       version,

@@ -131,6 +131,8 @@ export function readName({ named, address }: Origin, state: State, { isTrusted =
   if (isDeviceName(named)) return { steps: ["generic-name"] };
   if (match.mayBeAnothers) return readTaughtName(named, state) ?? { fits, steps: ["name-of-several"] };
   if (carriesLogins) return { ...found, isBare: true };
+  // At a place that was never asked, people rely on finding these documents in their lists.
+  if (carriesLogins === undefined) return { ...marked, isBare: true };
   const taught = readTaughtName(named, state);
   if (taught) return taught;
   // `jean.dupont` may be the account of a namesake's own laptop, and `jean.dupont@firm.example` a visitor's.

@@ -1,7 +1,7 @@
 // Queries about taught names, and about what a network address says of a sender.
 import type { Actor } from "#domain/access/actor.ts";
 import { unknownAddress } from "#domain/access/network-address.ts";
-import { carriesLogins, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import { carriesLogins, findClientNetwork, openNetworks, ownAddresses } from "#domain/access/place-networks.ts";
 import { type BrowserSession, isSessionExpired } from "#domain/access/session-lifetime.ts";
 import { hasLapsed, type NoticedAddress } from "#domain/access/shared-address.ts";
 import type { UserId } from "#domain/ids.ts";
@@ -19,7 +19,8 @@ import { emptyInScope, ifUserInScope, recordsInScope } from "../scope-rules.ts";
 interface SendingAddress {
   /** Why nothing can be claimed from it. */
   readonly shared: "shared-network" | "shared-noticed" | undefined;
-  readonly carriesLogins: boolean;
+  /** Undefined if the place has never said. Only the logins of the box itself are then believed. */
+  readonly carriesLogins: boolean | undefined;
 }
 
 export interface SenderQueries {
@@ -107,6 +108,6 @@ function describeSendingAddress(state: StateReader, { address }: { address: stri
   const noticed = mark?.shared && !hasLapsed(mark, state.at) ? "shared-noticed" : undefined;
   return {
     shared: network.shared || address === unknownAddress ? "shared-network" : noticed,
-    carriesLogins: carriesLogins(networks, network),
+    carriesLogins: carriesLogins(networks, network) ?? (ownAddresses.includes(address) || undefined),
   };
 }

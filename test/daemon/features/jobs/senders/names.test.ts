@@ -8,7 +8,7 @@ import { by, pc, Site } from "./site.ts";
 
 const away = "10.9.0.1";
 
-test("a bare login is believed everywhere, until the place names the networks that carry logins", () => {
+test("a bare login leads to its person from everywhere, until the place names the networks that carry logins", () => {
   const site = new Site();
   const change = { windowsNames: "SCHOOL\\odile" };
   site.box.world.must({ name: "change-user", by, user: "odile" as UserId, change });
@@ -20,6 +20,14 @@ test("a bare login is believed everywhere, until the place names the networks th
   }
   assert.equal(site.whose(site.send("SCHOOL\\odile", away)), "odile named");
   assert.equal(site.whose(site.send("karim", away, { trustedComputers: [away] })), "karim bound");
+});
+
+test("a place that never said which networks carry logins marks a typed name, except from the box itself", () => {
+  const site = new Site();
+  const isMarked = (address: string): boolean => hasOnlyTypedName(site.send("karim", address) as Job);
+  assert.deepEqual([pc, away, "127.0.0.1"].map(isMarked), [true, true, false]);
+  site.describeNetwork({ logins: true });
+  assert.deepEqual([pc, away].map(isMarked), [false, true]);
 });
 
 test("a client that replaces the networks without knowing of logins leaves them as they are", () => {
