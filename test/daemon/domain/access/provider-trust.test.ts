@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { maySignInAt } from "#domain/access/provider-trust.ts";
+import type { ProviderName } from "#domain/ids.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { buildUser } from "../people/user-builder.ts";
 
@@ -14,7 +15,7 @@ test("a user with a role needs a trusted service that finds them by a name set w
     ["refused", "login", false],
     ["trusted", "email", false],
   ] as const) {
-    const provider = partial<IdentityProvider>({ operators, finds });
+    const provider = partial<IdentityProvider>({ name: "sso" as ProviderName, operators, finds });
     assert.equal(maySignInAt(provider, cashier), isAllowed);
     assert.equal(maySignInAt(provider, { ...cashier, roles: [] }), true);
   }

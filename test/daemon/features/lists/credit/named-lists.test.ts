@@ -95,7 +95,7 @@ test("nothing is taken back for a refused row, nor what has been spent", async (
   assert.deepEqual((await send(it, "lea;6\npaul;6")).split, [-2, 14, 0]);
 });
 
-test("an equal list is not booked under another name or none, unless it is new money or a month later", async () => {
+test("an equal list is not booked under another name or none, unless it is new money or a month later", async (t) => {
   await using it = await startWithPeople();
   const rows = "lea;7\npaul;8";
   const split = async (query: string, list = rows) => (await send(it, list, `creditAs=taken&${query}`)).split;
@@ -108,8 +108,10 @@ test("an equal list is not booked under another name or none, unless it is new m
   assert.deepEqual(await split("name=Part", "lea;7"), [7, 0, 0]);
   await split("", "zoe;3");
   assert.deepEqual(await split("name=Late", "zoe;3"), [0, 3, 0]);
-  it.box.world.now += 28 * dayMs;
-  assert.deepEqual(await split("name=April"), [15, 0, 0]);
+  const { clock } = it.box.deps;
+  const nextMonth = clock.now() + 28 * dayMs;
+  t.mock.method(clock, "now", () => nextMonth);
+  assert.equal((await must(it.socket, "POST /imports?creditAs=taken&name=April", withHeader(rows))).credited, 2);
 });
 
 test("a mistyped login opens no account and takes nothing back, unless the operator calls it a new person", async () => {
@@ -201,6 +203,7 @@ test("the row of a closed, erased or renamed person neither adds them again nor 
 
 test("a preview says that an import will wait for an approval, which only the difference needs", async () => {
   await using site = await startWithTwoAdministrators();
+  await must(site.it.web, "POST /imports", "login\nlea\npaul");
   await send(site.it, "lea;15\npaul;15");
   await site.switchOnApprovals();
   for (const [rows, needsApproval, code] of [
