@@ -69,6 +69,22 @@ export const keepLogins = (before: PlaceNetworks | undefined, after: PlaceNetwor
   })),
 });
 
+export interface EditedNetworks extends PlaceNetworks {
+  readonly named: (NamedNetwork & { readonly ranges: string[] })[];
+}
+
+/**
+ * Prepares the networks that the API has shown for being saved again. It shows "never asked" as no. Sent back as an
+ * answer, that would leave the documents of most logins without an owner.
+ */
+export function withoutImpliedLogins({ named, elsewhere, loginsElsewhere }: EditedNetworks): EditedNetworks {
+  if (loginsElsewhere) return { named, elsewhere, loginsElsewhere };
+  return {
+    named: named.map(({ logins, ...network }) => (logins ? { ...network, logins } : network)),
+    elsewhere,
+  };
+}
+
 export const networkAllows = ({ allows }: ClientNetwork, needed: NetworkAccess): boolean =>
   networkAccesses.indexOf(allows) >= networkAccesses.indexOf(needed);
 

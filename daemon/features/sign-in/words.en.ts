@@ -141,7 +141,8 @@ export const signIn = {
   "services.unlinked": "{login} is unlinked. Their next sign-in links them again.",
   "cli.help.sign-in.unlink": "Let a user sign in with another account at their sign-in services",
   "cli.option.operators": "Let it sign in people with a role, or with --no-operators refuse them",
-  "doctor.service-operators": "The sign-in service “{name}” signs in only those administrators who already use it.",
+  "doctor.service-operators":
+    "The sign-in service “{name}” signs in only those administrators who already use it.",
   "doctor.service-operators.remedy":
     "Allow all with quoin sign-in set {subject} --operators, or none with --no-operators.",
   "admin.fix.sign-in": "See the services",

@@ -148,7 +148,8 @@ export const signIn: Translation<typeof english> = {
   "cli.help.sign-in.unlink":
     "Permettre à une personne d'utiliser un autre compte de ses services de connexion",
   "cli.option.operators": "Accepter les personnes ayant un rôle, ou avec --no-operators les refuser",
-  "doctor.service-operators": "Le service de connexion « {name} » ne connecte que les administrateurs qui l'utilisent déjà.",
+  "doctor.service-operators":
+    "Le service de connexion « {name} » ne connecte que les administrateurs qui l'utilisent déjà.",
   "doctor.service-operators.remedy":
     "Acceptez-les tous avec quoin sign-in set {subject} --operators, ou aucun avec --no-operators.",
   "admin.fix.sign-in": "Voir les services",

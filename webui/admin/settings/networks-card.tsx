@@ -3,6 +3,7 @@ import { Anchor, Box, Button } from "@mantine/core";
 import { IconBan, IconDeviceDesktop, IconLock, IconWifi, IconWorld } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { withoutImpliedLogins } from "#domain/access/place-networks.ts";
 import type { NetworksView } from "#features/network/routes/place-networks.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
@@ -48,10 +49,10 @@ export function NetworksCard() {
 }
 
 /** Saves a change to the networks of `view`, unless somebody has changed them since, and offers an undo. */
-function useSaveNetworks({ named, elsewhere, loginsElsewhere, version }: NetworksView, onSaved?: () => void) {
+function useSaveNetworks({ version, ...shown }: NetworksView, onSaved?: () => void) {
   const { say } = useWords();
   const client = useQueryClient();
-  const networks = { named, elsewhere, loginsElsewhere };
+  const networks = withoutImpliedLogins(shown);
   return useApiAction(
     "PUT /api/v1/establishment",
     (change: Partial<typeof networks>) => ({ body: { networks: { ...networks, ...change }, version } }),
@@ -75,6 +76,7 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
   const [edited, setEdited] = useState<Network>();
   const close = (): void => setEdited(undefined);
   const save = useSaveNetworks(view);
+  const toSave = withoutImpliedLogins(view).named;
   const hereMark = <Hint span>{` · ${say("networks.here")}`}</Hint>;
   const nameAccess = (access: Access): string => say(`networks.allows.${access}`);
   const othersName = say(named.length > 0 ? "networks.internet" : "networks.all");
@@ -101,7 +103,9 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
               among={accesses}
               name={nameAccess}
               value={allows}
-              change={(chosen) => save.mutate({ named: named.with(index, { ...network, allows: chosen }) })}
+              change={(allows) =>
+                save.mutate({ named: toSave.map((each, i) => (i === index ? { ...each, allows } : each)) })
+              }
             />
           </Box>
         );
@@ -148,7 +152,8 @@ interface FormProps {
 export function NetworkForm({ view, network, preset, close }: FormProps) {
   const { say, labelled, optionsOf } = useWords();
   const [seen] = useState(view);
-  const { named, here } = seen;
+  const { here } = seen;
+  const { named } = withoutImpliedLogins(seen);
   const first: Network = network ?? {
     name: "",
     ranges: [],

@@ -64,7 +64,11 @@ function AudienceSwitches({ form }: PartProps) {
   return (
     <>
       <SwitchField label={say("services.offered")} {...form.bind("offered")} />
-      <SwitchField {...labelled("services.operators")} value={form.values.forOperators ?? false} change={form.set("forOperators")} />
+      <SwitchField
+        {...labelled("services.operators")}
+        value={form.values.forOperators ?? false}
+        change={form.set("forOperators")}
+      />
     </>
   );
 }

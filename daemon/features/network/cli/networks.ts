@@ -2,9 +2,11 @@
 import { type Context, choice, command, flag, noun, type Output, text, usageError } from "#cli/declare.ts";
 import {
   type ClientNetwork,
+  type EditedNetworks,
   findClientNetwork,
   networkAccesses,
   stickNetworkName,
+  withoutImpliedLogins,
 } from "#domain/access/place-networks.ts";
 import { defined } from "#domain/defined.ts";
 import type { NetworksView } from "../routes/place-networks.ts";
@@ -32,7 +34,7 @@ export const networkCommands = noun("network", [
           logins = before?.logins ?? loginsElsewhere,
         } = args;
         if (!ranges || !allows) throw usageError("cli.usage.network-new");
-        const network = { name, ranges, allows, shared, logins };
+        const network = { name, ranges, allows, shared, ...defined({ logins }) };
         return { named: before ? named.with(named.indexOf(before), network) : [...named, network] };
       }),
   }),
@@ -87,7 +89,7 @@ export async function openConsoleTo(context: Context, address: string): Promise<
         ranges: [address],
         allows: "console",
         shared,
-        logins: logins ?? loginsElsewhere,
+        logins: logins ?? loginsElsewhere ?? false,
       },
     ],
   }));
@@ -97,13 +99,11 @@ type Networks = Pick<NetworksView, "named" | "elsewhere" | "loginsElsewhere">;
 
 async function changeNetworks(
   context: Context,
-  change: (before: Networks) => Partial<Networks>,
+  change: (before: EditedNetworks) => Partial<EditedNetworks>,
 ): Promise<Output> {
   const { client } = context;
-  const { named, elsewhere, loginsElsewhere, version } = await client.call(
-    "GET /api/v1/establishment/networks",
-  );
-  const before = { named, elsewhere, loginsElsewhere };
+  const { version, ...shown } = await client.call("GET /api/v1/establishment/networks");
+  const before = withoutImpliedLogins(shown);
   const networks = { ...before, ...change(before) };
   await client.call("PUT /api/v1/establishment", { body: { networks, version } });
   const value = await client.call("GET /api/v1/establishment/networks");

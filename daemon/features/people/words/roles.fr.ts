@@ -46,7 +46,8 @@ export const roles: Translation<typeof english> = {
   "doctor.leaver-head.remedy": "Choisissez un nouveau responsable pour chacun.",
   "doctor.leaver-rule": "Des règles d'impression citent des personnes parties : {names}.",
   "doctor.leaver-rule.remedy": "Modifiez ces règles. Leur identifiant peut être réattribué.",
-  "doctor.leaver-alerts": "Les e-mails sur les problèmes ne sont plus envoyés à des personnes parties : {names}.",
+  "doctor.leaver-alerts":
+    "Les e-mails sur les problèmes ne sont plus envoyés à des personnes parties : {names}.",
   "doctor.leaver-alerts.remedy": "Remplacez ces adresses, ou choisissez plutôt un rôle.",
   "doctor.leaver-report": "Des rapports programmés ne sont plus envoyés à des personnes parties : {names}.",
   "doctor.leaver-report.remedy": "Arrêtez ces envois, puis reprogrammez-les pour les bonnes personnes.",

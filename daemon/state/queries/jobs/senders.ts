@@ -1,7 +1,12 @@
 // Queries about taught names, and about what a network address says of a sender.
 import type { Actor } from "#domain/access/actor.ts";
 import { unknownAddress } from "#domain/access/network-address.ts";
-import { carriesLogins, findClientNetwork, openNetworks, ownAddresses } from "#domain/access/place-networks.ts";
+import {
+  carriesLogins,
+  findClientNetwork,
+  openNetworks,
+  ownAddresses,
+} from "#domain/access/place-networks.ts";
 import { type BrowserSession, isSessionExpired } from "#domain/access/session-lifetime.ts";
 import { hasLapsed, type NoticedAddress } from "#domain/access/shared-address.ts";
 import type { UserId } from "#domain/ids.ts";

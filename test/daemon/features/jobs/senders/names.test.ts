@@ -1,6 +1,7 @@
 // Tests which user names lead to a person, and what a print client may do under a mere name.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withoutImpliedLogins } from "#domain/access/place-networks.ts";
 import type { UserId } from "#domain/ids.ts";
 import { hasOnlyTypedName, type Job } from "#domain/jobs/job.ts";
 import { titleForCaller } from "#ipp/server/caller-job-access.ts";
@@ -28,6 +29,14 @@ test("a place that never said which networks carry logins marks a typed name, ex
   assert.deepEqual([pc, away, "127.0.0.1"].map(isMarked), [true, true, false]);
   site.describeNetwork({ logins: true });
   assert.deepEqual([pc, away].map(isMarked), [false, true]);
+});
+
+test("saving the networks as they were shown answers nothing about their logins", () => {
+  const lab = { name: "Lab", ranges: [pc], allows: "print" as const, shared: false };
+  const shown = { named: [{ ...lab, logins: false }], elsewhere: "console" as const, loginsElsewhere: false };
+  assert.deepEqual(withoutImpliedLogins(shown), { named: [lab], elsewhere: "console" });
+  const believing = { ...shown, loginsElsewhere: true };
+  assert.deepEqual(withoutImpliedLogins(believing), believing);
 });
 
 test("a client that replaces the networks without knowing of logins leaves them as they are", () => {

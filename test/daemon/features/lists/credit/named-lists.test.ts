@@ -111,7 +111,10 @@ test("an equal list is not booked under another name or none, unless it is new m
   const { clock } = it.box.deps;
   const nextMonth = clock.now() + 28 * dayMs;
   t.mock.method(clock, "now", () => nextMonth);
-  assert.equal((await must(it.socket, "POST /imports?creditAs=taken&name=April", withHeader(rows))).credited, 2);
+  assert.equal(
+    (await must(it.socket, "POST /imports?creditAs=taken&name=April", withHeader(rows))).credited,
+    2,
+  );
 });
 
 test("a mistyped login opens no account and takes nothing back, unless the operator calls it a new person", async () => {
