@@ -235,7 +235,9 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
       <ApprovalNotice {...preview} />
-      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={setChoice} />}
+      {preview.credit && !begin.data && (
+        <ListedCreditInput choice={choice} isRepeat={preview.overlap !== undefined} change={setChoice} />
+      )}
       {isComplete(choice) && <CreditSums answer={begin.data ?? preview} isDone={begin.isSuccess} />}
       <Group>
         {begin.data ? (
