@@ -27,7 +27,7 @@ const key: Actor = { kind: "operator", name: "key:intranet" };
 const staff = "staff" as SourceName;
 const same = (text: string): string => text;
 
-async function setUp(t: TestContext) {
+async function setUp(t: TestContext, tomsName = "Tom") {
   const data = await mkdtemp(join(tmpdir(), "quoin-senders-"));
   const { accounting, close } = await openBooksFixture(data);
   const folder = join(data, "lists");
@@ -92,7 +92,7 @@ async function setUp(t: TestContext) {
     by: owner,
     source: { name: staff, kind: "list", options: { file: staff } },
   });
-  await send(owner, "login,name,email\nsue,Sue,sue@school.example\ntom,Tom,tom@school.example\n");
+  await send(owner, `login,name,email\nsue,Sue,sue@school.example\ntom,${tomsName},tom@school.example\n`);
   await accounting.execute({
     name: "change-user",
     by: owner,
@@ -241,7 +241,7 @@ test("syncing an uploaded user list changes no account if the person who uploade
 });
 
 test("erasing a person removes their row from a stored user list, whose other rows still sync with the uploader's rights", async (t) => {
-  const { runs, folder, readLater, user } = await setUp(t);
+  const { runs, folder, readLater, user } = await setUp(t, "Zoé Quartz");
   const rows = [
     "login,name,email,comment",
     "sue,Sue,new@school.example,",
