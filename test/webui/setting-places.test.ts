@@ -67,8 +67,8 @@ const exempt = [
   /^(adding|trust)\.|^refused\.cloud-not-told$/, // They mean the settings of another device.
   /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
   /^(service\.|papers\.hint$|recording\.legend$|backup\.)/, // They describe the settings and ask for no change.
-  // The clock of another box is set on that box's own console.
-  /^cluster\.box\.(ahead|late)$/,
+  // The clock and the ports of another box are set on that box's own console.
+  /^cluster\.box\.(ahead|late)$|^detail\.no-plain-pages$/,
 ];
 
 test("every interface message that tells the user to change a setting has a link to a console page", () => {

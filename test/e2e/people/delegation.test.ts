@@ -156,18 +156,16 @@ test("a delegate can print the owner's non-private jobs until the delegation's l
     new Set(["amelie by odile"]),
   );
   assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box, "odile")).balance], [41_000, 0]);
-  const release = async (title: string): Promise<number> => {
-    const { id, price } = await byTitle(title);
-    return (await asThemselves(box, "odile"))("POST", `/api/v1/me/jobs/${id}/release`, {
+  const release = async ({ id, price }: typeof salary): Promise<number> =>
+    (await asThemselves(box, "odile"))("POST", `/api/v1/me/jobs/${id}/release`, {
       printer: "hall",
       shown: price,
     });
-  };
-  assert.equal(await release("Salary"), 404, "nor on her own page");
+  assert.equal(await release(salary), 404, "nor on her own page");
   await pressKeys(box, "***");
 
   await clock.forward(box, toSaturdayS);
-  assert.equal(await release("One"), 404);
+  assert.equal(await release(await byTitle("One")), 404);
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
   await waitForScreen(box, /Nothing to print|No documents?/i);
   assert.deepEqual((await fetchHeldJobs(box)).map(({ title }) => title).sort(), ["One", "Salary"]);

@@ -94,6 +94,7 @@ test("an administrator without a password re-authenticates in a single sign-on w
     await at.getByRole("button", { name: "Log in" }).click();
   };
   await page.goto(new URL("/admin/api/keys", box.ready.http.replace("127.0.0.1", "localhost")).href);
+  await page.getByLabel(words("sign-in.own-device")).check();
   await page.getByRole("link", { name: fill("fr", "sign-in.with", { name: "Lycée" }) }).click();
   await logIn(page);
   await page.getByLabel(words("key.name")).fill("intranet");

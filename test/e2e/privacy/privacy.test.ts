@@ -8,6 +8,7 @@ import { nameValue } from "#ipp-protocol/build.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { ignoreMissing } from "#runtime/files.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { integerValue, jobIdOf, sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
@@ -131,8 +132,6 @@ test("no secret used in a terminal session appears in the data, the log or a bac
 });
 
 test("job titles are never on disk in plaintext, yet the pages show them after a restart", async (t) => {
-  const beside = await newDirectory();
-  t.after(() => removeDirectory(beside));
   await using server = await startSmtpServer();
   server.refusesRecipients = "451 4.3.0 later";
   const config = `${hallConfig}mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example }\n`;
@@ -167,16 +166,17 @@ test("job titles are never on disk in plaintext, yet the pages show them after a
     operation: [nameValue("job-name", "Refused-4714")],
   });
   assert.notEqual(refused.status, statuses.ok);
-  let exports = 0;
   const shown = async (from: BoxProcess) => {
-    const file = join(beside, `${exports++}.html`);
-    await from.quoin("privacy", "export", "amelie", file);
+    const api = { url: from.ready.http };
+    const session = await requestApi(api, "POST", "/api/v1/session", {
+      body: { ...params, password: secrets.password },
+    });
+    const cookie = session.headers["set-cookie"]?.map((each) => each.split(";")[0]).join("; ") ?? "";
+    const { text } = await requestApi(api, "GET", "/api/v1/me/data", { headers: { cookie } });
     const { jobs } = await from.client.call("GET /api/v1/jobs", {
       query: { ended: "true", search: "thesis-47" },
     });
-    return [...new Set((await readFile(file, "utf8")).match(/\w+-471\d/g))]
-      .toSorted()
-      .concat(jobs.map(({ title }) => title));
+    return [...new Set(text.match(/\w+-471\d/g))].toSorted().concat(jobs.map(({ title }) => title));
   };
   const all = ["Refused-4714", "Thesis-4712", "Waiting-4713", "Thesis-4712"];
   // The owner's message about a refused document is written after the client has had its answer.

@@ -14,6 +14,7 @@ import {
   useBackupKey,
   useNightlyBackup,
 } from "../backup/nightly-backup.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { Choices, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
@@ -57,7 +58,12 @@ export function BackupStep({ next, back }: StepProps) {
       <Stack maw={820}>
         <BackupStatus backup={backup} />
         <KeyNotice text={key} />
-        {isMade && key === undefined && <Text>{say("first-run.backup.key-lost")}</Text>}
+        {isMade && key === undefined && (
+          <Text>
+            {say("first-run.backup.key-lost")}
+            <SettingLink after="first-run.backup.key-lost" />
+          </Text>
+        )}
         {!isMade && (
           <>
             <Choices

@@ -37,6 +37,7 @@ export const settingLinks = {
   "boxes.begin.needs.address": settingUrl("cluster.address"),
   "network.try.syslog.hint": settingUrl("log.syslog"),
   "mail.oauth.untrusted": settingUrl("mailToPrint.trustedService"),
+  "first-run.backup.key-lost": "/admin/backup",
   "report.mail.set-up": mail,
   "services.register.name": settingUrl("names"),
 } as const satisfies Partial<Record<Key | "doctor.library-away" | "source.problem.cloud-untrusted", string>>;
