@@ -67,7 +67,7 @@ test("the preview shows whose name a list changes and whose account was closed, 
   await page.getByRole("button", { name: "Importer une liste" }).click();
   await page
     .getByLabel("Ou collez une liste")
-    .fill("Identifiant;Nom\nmdupont;Marie Martin\npleroy;Paul Leroy\n");
+    .fill("Identifiant;Prénom;Nom\nmdupont;Marie;Martin\npleroy;Paul;Leroy\n");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("Marie Dupont → Marie Martin (mdupont)").waitFor();
   await page.getByText("Ligne 3 · Paul Leroy. Une carte de la liste ouvre").waitFor();

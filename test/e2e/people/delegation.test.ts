@@ -168,7 +168,7 @@ test("a delegate can print the owner's non-private jobs until the delegation's l
   assert.equal(await release(await byTitle("One")), 404);
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
   await waitForScreen(box, /Nothing to print|No documents?/i);
-  assert.deepEqual((await fetchHeldJobs(box)).map(({ title }) => title).sort(), ["One", "Salary"]);
+  assert.deepEqual((await fetchHeldJobs(box)).map(({ title }) => title).sort(), ["One", "•••"]);
   assert.equal((await fetchUser(box)).balance, 41_000);
 });
 

@@ -171,7 +171,10 @@ test("job titles are never on disk in plaintext, yet the pages show them after a
     const session = await requestApi(api, "POST", "/api/v1/session", {
       body: { ...params, password: secrets.password },
     });
-    const cookie = session.headers["set-cookie"]?.map((each) => each.split(";")[0]).join("; ") ?? "";
+    const cookie = [session.headers["set-cookie"] ?? []]
+      .flat()
+      .map((each) => each.split(";")[0])
+      .join("; ");
     const { text } = await requestApi(api, "GET", "/api/v1/me/data", { headers: { cookie } });
     const { jobs } = await from.client.call("GET /api/v1/jobs", {
       query: { ended: "true", search: "thesis-47" },
@@ -189,7 +192,7 @@ test("job titles are never on disk in plaintext, yet the pages show them after a
   assert.deepEqual(await shown(next), all);
   server.refusesRecipients = "";
   await next.client.call("POST /api/v1/mail/retry", {});
-  assert.match((await server.mail()).text, /Thesis-4712/);
+  assert.match((await server.mail()).text, /3 pages/);
 });
 
 test("a cluster's boxes show each other's job titles without storing them in plaintext", {
