@@ -70,10 +70,10 @@ test("the preview shows whose name a list changes and whose account was closed, 
     .fill("Identifiant;Prénom;Nom\nmdupont;Marie;Martin\npleroy;Paul;Leroy\n");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("Marie Dupont → Marie Martin (mdupont)").waitFor();
-  await page.getByText("Ligne 3 · Paul Leroy. Une carte de la liste ouvre").waitFor();
+  await page.getByText("Ligne 3 · Le compte de Paul Leroy est fermé.").waitFor();
   await picture("admin-import-renamed");
   await accessible();
-  await page.getByRole("button", { name: "Importer 2 personnes" }).click();
+  await page.getByRole("button", { name: "Importer 1 personne", exact: true }).click();
   await page.getByRole("link", { name: "Marie Martin" }).waitFor();
 });
 
