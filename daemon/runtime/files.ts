@@ -13,8 +13,15 @@ export async function replaceFile(path: string, text: string | Uint8Array): Prom
   } finally {
     await file.close();
   }
-  await rename(`${path}.new`, path);
+  await renameAndSync(`${path}.new`, path);
   await syncDirectory(dirname(path));
+}
+
+/** On FAT, as on a USB stick, a renamed file is empty on the disk until the file itself is synced again. */
+export async function renameAndSync(from: string, to: string): Promise<void> {
+  await rename(from, to);
+  const file = await open(to, "r+");
+  await file.sync().finally(() => file.close());
 }
 
 export interface BackgroundFile {

@@ -1,7 +1,7 @@
 // Destinations for nightly backups: a local folder or a folder on a file server.
 import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
-import { access, constants, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
+import { access, constants, type FileHandle, open, rm, stat } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { finished } from "node:stream/promises";
 import type { Core } from "#core.ts";
@@ -9,7 +9,7 @@ import type { BackupFile, BackupPlan, BackupProblem } from "#domain/boxes/nightl
 import { errorMessage } from "#domain/error-message.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { resolveScanFolder } from "#domain/jobs/scans/scan.ts";
-import { syncDirectory } from "#runtime/files.ts";
+import { renameAndSync, syncDirectory } from "#runtime/files.ts";
 import {
   deleteFromFolder,
   deliverToFolder,
@@ -100,7 +100,7 @@ export function createLocalBackupFolder({
         await copyAndSync(file, partial);
         if ((await hashFile(partial)) !== sha256) throw new AlteredFile("it differs from what was written");
         const free = await findFreeName(folder, name);
-        await rename(partial, join(folder, free));
+        await renameAndSync(partial, join(folder, free));
         // Some network file systems cannot sync a directory. The file itself is already synced.
         await syncDirectory(folder).catch(() => undefined);
         return { name: free };

@@ -3,7 +3,7 @@
 // the boxes that received them.
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { open, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Books } from "#books/index.ts";
 import { clusterCaFiles } from "#boxes/keys/identity-files.ts";
@@ -14,7 +14,7 @@ import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { isCertificateFile } from "#features/network/index.ts";
 import { fileKeyName } from "#runtime/crypto/file-key.ts";
 import { Fault } from "#runtime/faults.ts";
-import { replaceFile, syncDirectory } from "#runtime/files.ts";
+import { renameAndSync, replaceFile, syncDirectory } from "#runtime/files.ts";
 import type { Random } from "#runtime/random.ts";
 import { ownSettingsFileName } from "#settings/settings-file.ts";
 import { type Authority, fingerprintOf, signBackupHash } from "./authority.ts";
@@ -196,7 +196,7 @@ async function writeBackupFile(
     // Write the recovery key file before the backup gets its final name: without the key the backup would be
     // useless.
     if (key !== undefined) await replaceFile(recoveryKeyPath(file), `${key}\n`);
-    await rename(partial, file);
+    await renameAndSync(partial, file);
     await syncDirectory(dirname(file));
     return { bytes, ...(key === undefined ? {} : { key: recoveryKeyPath(file) }) };
   } catch (error) {
