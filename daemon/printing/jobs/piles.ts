@@ -23,7 +23,7 @@ const pollMs = 500;
 /** The other box may be stuck in a way that this one cannot see. */
 export const maxWaitForOtherBoxMs = 10 * 60_000;
 
-/** Lists the documents of other people of whom another box has reserved several at this printer. */
+/** Lists the documents of other people of whom another box had reserved several at this printer before. */
 export function listOtherBoxesPiles(
   { accounting, isAnswering }: PileDeps,
   own: Reservation,
@@ -32,7 +32,7 @@ export function listOtherBoxesPiles(
   if (!isAnswering) return [];
   const others = accounting
     .query({ name: "reservations" })
-    .filter(({ printer, settler }) => printer === own.printer && settler !== own.settler);
+    .filter(({ printer, settler, at }) => printer === own.printer && settler !== own.settler && at < own.at);
   const piles = Map.groupBy(others, ({ job: id, by }) => {
     const job = accounting.query({ name: "job", id });
     return job && collectorOf(job, by);

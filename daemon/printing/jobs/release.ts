@@ -387,18 +387,20 @@ export class Releases {
       () => this.#deps.spool.read(firstPartOf(job.id), job.document?.pdf),
       () => (isDamaged = true),
     );
-    const leavePile = this.expect(job, reservation.printer, reservation.by);
     const earlierPiles = listOtherBoxesPiles(this.#deps, reservation, collectorOf(job, reservation.by));
+    const joinPile = (): (() => void) => this.expect(job, reservation.printer, reservation.by);
+    // A document that waits for another box keeps no place here, or the two boxes could wait for each other.
+    let leavePile = earlierPiles.length > 0 ? undefined : joinPile();
     const evidence = await printBatches(
       reservation,
       controls.progress,
       async (batch, progress, firstBatch) => {
         try {
+          if (!leavePile) await waitForPiles(this.#deps, earlierPiles, { ...controls, progress });
+          leavePile ??= joinPile();
           if (turn) await turn.then(() => firstBatch ?? controls.signal.throwIfAborted());
           if (!firstBatch) await this.#deps.documents?.bring(job, reservation, controls.signal);
           if (job.partOf !== undefined) await this.#order.waitForEarlier(job, controls.signal);
-          if (earlierPiles.length > 0)
-            await waitForPiles(this.#deps, earlierPiles, { ...controls, progress });
           checkDevice?.({}); // by what is known already, since not every driver asks the device
           const order = { ...this.#orderFor(job, batch, document, firstBatch), ...defined({ checkDevice }) };
           return await this.#deps.deliver(order, job, batch, { ...controls, progress });
@@ -409,7 +411,7 @@ export class Releases {
           return { source: "quote", final: "aborted", sent: false, reasons };
         }
       },
-    ).finally(leavePile);
+    ).finally(() => leavePile?.());
     const settled = await this.#settlements.settle(job.id, reservation, withStop(evidence, stopOf()));
     if (isDamaged && settled.heldAgain && job.document) await this.#markDamaged(job.id, job.document);
     return settled;

@@ -11,7 +11,7 @@ import {
 import { ManualClock } from "#test/fakes/clock.ts";
 
 const reserve = (id: string, name: string, settler: string, printer = "hall"): Reservation =>
-  ({ id, job: id, settler, printer, by: { kind: "user", name } }) as Reservation;
+  ({ id, job: id, settler, printer, at: 0, by: { kind: "user", name } }) as Reservation;
 
 function createSite(reservations: Reservation[]) {
   const site = { isAnswering: true };
@@ -22,8 +22,8 @@ function createSite(reservations: Reservation[]) {
   return { site, clock, deps };
 }
 
-test("only several documents of another person, at another box and the same printer, are waited for", () => {
-  const own = reserve("n1", "noe", "here");
+test("only several earlier documents of another person, at another box and the same printer, are waited for", () => {
+  const own = { ...reserve("n1", "noe", "here"), at: 1 };
   const pairs = [
     ["a", "ann", "there"],
     ["n", "noe", "there"],
@@ -35,6 +35,7 @@ test("only several documents of another person, at another box and the same prin
       [1, 2].map((n) => reserve(`${id}${n}`, name, box, printer)),
     ),
     reserve("d1", "dan", "there"),
+    ...["e1", "e2"].map((id) => ({ ...reserve(id, "eve", "there"), at: 2 })),
   ]);
   assert.deepEqual(
     listOtherBoxesPiles(deps, own, "noe").map(({ id }) => id),
