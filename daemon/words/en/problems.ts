@@ -438,7 +438,7 @@ export const problems = {
   "detail.no-directory": "there is no folder {directory}",
   "detail.private-tmp":
     "the box's service has its own {directory}, which is deleted when it stops. Choose a folder below /mnt, /media or /srv",
-  "detail.other-disk": "a backup on another disk needs one. Add --passphrase",
+  "detail.other-disk": "a backup on another disk needs one, or its key would lie beside it",
   "detail.not-writable": "{directory} can't be written to ({code})",
   "detail.no-backup": "it isn't a box's backup",
   "detail.backup-newer": "a newer version of Quoin made it. Install that version first",

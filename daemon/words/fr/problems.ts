@@ -483,7 +483,8 @@ export const problems: Translation<typeof english> = {
   "detail.no-directory": "le dossier {directory} n'existe pas",
   "detail.private-tmp":
     "le service du boîtier a son propre {directory}, effacé à son arrêt. Choisissez un dossier sous /mnt, /media ou /srv",
-  "detail.other-disk": "une sauvegarde sur un autre disque en exige une. Ajoutez --passphrase",
+  "detail.other-disk":
+    "une sauvegarde sur un autre disque en exige une, sinon sa clé resterait à côté d'elle",
   "detail.not-writable": "on ne peut pas écrire dans {directory} ({code})",
   "detail.no-backup": "ce n'est pas une sauvegarde de boîtier",
   "detail.backup-newer": "il vient d'une version plus récente de Quoin. Installez-la d'abord",

@@ -147,7 +147,7 @@ test("a backup by command leaves no key on another disk, and asks for a passphra
   t.after(() => rm(stick, { recursive: true }));
   const command = ["backup", join(stick, "monday.backup"), "--data", box.data];
   const refused = await runQuoinInProcess(command);
-  assert.match(refused.stderr, /another disk needs one\. Add --passphrase/);
+  assert.match(refused.stderr, /another disk needs one, or its key would lie beside it/);
   assert.deepEqual([refused.code, await readdir(stick)], [1, []]);
   assert.equal((await runQuoinInProcess([...command, "--passphrase"], { input: passphrase })).code, 0);
   const names = await readdir(stick);
