@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Installs what a fresh clone lacks, then runs a script under the pinned Node 24. Plain JavaScript for any
-// Node ≥ 18, because nothing is installed yet when it starts. Usage: `node setup.mjs [OPTIONS…] -- SCRIPT
+// Installs what a fresh clone lacks, then runs a script. Plain JavaScript, so that an older Node can
+// still say which version is needed. Usage: `node setup.mjs [OPTIONS…] -- SCRIPT
 // [ARGS…]`. Through a link named quoin (package.json "bin"), `quoin [ARGS…]` runs the command line and
 // `quoin demo [-- OPTIONS…]` the demo. When Quoin is installed under node_modules, npm manages the packages
 // and `built/` is run (image/npm-package.ts). Whether anything is missing is decided by comparing
@@ -8,7 +8,7 @@
 // manual `npm install`.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { constants, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -16,8 +16,8 @@ const root = dirname(fileURLToPath(import.meta.url));
 /** A checkout has the sources; the npm package has only the built files. */
 const isCheckout = existsSync(join(root, "daemon"));
 const product = isCheckout ? root : join(root, "built");
-const nodePackage = `node-linux-${process.arch}`;
-const pinnedNode = findNode();
+/** The oldest major version of Node that runs Quoin; `engines` in package.json says the same to npm. */
+const oldestNode = 26;
 /**
  * The folder of Node's compile cache; `daemon/main.ts` uses the same folder. If the cache is set before Node
  * starts, Node need not load its TypeScript type stripper, which takes 13 MB.
@@ -40,6 +40,8 @@ async function main(argv) {
       `Quoin runs on Linux on x64 or arm64 processors; this is ${process.platform} on ${process.arch}.`,
     );
   }
+  if (Number.parseInt(process.versions.node, 10) < oldestNode)
+    exitWithError(`Quoin needs Node ${oldestNode} or later; this is Node ${process.versions.node}.`);
   if (isCheckout) {
     const needsWebui = options.some((option) => option !== "--tools");
     const [failure] = (
@@ -54,22 +56,8 @@ async function main(argv) {
       );
     if (options.includes("--pages")) buildPages();
     if (options.includes("--quick-pages")) buildPages("--quick");
-  } else {
-    if (!existsSync(pinnedNode))
-      exitWithError(
-        `npm left out ${nodePackage}, on which Quoin runs. Install Quoin again with --include=optional.`,
-      );
-    if (!existsSync(product)) buildPackage();
-  }
+  } else if (!existsSync(product)) buildPackage();
   execute([join(product, isCheckout ? script : script.replace(/\.ts$/, ".js")), ...args]);
-}
-
-/** Finds the pinned Node. For an installed package, npm may have put it in a parent folder's node_modules. */
-function findNode() {
-  const inside = (folder) => join(folder, "node_modules", nodePackage, "bin", "node");
-  let folder = root;
-  while (!isCheckout && !existsSync(inside(folder)) && folder !== dirname(folder)) folder = dirname(folder);
-  return inside(folder);
 }
 
 function parseArguments(argv) {
@@ -101,17 +89,12 @@ async function install(folder, tools) {
       `${join(folder, "package-lock.json")} is missing or not readable: take it from the repository again.`,
     );
   const present = readLockedPackages(folder, "node_modules/.package-lock.json") ?? {};
-  const hasNode = () => folder !== root || existsSync(pinnedNode);
-  const pinned =
-    locked[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version &&
-    hasNode();
   const isSatisfied = ([path, entry]) =>
     path === "" ||
     entry.optional === true ||
     (entry.dev === true && !tools) ||
     present[path]?.version === entry.version;
-  if (pinned && Object.entries(locked).every(isSatisfied) && !lacksNewOptional(folder, locked, present))
-    return;
+  if (Object.entries(locked).every(isSatisfied) && !lacksNewOptional(folder, locked, present)) return;
   // If the development tools (dev dependencies) are installed already, keep them.
   const keepTools = tools || Object.values(present).some((entry) => entry.dev === true);
   const description =
@@ -136,11 +119,10 @@ async function install(folder, tools) {
     stdio: ["ignore", 2, 2],
     env: cleanEnvironment(),
   });
-  const failure = await new Promise((resolve) => {
+  return await new Promise((resolve) => {
     npmRun.on("error", (error) => resolve(error.message));
     npmRun.on("exit", (code) => resolve(code !== 0 && `npm ended with code ${code}`));
   });
-  return failure || (!hasNode() && `${nodePackage} did not arrive`);
 }
 
 /**
@@ -158,7 +140,7 @@ function lacksNewOptional(folder, locked, present) {
 
 /** Builds the web pages; does nothing if they are up to date. */
 function buildPages(...options) {
-  const built = spawnSync(pinnedNode, [join(root, "webui/build.ts"), ...options], {
+  const built = spawnSync(process.execPath, [join(root, "webui/build.ts"), ...options], {
     stdio: ["ignore", 2, 2],
     env: scriptEnvironment(),
   });
@@ -225,18 +207,9 @@ function scriptEnvironment() {
   };
 }
 
+/** Replaces this process, so that signals reach the script directly. */
 function execute(argv) {
-  const env = scriptEnvironment();
-  // Replace this process if possible, so that signals reach the script directly.
-  if (typeof process.execve === "function") process.execve(pinnedNode, [pinnedNode, ...argv], env);
-  const child = spawn(pinnedNode, argv, { stdio: "inherit", env });
-  const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
-  // a terminal's Ctrl-C already reaches the child directly
-  for (const signal of signals) process.on(signal, () => signal !== "SIGINT" && child.kill(signal));
-  child.on("error", (error) =>
-    exitWithError(`${pinnedNode} does not start (${error.message}): it needs a Linux with glibc ≥ 2.28.`),
-  );
-  child.on("exit", (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)));
+  process.execve(process.execPath, [process.execPath, ...argv], scriptEnvironment());
 }
 
 function exitWithError(message, code = 1) {

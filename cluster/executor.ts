@@ -267,7 +267,7 @@ async function commitWithRetry(
   const compared = new Set(transaction.compares.map(({ key }) => key));
   const isRetrySafe = transaction.writes.some(({ key }) => compared.has(key));
   let ambiguity: AmbiguousOutcome | undefined;
-  for (let attempts = 1, paused = 0; ; ) {
+  for (let attempts = 1, paused = 0; ;) {
     try {
       // On a retry, ask for the written keys: they show whether the earlier attempt was applied.
       const result = await store.commit(

@@ -29,7 +29,7 @@ export async function* dumpStore(
 }
 
 async function* readItems(store: Pick<StateStore, "range">, revision: Revision): AsyncGenerator<Item> {
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { items } = await store.range("", {
       at: revision,
       limit: pageSize,

@@ -125,7 +125,7 @@ async function* withoutMeta(
 
 async function digestOf(store: Pick<StateStore, "range">): Promise<CopyResult> {
   const digest = new Digest();
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { items } = await store.range("", { limit: pageSize, ...(after === undefined ? {} : { after }) });
     for (const item of items) digest.add(item);
     after = items.at(-1)?.key;

@@ -8,8 +8,7 @@ import type { Path } from "./walk.ts";
 type Pattern = readonly string[];
 
 export type MigrationStep =
-  | { readonly move: Pattern; readonly to: Pattern }
-  | { readonly drop: Pattern; readonly because: string };
+  { readonly move: Pattern; readonly to: Pattern } | { readonly drop: Pattern; readonly because: string };
 
 export interface Migration {
   /** The file format version that this migration starts from. It upgrades a file to the next version. */

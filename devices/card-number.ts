@@ -42,8 +42,7 @@ export interface CardRules {
 }
 
 export type CardNumberResult =
-  | { readonly number: string }
-  | { readonly dropped: "payment-card" | "unreadable" };
+  { readonly number: string } | { readonly dropped: "payment-card" | "unreadable" };
 
 const unreadable: CardNumberResult = { dropped: "unreadable" };
 

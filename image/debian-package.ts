@@ -1,5 +1,5 @@
 // Writes `quoin_VERSION_ARCH.deb` for x86-64 or arm64: the product as image/npm-package.ts builds it, its
-// packages, the pinned Node and etcd, and a hardened service. `npm run deb -- [--arch amd64|arm64] [--quick]
+// packages, Node and etcd, and a hardened service. `npm run deb -- [--arch amd64|arm64] [--quick]
 // [FOLDER]`; --quick leaves out compression.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -50,6 +50,7 @@ const dependencies = [
   "fonts-wqy-microhei",
   "ghostscript",
   "graphicsmagick",
+  "libatomic1",
   "libc6 (>= 2.28)",
   "libgxps-utils",
   "libheif-examples",
@@ -82,7 +83,7 @@ async function listProductPackages(): Promise<readonly string[]> {
   // The card reader libraries are optional in a checkout. The Debian package requires them all, because a box
   // could never install a missing one later.
   const missing = Object.keys(about.optionalDependencies).filter(
-    (name) => !name.startsWith("node-linux-") && lock.packages[`node_modules/${name}`] === undefined,
+    (name) => lock.packages[`node_modules/${name}`] === undefined,
   );
   if (missing.length > 0)
     throw new Error(`${missing.join(", ")} is not installed: run npm install --include=optional`);
@@ -134,7 +135,7 @@ async function installPackage(path: string): Promise<void> {
     () => true,
     () => false,
   );
-  if (!isHere || /node_modules\/node-linux-/.test(path)) return;
+  if (!isHere) return;
   const runsHere = (file: string): boolean => isNeeded(file, from) && !otherMachines.test(file);
   await cp(from, to, {
     recursive: true,

@@ -1,5 +1,5 @@
-// Provides the processor-specific binaries for Quoin's Debian package. For this machine's processor they come
-// from the checkout. For the other processor, the same versions are installed under `.image/`.
+// Provides the processor-specific binaries for Quoin's Debian package. For this machine's processor they are
+// the checkout's, and the Node that runs the build. For the other processor, the same versions are installed under `.image/`.
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -26,12 +26,29 @@ function fetchEtcd(...args: readonly string[]): string {
   return execFileSync(process.execPath, command, { encoding: "utf8" }).trim();
 }
 
+/** Returns the running Node. A distribution's build cannot be packed, because a box lacks its libraries. */
+function findOwnNode(): string {
+  const isShared = ([name, value]: [string, unknown]): boolean =>
+    name.startsWith("node_shared") && value === true;
+  if (Object.entries(process.config.variables).some(isShared))
+    throw new Error(`${process.execPath} needs shared libraries: build with the Node from nodejs.org`);
+  return process.execPath;
+}
+
+/** Unpacks the running version of Node for another processor into `folder`, and returns the program's path. */
+function fetchNode(processor: string, folder: string): string {
+  const wanted = `node-linux-${processor}@${process.versions.node}`;
+  const archive = execFileSync("npm", ["pack", wanted], { cwd: folder, encoding: "utf8" }).trim();
+  execFileSync("tar", ["-xzf", archive], { cwd: folder });
+  return join(folder, "package/bin/node");
+}
+
 /** Returns the parts for an architecture, and fetches what is missing. */
 export async function fetchProcessorParts({
   debian: architecture,
   node: processor,
 }: Architecture): Promise<ProcessorParts> {
-  if (processor === process.arch) return { project: root, node: process.execPath, etcd: fetchEtcd() };
+  if (processor === process.arch) return { project: root, node: findOwnNode(), etcd: fetchEtcd() };
   const project = join(root, ".image", architecture);
   await mkdir(project, { recursive: true });
   for (const file of ["package.json", "package-lock.json", ".npmrc"])
@@ -44,6 +61,6 @@ export async function fetchProcessorParts({
     `--prefix=${project}`,
   ];
   execFileSync("npm", ["install", ...options], { cwd: project, stdio: ["ignore", 2, 2] });
-  const node = join(project, `node_modules/node-linux-${processor}/bin/node`);
+  const node = fetchNode(processor, project);
   return { project, node, etcd: fetchEtcd(architecture, join(project, "etcd")) };
 }

@@ -127,7 +127,7 @@ export class Relay {
   ): AsyncGenerator<string> {
     const source = changes[Symbol.asyncIterator]();
     let at = 0;
-    for (let next = source.next(); !signal.aborted; ) {
+    for (let next = source.next(); !signal.aborted;) {
       const received = await Promise.race([next, this.#sleep(signal).then(() => undefined)]);
       if (received?.done) return;
       if (received) {
@@ -154,7 +154,7 @@ export class Relay {
       throw error;
     }
     const { incarnation } = after;
-    for (let beats = -1; !signal.aborted && this.#incarnation === incarnation; ) {
+    for (let beats = -1; !signal.aborted && this.#incarnation === incarnation;) {
       // the listener fell behind the buffer; end the stream so that it reconnects from its position
       if (at < this.#bufferedAfter) return;
       const next = this.#bufferedSince(at);
@@ -171,7 +171,7 @@ export class Relay {
 
   #bufferedSince(after: Revision): readonly RelayedRevision[] {
     let low = 0;
-    for (let high = this.#buffer.length; low < high; ) {
+    for (let high = this.#buffer.length; low < high;) {
       const middle = (low + high) >> 1;
       if ((this.#buffer[middle]?.revision ?? 0) <= after) low = middle + 1;
       else high = middle;

@@ -92,7 +92,7 @@ async function* readItemsAt(
   at: number,
   isShared: (key: string) => boolean,
 ): AsyncGenerator<readonly KeyValue[]> {
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { items } = await store.range("", {
       at,
       limit: snapshotPageSize,

@@ -113,7 +113,7 @@ export class ProjectionFile {
     prefix: string,
     { after, limit = Number.POSITIVE_INFINITY }: { after?: string; limit?: number } = {},
   ): Generator<KeyValue> {
-    for (let last = after, left = limit; left > 0; ) {
+    for (let last = after, left = limit; left > 0;) {
       const items = readEntries(this.#database, prefix, last, Math.min(left, pageSize));
       this.#countRead(items.length);
       yield* items;

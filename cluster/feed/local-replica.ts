@@ -178,7 +178,7 @@ class LocalReplica implements Replica {
 
   async #run(): Promise<void> {
     const { signal } = this.#stop;
-    for (let pauseMs = firstPauseMs; !signal.aborted; ) {
+    for (let pauseMs = firstPauseMs; !signal.aborted;) {
       for (const feed of this.#options.feeds) {
         if (signal.aborted) return;
         try {

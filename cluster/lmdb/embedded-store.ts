@@ -126,7 +126,7 @@ class LmdbStore implements EmbeddedStore {
       *scan(prefix, { after, limit = Infinity } = {}) {
         // Read in pages, so that no read transaction stays open while the caller works. A synchronous loop
         // still sees one consistent state.
-        for (let left = limit, last = after; left > 0; ) {
+        for (let left = limit, last = after; left > 0;) {
           const page = items(prefix, last, Math.min(left, rangePageSize));
           yield* page;
           if (page.length < rangePageSize) return;
@@ -179,7 +179,7 @@ class LmdbStore implements EmbeddedStore {
   async *watch(prefix: string, from: Revision, signal: AbortSignal): AsyncGenerator<RevisionChanges> {
     // Read from the history instead of queueing changes: a slow watcher then costs no memory, and one that
     // falls too far behind gets RevisionCompacted.
-    for (let next = Math.max(from, 1); !signal.aborted; ) {
+    for (let next = Math.max(from, 1); !signal.aborted;) {
       const { revision, compacted } = this.#file.summary;
       if (next < compacted || from < compacted) throw new RevisionCompacted(compacted);
       if (this.#refusalReason === closedMessage) throw new StoreUnavailable(closedMessage);

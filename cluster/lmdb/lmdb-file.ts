@@ -262,7 +262,7 @@ export async function rewriteLmdb(
   removeLmdb(tempPath);
   const to = openLmdb(tempPath);
   try {
-    for (let last: string | undefined; ; ) {
+    for (let last: string | undefined; ;) {
       const after = { start: last ?? lowestName, exclusiveStart: last !== undefined, limit: copyBatchSize };
       const records = Array.from(from.getRange(after), ({ key, value }) => ({
         key,

@@ -72,7 +72,7 @@ async function forward<Command, Outcome>(
   const beganAt = clock.monotonic();
   const isNonRepeatable = !isRepeatable(command);
   let ambiguity: unknown;
-  for (let hasVoterAnswered = false, lastError: unknown; ; ) {
+  for (let hasVoterAnswered = false, lastError: unknown; ;) {
     for (const node of votersInOrder(options)) {
       try {
         const request = {
@@ -131,8 +131,7 @@ async function sendToVoter<C, O>(
 }
 
 type ForwardResponse<Outcome> =
-  | DecidedOutcome<Outcome>
-  | { readonly failed: "unavailable" | "ambiguous" | "bug"; readonly why: string };
+  DecidedOutcome<Outcome> | { readonly failed: "unavailable" | "ambiguous" | "bug"; readonly why: string };
 
 /** Serves the commands that other boxes forward to this one. */
 export function serveCommands<Command, Outcome>(

@@ -118,7 +118,7 @@ export class LedgerMirror {
 
   async #copyDifferences(books: BooksFile, isSound: boolean, signal?: AbortSignal): Promise<void> {
     this.lacksRoom = false;
-    for (let first = 1; first <= books.rows && first <= this.rows + 1 && !signal?.aborted; ) {
+    for (let first = 1; first <= books.rows && first <= this.rows + 1 && !signal?.aborted;) {
       const last = Math.min(books.rows, first + rowsPerSlice - 1);
       if (last > this.rows && !this.#hasRoomFor(books)) this.lacksRoom = true;
       const rows = readRows(books, first, this.lacksRoom ? Math.min(last, this.rows) : last);

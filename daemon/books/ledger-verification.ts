@@ -17,8 +17,7 @@ import { hasReservedFields, isSalted, type KeptRow } from "./personal-data/perso
 import { type AccountSum, iterateStoredRows } from "./queries.ts";
 
 export type Verification =
-  | { readonly ok: true; readonly rows: number }
-  | { readonly ok: false; readonly sentence: string };
+  { readonly ok: true; readonly rows: number } | { readonly ok: false; readonly sentence: string };
 
 /** Result of a verification. Its size depends on the number of accounts, not of rows. */
 export interface VerifiedBooks {
@@ -274,14 +273,14 @@ function* iterateLegSums(books: BooksFile, last: number): Generator<AccountSum |
   const end = prepare(`SELECT max(seq) AS seq FROM (SELECT seq ${part} ORDER BY seq LIMIT ${legsPerSlice})`);
   const add = prepare(`SELECT sum(amount) AS amount, count(*) AS legs ${part}`);
   let work = 0;
-  for (let account = "", currency = ""; ; ) {
+  for (let account = "", currency = ""; ;) {
     const found = books.guard(() => nextCurrency.get(account, currency) ?? nextAccount.get(account));
     if (found === undefined) return;
     account = String(found.account);
     currency = String(found.currency);
     let balance = 0;
     let legs = 0;
-    for (let from = 0; ; ) {
+    for (let from = 0; ;) {
       const to = books.guard(() => end.get(account, currency, from, last))?.seq;
       if (typeof to !== "number") break;
       const sum = books.guard(() => add.get(account, currency, from, to));

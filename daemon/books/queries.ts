@@ -85,7 +85,7 @@ export function* iterateStoredRows(books: BooksFile, first = 1): Generator<Store
   const select = books.guard(() =>
     books.database.prepare("SELECT seq, id, hash, json FROM row WHERE seq >= ? ORDER BY seq LIMIT ?"),
   );
-  for (let next = first; ; ) {
+  for (let next = first; ;) {
     const rows = books.guard(() => select.all(next, pageSize)) as unknown as StoredRow[];
     yield* rows;
     const last = rows.at(-1);

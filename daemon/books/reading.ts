@@ -94,7 +94,7 @@ export class LedgerReader {
       resourceLimits,
     });
     worker.on("message", (response: ReadResponse) => this.#handleResponse(worker, response));
-    worker.on("error", (error) => this.#handleWorkerExit(worker, error));
+    worker.on("error", (error: Error) => this.#handleWorkerExit(worker, error));
     worker.on("exit", () => this.#handleWorkerExit(worker));
     return worker;
   }

@@ -12,7 +12,7 @@ const pollIntervalMs = 100;
 export async function waitForMissedErasures({ clustered }: Engine, clock: Clock): Promise<void> {
   if (!clustered?.erasuresWait) return;
   const { standing, replica } = clustered;
-  for (let linkedAt = clock.monotonic(); standing.votersAheadOf(replica.position); ) {
+  for (let linkedAt = clock.monotonic(); standing.votersAheadOf(replica.position);) {
     if (replica.state().linked) linkedAt = clock.monotonic();
     if (clock.monotonic() - linkedAt > maxWaitMs)
       throw new Fault(

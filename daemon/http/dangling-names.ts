@@ -12,7 +12,7 @@ export async function dropDanglingNames(
 ): Promise<{ dropped: number } | Refusal> {
   let dropped = 0;
   for (const named of new Map(names.map(({ kind, name }) => [`${kind} ${name}`, { kind, name }])).values())
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const outcome = await accounting.execute({ name: "drop-dangling-name", by, named });
       if (isRefusal(outcome)) return outcome;
       dropped += outcome.dropped;

@@ -100,7 +100,7 @@ export function parseControlFile(bytes: Uint8Array): Map<string, ControlFile> {
 /** Decodes each line by itself: a title in Latin-1 must not spoil a user name in UTF-8. */
 function decodeLines(bytes: Uint8Array): string[] {
   const lines: string[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const found = bytes.indexOf(0x0a, start);
     const end = found < 0 ? bytes.length : found;
     lines.push(decodeClientText(bytes.subarray(start, end)));

@@ -64,7 +64,7 @@ async function openForAppend(directory: string, path: string, length: number): P
   }
   return {
     write: async (bytes) => {
-      for (let from = 0; from < bytes.length; ) from += (await file.write(bytes, from)).bytesWritten;
+      for (let from = 0; from < bytes.length;) from += (await file.write(bytes, from)).bytesWritten;
     },
     sync: () => file.datasync(),
     cut: async (to) => {

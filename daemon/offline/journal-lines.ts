@@ -94,7 +94,7 @@ export function readLines<Fact>(bytes: Buffer, before: ChainPosition, texts?: En
 
 /** Splits bytes into lines. `text` is undefined for a last line without a newline. */
 function* splitLines(bytes: Buffer): Generator<{ readonly text: string | undefined; readonly end: number }> {
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const at = bytes.indexOf(10, start);
     const end = at < 0 ? bytes.length : at + 1;
     yield { text: at < 0 ? undefined : bytes.toString("utf8", start, at), end };

@@ -73,7 +73,7 @@ export const finishUrgently = <Result>(work: LongWork<Result>): Promise<Result> 
   runInTurns(work, waitForNextTurn);
 
 async function runInTurns<Result>(work: LongWork<Result>, giveTurn: () => Promise<void>): Promise<Result> {
-  for (let since = systemClock.monotonic(); ; ) {
+  for (let since = systemClock.monotonic(); ;) {
     const step = work.next();
     if (step.done) return step.value;
     if (systemClock.monotonic() - since < turnMs) continue;

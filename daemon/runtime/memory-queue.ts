@@ -96,7 +96,7 @@ export class MemoryQueue {
    * tried once more with no large work beside it. After that this throws that Fault.
    */
   async run<T>(need: Need, work: RepeatableWork<T>): Promise<T> {
-    for (let isLastAttempt = false; ; ) {
+    for (let isLastAttempt = false; ;) {
       const stop = new AbortController();
       const signal = need.signal ? AbortSignal.any([need.signal, stop.signal]) : stop.signal;
       const bytes = isLastAttempt ? Number.MAX_SAFE_INTEGER : need.bytes;

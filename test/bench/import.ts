@@ -87,7 +87,7 @@ async function measureGespageImport(box: BoxProcess): Promise<Figure> {
   if (added !== gespageUsers || refused.length > 0)
     throw new Error(`${added} were added, ${refused.length} refused: ${refused[0]?.why}`);
   const wrong: string[] = [];
-  for (let after: string | undefined, seen = 0; seen < gespageUsers; ) {
+  for (let after: string | undefined, seen = 0; seen < gespageUsers;) {
     const { users, next } = await box.client.call("GET /api/v1/users", {
       query: { search: "moved", limit: 1000, ...(after ? { after } : {}) },
     });

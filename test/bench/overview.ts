@@ -115,7 +115,7 @@ async function measureTurns(call: () => Promise<unknown>): Promise<{ total: numb
   let isDone = false;
   let longest = 0;
   const answer = call().finally(() => (isDone = true));
-  for (let before = start; !isDone; ) {
+  for (let before = start; !isDone;) {
     await yieldToEventLoop();
     const now = readProcessorMs();
     longest = Math.max(longest, now - before);

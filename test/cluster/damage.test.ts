@@ -125,7 +125,7 @@ describe("a damaged data file", () => {
       { minLength: 16, maxLength: 16 },
     );
     await fc.assert(
-      fc.asyncProperty(fc.noShrink(places), async (flips) => {
+      fc.property(fc.noShrink(places), async (flips) => {
         const result = await survives("flipped", (file) => {
           const masks = flips.map(({ mask }) => mask);
           flip(

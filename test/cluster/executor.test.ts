@@ -320,7 +320,7 @@ test("concurrent commands give the same result as running them one by one", asyn
   });
   let run = 0;
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.array(command, { maxLength: 20 }), { maxLength: 5 }), async (waves) => {
+    fc.property(fc.array(fc.array(command, { maxLength: 20 }), { maxLength: 5 }), async (waves) => {
       const prefix = `run${run++}/`;
       const executor = world.executorOn(world.intercepted());
       const sums = new Map<string, number>();

@@ -183,7 +183,7 @@ test("a malformed or too new settings file is refused with a line number", () =>
   assert.match(loadProblems("#".repeat(1_000_001))[0] ?? "", /is it the right file/);
 });
 
-test("any settings file either loads or gives errors with valid line numbers", () => {
+test("any settings file either loads or gives errors with valid line numbers", async () => {
   const word = fc.constantFrom(
     "box",
     "name",
@@ -216,7 +216,7 @@ test("any settings file either loads or gives errors with valid line numbers", (
     "\0",
     "__proto__",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 40 }), (words) => {
       const text = words.join("");
       const loaded = loadConfig(text, "f");

@@ -75,8 +75,8 @@ test("input that does not match the reader's format is not a card number", () =>
     assert.deepEqual(read(text, overrides), { dropped: "unreadable" }, text);
 });
 
-test("any card number round-trips through any reader format", () => {
-  fc.assert(
+test("any card number round-trips through any reader format", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 4, maxLength: 10 }), (bytes) => {
       const hex = Buffer.from(bytes).toString("hex").toUpperCase();
       const turned = Buffer.from(bytes).reverse();
@@ -141,13 +141,13 @@ test("a library card of 14 digits is read, although it has a bank card's check d
   }
 });
 
-test("the filter that discards bank card data at a reader does not discard ordinary ID badges", () => {
+test("the filter that discards bank card data at a reader does not discard ordinary ID badges", async () => {
   const badge = { written: "decimal" } as const;
   assert.equal(number("4111111111111112", badge), "4111111111111112", "the last digit does not check");
   assert.equal(number("411111111111", badge), "411111111111", "twelve digits");
   // The seven-byte UIDs of NXP's cards begin with the byte 04, so in decimal they begin with the digit 1. No
   // payment network's card numbers begin with 1, so such a UID is never mistaken for a bank card number.
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0x04000000000000n, max: 0x04ffffffffffffn }), (uid) => {
       assert.equal(number(uid.toString(), badge), uid.toString());
     }),

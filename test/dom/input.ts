@@ -6,8 +6,7 @@ import { isVisible } from "./styles.ts";
 
 /** A file by its path, or by its content. */
 export type ChosenFile =
-  | string
-  | { readonly name: string; readonly mimeType: string; readonly buffer: Buffer };
+  string | { readonly name: string; readonly mimeType: string; readonly buffer: Buffer };
 
 const bubbling = { bubbles: true, cancelable: true, composed: true };
 const focusable = "a[href], button, input, select, textarea, summary, [tabindex]";

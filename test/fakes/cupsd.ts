@@ -30,7 +30,7 @@ export async function startCupsd(behind?: string, model = "raw"): Promise<Cupsd>
   const server = await startCupsServer();
   const parts: Buffer[] = [];
   const device = createServer(
-    (socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined),
+    (socket) => void socket.on("data", (part: Buffer) => parts.push(part)).on("error", () => undefined),
   );
   await new Promise<void>((resolve) => device.listen(0, "127.0.0.1", resolve));
   const { at, port, pid } = server;

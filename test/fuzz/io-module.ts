@@ -30,7 +30,7 @@ let played: ModuleState = { counters: new Uint8Array(bytes) };
 async function startFuzzedModule(): Promise<number> {
   const server = createServer((socket) => {
     socket.on("error", () => undefined);
-    socket.on("data", (question) => {
+    socket.on("data", (question: Buffer) => {
       const sound = Buffer.concat([
         question.subarray(0, 4),
         Uint8Array.of(0, 3 + bytes, 1, 4, bytes),

@@ -19,4 +19,4 @@ sendReport(
   await runMass(kind as Kind, Number(seed), Number(count), (counts) => sendReport(counts, false)),
   true,
 );
-process.disconnect();
+process.disconnect?.();

@@ -54,7 +54,7 @@ const pollMs = 500;
  */
 export async function waitForFinalState(site: Site): Promise<SiteFacts> {
   const end = systemClock.monotonic() + settledWithinMs;
-  for (let before = ""; ; ) {
+  for (let before = ""; ;) {
     const boxes = await Promise.all(site.stations.map((_, i) => readCreditsAndJobs(site, i)));
     const isLate = systemClock.monotonic() > end;
     // Read the ledgers only once no job is printing and nothing is reserved, because ledgers are large after
@@ -123,7 +123,7 @@ async function readWholeList<T>(
   names: readonly (keyof T & string)[],
 ): Promise<T[]> {
   const found: T[] = [];
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const page = await site.sendWithRetries(
       i,
       "GET",

@@ -63,7 +63,7 @@ export async function until<T>(
   withinMs = timeoutMs,
 ): Promise<T> {
   const end = systemClock.monotonic() + withinMs;
-  for (let last: unknown; ; ) {
+  for (let last: unknown; ;) {
     try {
       const found = await poll();
       if (found) return found;

@@ -2,7 +2,7 @@
 // failure follows from a change. Sweeps try new ones, and QUOIN_SEED repeats a run.
 import { randomInt } from "node:crypto";
 // biome-ignore lint/style/noRestrictedImports: this file seeds it for all others
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isSweep } from "./sweeps.ts";
 
 export const testSeed: number = Number(process.env["QUOIN_SEED"] ?? (isSweep ? randomInt(2 ** 30) : 1));

@@ -1,5 +1,5 @@
-// Tests setup.mjs on a clone: it installs only if something is missing, runs the script under the pinned
-// Node, and reports what it cannot do.
+// Tests setup.mjs on a clone: it installs only if something is missing, runs the script, and reports
+// what it cannot do.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {
@@ -14,10 +14,10 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import about from "#package.json" with { type: "json" };
 import { createScratchTree } from "#test/architecture/scratch.ts";
 
 const root = join(import.meta.dirname, "../..");
-const nodePackage = `node-linux-${process.arch}`;
 
 interface Packages {
   readonly [path: string]: { readonly version: string; readonly dev?: true; readonly optional?: true };
@@ -27,7 +27,6 @@ const required: Packages = {
   "node_modules/zod": { version: "4.0.0" },
   "node_modules/typescript": { version: "6.0.0", dev: true },
   "node_modules/node-hid": { version: "3.0.0", optional: true },
-  [`node_modules/${nodePackage}`]: { version: "24.0.0", optional: true },
 };
 const { "node_modules/typescript": _tool, ...product } = required;
 
@@ -51,8 +50,7 @@ process.exit(${code});\n`,
   });
   copyFileSync(join(root, "setup.mjs"), join(directory, "setup.mjs"));
   chmodSync(join(directory, "setup.mjs"), 0o755);
-  mkdirSync(join(directory, "node_modules", nodePackage, "bin"), { recursive: true });
-  symlinkSync(process.execPath, join(directory, "node_modules", nodePackage, "bin/node"));
+  mkdirSync(join(directory, "node_modules"));
   if (has !== undefined)
     writeFileSync(join(directory, "node_modules/.package-lock.json"), JSON.stringify({ packages: has }));
   const run = (program: string, ...args: string[]) => {
@@ -66,14 +64,29 @@ process.exit(${code});\n`,
   return { directory, run, setup: (...args: string[]) => run(process.execPath, "setup.mjs", ...args) };
 }
 
-test("with everything installed, setup skips npm and runs the script under the pinned Node", (t) => {
-  const { directory, setup } = clone(t, { has: product });
+test("with everything installed, setup skips npm and runs the script under the same Node", (t) => {
+  const { setup } = clone(t, { has: product });
   const { status, stdout, called } = setup("--", "daemon/main.ts", "fail", "a b", "--tools");
   assert.equal(called, undefined);
   assert.equal(status, 7);
   const { told, node } = JSON.parse(stdout) as { told: string[]; node: string };
   assert.deepEqual(told, ["fail", "a b", "--tools"]);
-  assert.ok([process.execPath, join(directory, "node_modules", nodePackage, "bin/node")].includes(node));
+  assert.equal(node, process.execPath);
+});
+
+test("under an older Node, setup names the version that package.json requires and installs nothing", (t) => {
+  const pretend = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "24.1.0" })';
+  const { run } = clone(t, { arrives: product });
+  const { status, stderr, called } = run(
+    process.execPath,
+    "--import",
+    pretend,
+    "setup.mjs",
+    "--",
+    "daemon/main.ts",
+  );
+  assert.deepEqual([status, called], [1, undefined]);
+  assert.equal(stderr, `Quoin needs Node ${about.engines.node.slice(2)} or later; this is Node 24.1.0.\n`);
 });
 
 test("on a fresh clone, setup installs only runtime packages and keeps stdout clean", (t) => {
@@ -96,14 +109,9 @@ test("setup installs development tools on request, and keeps them when runtime p
   );
 });
 
-test("setup does not retry a failed optional package, but does install a changed Node version", (t) => {
+test("setup does not retry a failed optional package", (t) => {
   const { "node_modules/node-hid": _hid, ...without } = product;
   assert.equal(clone(t, { has: without }).setup("--", "daemon/main.ts").called, undefined);
-  const oldNode = { ...product, [`node_modules/${nodePackage}`]: { version: "23.0.0" } };
-  assert.notEqual(
-    clone(t, { has: oldNode, arrives: product }).setup("--", "daemon/main.ts").called,
-    undefined,
-  );
 });
 
 test("setup installs an optional package added by an update of the checkout", (t) => {

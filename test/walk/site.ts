@@ -206,7 +206,7 @@ export class Site {
 
   /** etcd keeps the machine's time, so the boxes of a cluster must at least keep its pace. */
   async #keepRealPace(): Promise<void> {
-    for (let last = this.startedAt; !this.#ended.signal.aborted; ) {
+    for (let last = this.startedAt; !this.#ended.signal.aborted;) {
       await systemClock.sleep(5);
       const now = readDateOfPeers();
       this.#clock.advance(Math.max(0, now - last));

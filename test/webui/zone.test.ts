@@ -39,7 +39,7 @@ test("a repeated daylight saving hour resolves to its first occurrence, and a sk
   assert.equal(iso(parseLocalTime("Africa/Cairo", "2026-04-24")), "2026-04-23T22:00:00.000Z");
 });
 
-test("local times round-trip to timestamps in every time zone", () => {
+test("local times round-trip to timestamps in every time zone", async () => {
   const zones = [
     "Europe/Paris",
     "America/St_Johns",
@@ -49,7 +49,7 @@ test("local times round-trip to timestamps in every time zone", () => {
     "Pacific/Apia",
   ];
   const minute = fc.integer({ min: 15_778_368, max: 35_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(minute, fc.constantFrom(...zones), (n, zone) => {
       const at = n * 60_000;
       const wall = (when: number): string =>

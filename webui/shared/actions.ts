@@ -59,8 +59,7 @@ interface Options<Input, Result> {
 type Afterwards<Input, Result> = Options<Input, Result> | Options<Input, Result>["onSuccess"];
 
 type Request<N extends RouteName, Input, Sent> =
-  | (ApiInput<N> & { readonly call?: never })
-  | ((input: Input) => Sent & NoInfer<Exact<Sent, ApiInput<N>>>);
+  (ApiInput<N> & { readonly call?: never }) | ((input: Input) => Sent & NoInfer<Exact<Sent, ApiInput<N>>>);
 
 /** An action that calls one route. `request` is its input, or builds that from the argument of `mutate`. */
 export function useApiAction<N extends RouteName, Sent extends ApiInput<N>, Input = void>(

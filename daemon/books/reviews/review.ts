@@ -117,7 +117,7 @@ export class BookReview {
 
   async *#slices(after: number): AsyncGenerator<{ last: number; rows: readonly NumberedRow[] }> {
     const { books } = this.#parts;
-    for (let from = after; from < books.rows; ) {
+    for (let from = after; from < books.rows;) {
       if (from > after) await yieldToEventLoop();
       const last = Math.min(from + rowsPerSlice, books.rows);
       const rows = books.rowsToReview(from, last, this.#vat.isActive);

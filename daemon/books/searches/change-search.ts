@@ -97,7 +97,7 @@ export function findChanges(books: BooksFile, query: ChangesQuery): FoundChanges
     ),
   );
   const changes: FoundChanges["changes"][number][] = [];
-  for (let before = query.before ?? Number.MAX_SAFE_INTEGER; ; ) {
+  for (let before = query.before ?? Number.MAX_SAFE_INTEGER; ;) {
     const found = books.guard(() => select.all(before, from, to, rowsPerRead));
     for (const { seq, json } of found) {
       before = Number(seq);

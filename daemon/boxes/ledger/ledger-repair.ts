@@ -172,7 +172,7 @@ export class LedgerRepair {
         ? streamRows(books, copy.rows)
         : (await clustered.peers.call(source, "books", { query: { after: String(copy.rows) } })).body;
     const failed = new Set<string>();
-    for (let before = -1; copy.rows > before; ) {
+    for (let before = -1; copy.rows > before;) {
       before = copy.rows;
       for (const source of [...others, box].filter((each) => !failed.has(each))) {
         if (this.#isStopping) return false;

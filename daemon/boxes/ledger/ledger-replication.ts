@@ -134,7 +134,7 @@ export class LedgerReplication {
     // Ledger rows cannot be copied from the outbox until this box's copy of the state has all the store keys
     // that its role needs. The ledger writer (`Keeper`) is notified once the copy has them.
     if (!this.#hasFullScope) return;
-    for (let isComplete = false; !isComplete; ) {
+    for (let isComplete = false; !isComplete;) {
       await this.complete();
       isComplete = true;
       for await (const rows of this.#parts.accounting.outbox(batchSize, after())) {

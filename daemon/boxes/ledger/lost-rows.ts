@@ -57,7 +57,7 @@ export async function listFormerLedger(parts: LostRowParts): Promise<void> {
   if (!existsSync(mark) || !existsSync(ledger) || books.rows === 0) return;
   const former = openBooks(ledger, { readOnly: true });
   try {
-    for (let after: number | undefined = countCommonRows(former, books); after !== undefined; ) {
+    for (let after: number | undefined = countCommonRows(former, books); after !== undefined;) {
       const { rows, last } = readLostRows(former, after);
       if (!(await listLostRows(parts, box, rows))) return;
       after = last;

@@ -128,7 +128,7 @@ async function fetchLostRows(
     clock,
   });
   try {
-    for (let after: number | undefined = takeover.rows; after !== undefined; ) {
+    for (let after: number | undefined = takeover.rows; after !== undefined;) {
       const body: object = { proof: secrets.decrypt(takeover.proof), after };
       const { rows, last }: Answer = await (
         await client.call(member.node, path, { body, ...defined({ signal }) })

@@ -56,7 +56,7 @@ export function startMembershipUpkeep(parts: Parts): void {
 async function maintainMembership(parts: Parts): Promise<void> {
   const { clustered, clock, shutdown, log } = parts;
   let lastLoggedError = "";
-  for (let questions = 0, nextQuestionAt = 0; !shutdown.begun; ) {
+  for (let questions = 0, nextQuestionAt = 0; !shutdown.begun;) {
     try {
       return await reportAndRenew(parts);
     } catch (error) {

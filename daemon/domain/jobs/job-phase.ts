@@ -3,13 +3,7 @@
 
 /** IPP's job states, verbatim (RFC 8011 §5.3.7). */
 export type JobState =
-  | "pending"
-  | "pending-held"
-  | "processing"
-  | "processing-stopped"
-  | "canceled"
-  | "aborted"
-  | "completed";
+  "pending" | "pending-held" | "processing" | "processing-stopped" | "canceled" | "aborted" | "completed";
 
 /** The job-state-reasons that the box gives its own jobs (RFC 8011 §5.3.8, PWG 5100.11). */
 export type JobReason =

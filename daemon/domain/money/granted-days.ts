@@ -50,7 +50,7 @@ export function sumGrantedForDays(
   for (const entry of record) {
     const { span, amount, kept = amount } = entry;
     const end = earlierOf(entry.next, days.next);
-    for (let day = laterOf(entry.from, days.from); day < end; ) {
+    for (let day = laterOf(entry.from, days.from); day < end;) {
       const from = span ? firstDayOfSpan(span, day, calendar) : entry.from;
       const next = span ? firstDayOfNextSpan(span, from, calendar) : entry.next;
       const grantedUntil = (date: string): number =>

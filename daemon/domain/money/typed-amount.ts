@@ -6,8 +6,7 @@ import { currencyUnit, type Money, money } from "./money.ts";
  * A parsed amount, or both readings of an ambiguous text such as "1,000" (one with decimals, or a thousand).
  */
 export type TypedAmount =
-  | { readonly amount: Money }
-  | { readonly either: readonly [decimal: Money, thousands: Money] };
+  { readonly amount: Money } | { readonly either: readonly [decimal: Money, thousands: Money] };
 
 /** A browser from before 2022 has no such list, and so takes only the symbols of currencies. */
 const currencies: ReadonlySet<string> = new Set(Intl.supportedValuesOf?.("currency"));

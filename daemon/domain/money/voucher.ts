@@ -7,8 +7,7 @@ import { terminalTillPrefix } from "./till.ts";
 
 /** An offered voucher's credit ends with the school year in which it is redeemed, in the time zone `zone`. */
 export type VoucherCredit =
-  | { readonly origin: "offered"; readonly zone: string }
-  | { readonly origin: "carried-over" };
+  { readonly origin: "offered"; readonly zone: string } | { readonly origin: "carried-over" };
 
 /** Vouchers that were made, or imported, together. */
 export interface VoucherBatch extends Signed {

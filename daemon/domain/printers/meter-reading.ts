@@ -99,8 +99,7 @@ export interface MeterBreak<Reading = MeterReading> {
 
 /** From one reading to the next: the clicks, or why they are unknown. */
 export type MeterStep<Reading = MeterReading> =
-  | MeterBreak<Reading>
-  | { readonly clicks: MeterCounters; readonly before: Reading; readonly after: Reading };
+  MeterBreak<Reading> | { readonly clicks: MeterCounters; readonly before: Reading; readonly after: Reading };
 
 export interface CountedClicks<Reading = MeterReading> extends MeterCounters {
   /** With any of these, the clicks are a lower bound. */

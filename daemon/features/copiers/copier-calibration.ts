@@ -99,7 +99,7 @@ export async function runCopierTrial(
     if (trialPrices.every((price) => moved[price] === 0)) return undefined;
     if (part === "stopped") await open([]);
     const atStop = copiesIn(moved);
-    for (let stillSince = clock.monotonic(); clock.monotonic() - stillSince < settleMs + meter.lateMs; ) {
+    for (let stillSince = clock.monotonic(); clock.monotonic() - stillSince < settleMs + meter.lateMs;) {
       const now = await poll();
       if (trialPrices.some((price) => now[price] !== moved[price])) stillSince = clock.monotonic();
       moved = now;

@@ -57,13 +57,7 @@ export function findKinds(text: string): ClickKind[] {
 
 export const figureRoles = ["oldIndex", "newIndex", "clicks"] as const;
 export type ColumnRole =
-  | (typeof figureRoles)[number]
-  | "from"
-  | "to"
-  | "serial"
-  | "device"
-  | "number"
-  | MoneyRole;
+  (typeof figureRoles)[number] | "from" | "to" | "serial" | "device" | "number" | MoneyRole;
 type MoneyRole = "price" | "thousandPrice" | "amount" | "rent";
 
 /** Recognises a column of prices, amounts or rent. One that includes VAT is skipped: leases are before VAT. */

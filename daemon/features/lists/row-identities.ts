@@ -271,7 +271,7 @@ function chooseOrigin(list: ImportedList, people: readonly ListedPerson[]): Logi
 }
 
 export async function* listUsersInScope(accounting: IdentityDeps["accounting"]): AsyncGenerator<User> {
-  for (let after: UserId | undefined; ; ) {
+  for (let after: UserId | undefined; ;) {
     const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
     for await (const user of inTurns(page))
       if (accounting.query({ name: "is-in-scope", user: user.id })) yield user;

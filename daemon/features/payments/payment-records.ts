@@ -110,7 +110,7 @@ export class PaymentRecords {
    * Yields the credited payments whose ids lie between `from` and `before`, one page at a time, newest first.
    */
   *credited(from: string, before: string): Generator<readonly Payment[]> {
-    for (let end: string | undefined = before; end !== undefined; ) {
+    for (let end: string | undefined = before; end !== undefined;) {
       const ids: readonly PaymentId[] = this.#parts.books.paymentIds({
         from,
         before: end,

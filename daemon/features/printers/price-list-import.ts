@@ -95,13 +95,7 @@ export interface ListedPrice {
 
 /** The reasons for skipping a row. Each has a translated message. */
 export type PriceProblem =
-  | CellProblem
-  | "no-price"
-  | "no-mono"
-  | "out-of-range"
-  | "bad-vat"
-  | "unclear-duplex"
-  | "two-measures";
+  CellProblem | "no-price" | "no-mono" | "out-of-range" | "bad-vat" | "unclear-duplex" | "two-measures";
 
 export interface PriceList {
   readonly table: ImportTable<PriceField>;

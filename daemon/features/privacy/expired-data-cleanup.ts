@@ -102,7 +102,7 @@ export function startPrivacyUpkeep(
   const upkeep = new PrivacyUpkeep(parts);
   const run = async (): Promise<void> => {
     // A pass misses an erasure that comes while it runs, such as that of a person's second account.
-    for (let seen: number | undefined; !parts.isDataOlder && seen !== known; ) {
+    for (let seen: number | undefined; !parts.isDataOlder && seen !== known;) {
       seen = known;
       await upkeep.run();
     }

@@ -19,7 +19,7 @@ import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
 
 export { forgetBackup, listBackupFolders, rememberBackup } from "./backup-files.ts";
-export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";
+export { erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";
 export { handlers } from "./handlers.ts";
 export type { PrivacyService } from "./service.ts";
 

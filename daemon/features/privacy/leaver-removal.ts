@@ -63,7 +63,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
     visit === undefined &&
     (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < lastContactAt));
   const found: User[] = [];
-  for (let after: UserId | undefined; ; ) {
+  for (let after: UserId | undefined; ;) {
     const users = accounting.query({ name: "users-after", limit: scanBatchSize, ...defined({ after }) });
     found.push(...users.filter(isDue));
     after = users.at(-1)?.id;

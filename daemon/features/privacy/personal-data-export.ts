@@ -397,16 +397,7 @@ function ledgerTables(
 }
 
 type Head =
-  | "date"
-  | "state"
-  | "title"
-  | "printer"
-  | "pages"
-  | "amount"
-  | "balance"
-  | "reason"
-  | "what"
-  | "by";
+  "date" | "state" | "title" | "printer" | "pages" | "amount" | "balance" | "reason" | "what" | "by";
 
 function* renderTable(
   { language }: PersonalDataSettings,

@@ -9,7 +9,7 @@ import { XlsxFile } from "./xlsx.ts";
 
 /** Yields the table's rows in batches. Each batch after the first is requested from the main thread. */
 async function* readRowBatches({ table }: ReportFileRequest): AsyncGenerator<readonly ReportTableRow[]> {
-  for (let rows: readonly ReportTableRow[] | undefined = table.rows; rows; ) {
+  for (let rows: readonly ReportTableRow[] | undefined = table.rows; rows;) {
     yield rows;
     rows = await requestBatch<readonly ReportTableRow[]>();
   }

@@ -427,5 +427,5 @@ const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean =>
 const asJob = (id: ScanId): JobId => id as unknown as JobId;
 
 async function writeWhole(file: FileHandle, piece: Uint8Array): Promise<void> {
-  for (let done = 0; done < piece.length; ) done += (await file.write(piece, done)).bytesWritten;
+  for (let done = 0; done < piece.length;) done += (await file.write(piece, done)).bytesWritten;
 }

@@ -36,8 +36,7 @@ export const toUpdateBaseline = (status: BoxStatusReport): UpdateBaseline => ({
 
 /** A reason why a newly installed system update is judged not to work. */
 export type TrialFailure =
-  | { readonly is: "silent" | "data" | "documents" }
-  | { readonly is: "printer"; readonly name: string };
+  { readonly is: "silent" | "data" | "documents" } | { readonly is: "printer"; readonly name: string };
 
 /**
  * After a system update, lists what is wrong with the box compared with its condition before the update.

@@ -52,7 +52,7 @@ export async function writeSlot(
   const disk = await open(partition(slot), "r+");
   try {
     const chunk = Buffer.alloc(chunkBytes);
-    for (let done = 0; done < bytes; ) {
+    for (let done = 0; done < bytes;) {
       const { bytesRead } = await bundle.read(chunk, 0, Math.min(chunkBytes, bytes - done), start + done);
       if (bytesRead === 0) throw new Error("the update ends too early");
       await disk.write(chunk, 0, bytesRead, done);
@@ -60,7 +60,7 @@ export async function writeSlot(
     }
     await disk.sync();
     const hash = createHash("sha256");
-    for (let done = 0; done < bytes; ) {
+    for (let done = 0; done < bytes;) {
       const { bytesRead } = await disk.read(chunk, 0, Math.min(chunkBytes, bytes - done), done);
       if (bytesRead === 0) throw new Error("the slot is smaller than the update");
       hash.update(chunk.subarray(0, bytesRead));

@@ -63,14 +63,7 @@ export interface ListedVoucher {
 
 /** The reasons for skipping a row. Each has a translated message. */
 export type VoucherProblem =
-  | CellProblem
-  | "bad-code"
-  | "no-value"
-  | "bad-day"
-  | "either-day"
-  | "ended"
-  | "spent"
-  | "card-twice";
+  CellProblem | "bad-code" | "no-value" | "bad-day" | "either-day" | "ended" | "spent" | "card-twice";
 
 export interface VoucherList {
   readonly table: ImportTable<VoucherField>;

@@ -132,7 +132,7 @@ const maxEntryBytes = 1024 * 1024;
 /** Yields the entries, skipping by their declared sizes so that nested archives are not entered. */
 function* readEntries(start: Uint8Array): Generator<Entry> {
   const bytes = Buffer.from(start.buffer, start.byteOffset, start.length);
-  for (let at = 0; at >= 0 && at + headerBytes <= bytes.length && isHeader(bytes, at); ) {
+  for (let at = 0; at >= 0 && at + headerBytes <= bytes.length && isHeader(bytes, at);) {
     const compressedSize = bytes.readUInt32LE(at + 18);
     const isDeflated = bytes.readUInt16LE(at + 8) === 8;
     const nameEnd = at + headerBytes + bytes.readUInt16LE(at + 26);

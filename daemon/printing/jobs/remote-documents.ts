@@ -268,7 +268,7 @@ export class RemoteDocuments {
     const bytes = printedBytesOf(job);
     const timeoutMs = seen(box)?.silent ? unreachableTimeoutMs : responseTimeoutMs;
     let from = startOffset;
-    for (let breaks = 0, busyRetries = 0; ; ) {
+    for (let breaks = 0, busyRetries = 0; ;) {
       try {
         const query = { job: job.id, ...purpose, from: String(from) };
         const { body } = await peers.call(box, documentPath, { query, timeoutMs, signal });

@@ -179,7 +179,7 @@ export class EncryptedBytes {
   }
 
   add(plain: Uint8Array): void {
-    for (let rest = plain; rest.length > 0; ) {
+    for (let rest = plain; rest.length > 0;) {
       const cipher = this.#cipher ?? this.#begin();
       const fits = rest.subarray(0, this.#left);
       this.push(cipher.update(fits));

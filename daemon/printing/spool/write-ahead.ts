@@ -253,7 +253,7 @@ function toLoggedDocument({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocum
 function* readLoggedFiles(log: Descriptor, start: number): Generator<{ id: JobId; bytes: Buffer }> {
   const key = read(log, start, keyBytes);
   if (key.length < keyBytes) return;
-  for (let end = start + pageBytes; end < start + halfBytes; ) {
+  for (let end = start + pageBytes; end < start + halfBytes;) {
     const length = read(log, end, 4);
     const record =
       length.length === 4 ? read(log, end + 4, Math.min(length.readUInt32BE(), halfBytes)) : length;

@@ -63,7 +63,7 @@ function parseMessage(message: Buffer, offersTls13: boolean): ClientHello {
   const offered = splitVector(session.rest, 2);
   const compression = splitVector(offered.rest, 1);
   const extensions = new Map<number, Buffer>();
-  for (let unread = compression.rest.subarray(2); unread.length > 0; ) {
+  for (let unread = compression.rest.subarray(2); unread.length > 0;) {
     const { content, rest } = splitVector(unread.subarray(2), 2);
     extensions.set(unread.readUInt16BE(), content);
     unread = rest;

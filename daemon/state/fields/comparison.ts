@@ -15,12 +15,7 @@ export interface AuditedField<Label = string> extends ValueFormat {
 
 /** A `FieldRule` without the types of its record. */
 type Rule =
-  | "internal"
-  | { readonly isInternal: true }
-  | readonly Rule[]
-  | ValueRule
-  | GroupRule
-  | EntriesRule;
+  "internal" | { readonly isInternal: true } | readonly Rule[] | ValueRule | GroupRule | EntriesRule;
 interface ValueRule extends ValueFormat {
   readonly label?: string;
   readonly storedAs?: string;

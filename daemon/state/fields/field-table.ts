@@ -77,9 +77,7 @@ export interface FieldFacts {
 
 /** `internal` is a field that no operator edits: the record's name, its version, what a box measures. */
 type FieldRule<Value, Parent = unknown> =
-  | "internal"
-  | (SingleRule<Value, Parent> & FieldFacts)
-  | readonly SingleRule<Value, Parent>[];
+  "internal" | (SingleRule<Value, Parent> & FieldFacts) | readonly SingleRule<Value, Parent>[];
 
 /** Unlike `keyof`, these two include the fields that only some members of a union have. */
 type FieldOf<Record> = Record extends unknown ? keyof Record : never;

@@ -53,7 +53,7 @@ export class People {
 
   /** Loads the users one batch at a time from the current state; `changed` handles writes between batches. */
   *#loadBatches(): Generator<void, void> {
-    for (let after: string | undefined; ; ) {
+    for (let after: string | undefined; ;) {
       const users = [...this.#state.scan("/q/user/", { limit: loadBatchSize, ...defined({ after }) })];
       for (const user of users) this.#index.put(user, this.#state.get(keys.account(userAccount(user.id))));
       const last = users.at(-1);

@@ -33,8 +33,7 @@ export interface QueryEntry<Q, Answer> {
  * - `narrow`: the answer to a changed query. For pages and totals, which cannot be filtered afterwards.
  */
 export type ScopeRule<Q, Answer> =
-  | (true extends NamesUser<Q | Answer> ? never : "unscoped")
-  | ExplicitScopeRule<Q, Answer>;
+  (true extends NamesUser<Q | Answer> ? never : "unscoped") | ExplicitScopeRule<Q, Answer>;
 
 export type ExplicitScopeRule<Q, Answer> =
   | { readonly whole: string }

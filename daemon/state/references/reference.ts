@@ -116,8 +116,7 @@ export interface RecordReferences<R, Fields = ReferenceFields<R>> {
 
 /** A record that is only a name, or a list of names, has no fields to describe. */
 export type ReferenceEntry<R> =
-  | "history"
-  | (Item<R> extends RecordName ? Untouched : RecordReferences<Item<R>>);
+  "history" | (Item<R> extends RecordName ? Untouched : RecordReferences<Item<R>>);
 
 /** Whether a kind of record needs an entry. */
 export type NamesOthers<R> = true extends Names<"", R> ? true : false;

@@ -80,7 +80,7 @@ class KeptList {
   }
 
   *#loadBatches(projection: ReadableKeys, prefix: string): LongWork<void> {
-    for (let after: string | undefined; ; ) {
+    for (let after: string | undefined; ;) {
       const items = [...projection.scan(prefix, { limit: loadBatchSize, ...defined({ after }) })];
       for (const { key, value } of items) this.write(key, value);
       this.isLoaded = items.length < loadBatchSize;

@@ -98,7 +98,7 @@ export class CctalkBus {
   async #send(to: BusAddress, header: number, data: Uint8Array, tries: number): Promise<Reply> {
     const request = encodeFrame({ to: to.address, header, data }, to.check);
     let busyReplies = 0;
-    for (let failures = 0; failures < tries; ) {
+    for (let failures = 0; failures < tries;) {
       const reply = await this.#exchange(request, to);
       if (reply?.header === replies.ack) return reply.data;
       if (reply?.header === replies.nak) return "refused";

@@ -54,14 +54,7 @@ function errorText(line: string, side: "c" | "d"): string | undefined {
  * amount.
  */
 export type ReaderState =
-  | "off"
-  | "no-reader"
-  | "disabled"
-  | "idle"
-  | "card"
-  | "requested"
-  | "approved"
-  | "denied";
+  "off" | "no-reader" | "disabled" | "idle" | "card" | "requested" | "approved" | "denied";
 
 /**
  * A report from the adapter when it acts as a vending machine and drives a card reader. `currency` is set in

@@ -20,8 +20,7 @@ export const pcscCallTimeoutMs = 20_000;
  * or card.
  */
 export type CallResult<C extends keyof PcscCalls> =
-  | { readonly value: ReturnType<PcscCalls[C]> }
-  | { readonly code: number };
+  { readonly value: ReturnType<PcscCalls[C]> } | { readonly code: number };
 
 const serviceLostCodes: readonly number[] = [
   pcscCodes.noService,

@@ -27,9 +27,7 @@ export interface CallRequest {
 
 /** `code` is a PC/SC error code; `missing` names a library that does not load. */
 export type CallResponse =
-  | { readonly value: unknown }
-  | { readonly code: number }
-  | { readonly missing: "koffi" | "libpcsclite" };
+  { readonly value: unknown } | { readonly code: number } | { readonly missing: "koffi" | "libpcsclite" };
 
 /** Return codes, from pcsclite.h. */
 export const pcscCodes = {

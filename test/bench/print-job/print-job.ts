@@ -101,7 +101,7 @@ export const rateFigure = (name: string, value: number, bound: number, against: 
 
 /** Resolves when a process and its children have used less than a tenth of a core for half a second. */
 export async function waitUntilProcessIdle(pid: number): Promise<void> {
-  for (let before = await cpuMs(pid); ; ) {
+  for (let before = await cpuMs(pid); ;) {
     await systemClock.sleep(500);
     const now = await cpuMs(pid);
     if (now - before < 50) return;

@@ -46,7 +46,7 @@ async function makeQueue(server: CupsServer, uri: string, trial: Trial): Promise
   if (uri.startsWith("ipp")) {
     const name = await lpadmin("everywhere", "-m", "everywhere").catch(() => undefined);
     // CUPS asks the printer in the background, and tells of a failure only in its log.
-    for (const end = systemClock.monotonic() + driverlessMs; name && systemClock.monotonic() < end; ) {
+    for (const end = systemClock.monotonic() + driverlessMs; name && systemClock.monotonic() < end;) {
       await systemClock.sleep(1_000);
       if (existsSync(server.at(`etc/ppd/${name}.ppd`))) return name;
       if ((await readFile(server.at("error"), "utf8")).includes("PPD creation failed")) break;

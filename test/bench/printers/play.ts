@@ -56,7 +56,7 @@ export async function waitForRest(
   holds: () => Promise<boolean> | boolean,
 ): Promise<boolean> {
   const end = systemClock.monotonic() + patienceMs;
-  for (let atRest = 0; atRest < pollsAtRest; ) {
+  for (let atRest = 0; atRest < pollsAtRest;) {
     await systemClock.sleep(pollMs);
     atRest = (await holds()) ? atRest + 1 : 0;
     if (atRest === 0 && systemClock.monotonic() > end) return false;

@@ -53,7 +53,7 @@ const readCost = (): Cost => ({ hold, nextHold, total: toMs(process.cpuUsage()) 
 
 /** Waits until the box has done what it goes on to do after an answer. */
 async function waitUntilQuiet(): Promise<void> {
-  for (let quiet = 0; quiet < 2; ) {
+  for (let quiet = 0; quiet < 2;) {
     const before = performance.eventLoopUtilization();
     await systemClock.sleep(4);
     quiet = performance.eventLoopUtilization(before).utilization < 0.3 ? quiet + 1 : 0;

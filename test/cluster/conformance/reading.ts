@@ -33,7 +33,7 @@ export function testRanges(using: WithStore): void {
     using(async (store) => {
       await fill(store);
       const walked: string[] = [];
-      for (let after: string | undefined; ; ) {
+      for (let after: string | undefined; ;) {
         const { items } = await store.range("b", { limit: 2, ...(after === undefined ? {} : { after }) });
         walked.push(...keysOf(items));
         if (items.length < 2) break;

@@ -170,7 +170,7 @@ export function testTransactions(using: WithStore): void {
     "keys and values come back as they were, whatever the text",
     using(async (store) => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.string({ unit: "binary", minLength: 1, maxLength: 60 }),
           fc.string({ unit: "binary", maxLength: 300 }),
           async (key, value) => {

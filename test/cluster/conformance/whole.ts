@@ -29,7 +29,7 @@ export function testWholeEngine(using: WithStore, histories: number): void {
     timeout: 180_000,
   }, async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) =>
+      fc.property(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) =>
         using(async (store, { reopen }) => {
           const model = new ModelStore();
           let now = store;

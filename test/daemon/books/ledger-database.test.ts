@@ -100,9 +100,9 @@ describe("appending to the ledger", () => {
     assert.equal(dumps[0], dumps[2]);
   });
 
-  test("a ledger row serialises to the same JSON whatever the order of its keys, and parses back unchanged", () => {
+  test("a ledger row serialises to the same JSON whatever the order of its keys, and parses back unchanged", async () => {
     const dictionary = fc.dictionary(fc.string(), fc.jsonValue() as fc.Arbitrary<unknown>);
-    fc.assert(
+    await fc.assert(
       fc.property(dictionary, (value) => {
         const text = toCanonicalJson(value);
         assert.deepEqual(JSON.parse(text), JSON.parse(JSON.stringify(value)));

@@ -259,7 +259,7 @@ describe("a damaged ledger file", () => {
 
   test("16 random bytes corrupted in the ledger file are either reported as damage or change none of its rows", {
     timeout: 60_000,
-  }, () => {
+  }, async () => {
     const flips = fc.array(
       fc.record({
         place: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }),
@@ -268,7 +268,7 @@ describe("a damaged ledger file", () => {
       { minLength: 16, maxLength: 16 },
     );
     let detected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.noShrink(flips), (all) => {
         const file = newLedgerPath();
         const bytes = readFileSync(sound);

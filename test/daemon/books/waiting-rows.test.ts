@@ -7,9 +7,9 @@ import { sortInAccountOrder } from "#books/waiting-rows.ts";
 import { fc } from "#test/runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
-test("pending rows reach the ledger in each account's order, whatever their ids and times", () => {
+test("pending rows reach the ledger in each account's order, whatever their ids and times", async () => {
   const shuffled = fc.array(fc.nat(), { minLength: 60, maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, fc.boolean(), (places, isJournal) => {
       const { rows } = new Ledger().fill(50);
       // Give each ledger row index 0, as if it were the first row of a separate transaction. With

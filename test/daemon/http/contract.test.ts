@@ -266,7 +266,7 @@ test("paging through the user list returns each user once", async () => {
   await using it = await startFurnishedApi();
   for (let i = 0; i < 25; i++) await post(it, "users", { login: `pupil${String(i).padStart(2, "0")}` });
   const seen: string[] = [];
-  for (let path = "users?limit=10"; ; ) {
+  for (let path = "users?limit=10"; ;) {
     const page = (await get(it, path)).json;
     seen.push(...page.users.map((user: { login: string }) => user.login));
     if (page.next === undefined) break;

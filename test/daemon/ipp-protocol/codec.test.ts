@@ -57,8 +57,8 @@ const raw = (...bytes: readonly (number | string)[]): Uint8Array =>
     ...bytes.flatMap((each) => (typeof each === "string" ? [...Buffer.from(each)] : [each])),
   ]);
 
-test("IPP messages round-trip, and the document after them is untouched", () => {
-  fc.assert(
+test("IPP messages round-trip, and the document after them is untouched", async () => {
+  await fc.assert(
     fc.property(messages, fc.uint8Array({ maxLength: 20 }), (message, document) => {
       const read = decode(Uint8Array.from([...encode(message), ...document]));
       assert.deepEqual(read.message, message);
@@ -68,8 +68,8 @@ test("IPP messages round-trip, and the document after them is untouched", () => 
   );
 });
 
-test("an IPP message decodes the same however it is chunked", () => {
-  fc.assert(
+test("an IPP message decodes the same however it is chunked", async () => {
+  await fc.assert(
     fc.property(
       messages,
       fc.array(fc.integer({ min: 0, max: 30 }), { minLength: 1, maxLength: 20 }),
@@ -97,14 +97,14 @@ test("an IPP message decodes the same however it is chunked", () => {
   );
 });
 
-test("the IPP decoder parses arbitrary bytes or refuses them with a status and a message", () => {
+test("the IPP decoder parses arbitrary bytes or refuses them with a status and a message", async () => {
   const start = fc.constantFrom<readonly number[]>(
     [],
     [1, 1, 0, 2, 0, 0, 0, 1],
     [2, 0, 0, 0x0b, 0, 0, 0, 1, 1],
     [1, 1, 0, 2, 0, 0, 0, 1, 1, 0x34, 0, 1, 65, 0, 0],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(start, fc.uint8Array({ maxLength: 300 }), (head, tail) => {
       try {
         const { message, rest } = decode(Uint8Array.from([...head, ...tail]));
@@ -122,8 +122,8 @@ test("the IPP decoder parses arbitrary bytes or refuses them with a status and a
   );
 });
 
-test("a flipped, dropped or doubled byte never crashes the IPP decoder", () => {
-  fc.assert(
+test("a flipped, dropped or doubled byte never crashes the IPP decoder", async () => {
+  await fc.assert(
     fc.property(
       messages,
       fc.nat(),
@@ -287,8 +287,8 @@ test("one corrupt attribute in an IPP response does not prevent reading the othe
   }
 });
 
-test("the lenient IPP decoder reads valid messages unchanged, and never crashes on a corrupt byte", () => {
-  fc.assert(
+test("the lenient IPP decoder reads valid messages unchanged, and never crashes on a corrupt byte", async () => {
+  await fc.assert(
     fc.property(messages, fc.nat(), fc.integer({ min: 0, max: 255 }), (message, where, byte) => {
       const bytes = encode(message);
       assert.deepEqual(new MessageReader(1_000_000, "empty").push(bytes)?.message, message);

@@ -50,8 +50,8 @@ test("an LPD control file yields the user, the title and the number of copies", 
   assert.deepEqual(control(own), [["dfA007quoin", { user: "quoin", title: "Q1", copies: 3 }]]);
 });
 
-test("arbitrary bytes never crash the LPD parser", () => {
-  fc.assert(
+test("arbitrary bytes never crash the LPD parser", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const line = Buffer.from(bytes).toString("latin1");
       parseLpdCommand(line);

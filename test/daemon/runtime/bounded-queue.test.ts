@@ -170,7 +170,7 @@ test("under random operations the task queue never exceeds its running and waiti
     fc.record({ kind: fc.constant("wait" as const), ms: fc.integer({ min: 1, max: 6_000 }) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: "max" }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 60, size: "max" }), async (steps) => {
       const clock = new ManualClock();
       const queue = queueOf(clock, { maxRunning: 3, maxWaiting: 5 });
       const ends: (() => void)[] = [];

@@ -42,7 +42,7 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 const hasFields = (key: string, value: unknown): value is Record<string, unknown> =>
   key.startsWith("/q/") && key !== "/q/levels" && !isTablePage(key) && isRecord(value);
 
-test("record fields written by a newer version are preserved by every command that an older box runs", () => {
+test("record fields written by a newer version are preserved by every command that an older box runs", async () => {
   const accepted = new Set<CommandName>();
   const life = fc.array(fc.record({ kind: fc.constantFrom(...kinds), n: fc.nat(1_000) }), {
     minLength: 150,
@@ -78,12 +78,12 @@ test("record fields written by a newer version are preserved by every command th
     }
   });
   // Some commands need others just before them, which random lives seldom have.
-  fc.assert(keepsFields, {
+  await fc.assert(keepsFields, {
     numRuns: 100,
     examples: rareLives.map((each) => [[1, 2, 3].flatMap((n) => each.map((kind) => ({ kind, n })))]),
   });
   for (let round = 1; round <= 20 && accepted.size < kinds.length; round++)
-    fc.assert(keepsFields, { numRuns: 50, seed: testSeed + round });
+    await fc.assert(keepsFields, { numRuns: 50, seed: testSeed + round });
   assert.deepEqual(
     kinds.filter((kind) => !accepted.has(kind)),
     [],

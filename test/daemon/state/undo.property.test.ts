@@ -33,7 +33,7 @@ function listRecords(world: World): Record<string, unknown> {
   return Object.fromEntries(Object.entries(JSON.parse(text)).filter(([, value]) => !isEmpty(value)));
 }
 
-test("an undo restores every record that an act of one to three commands has changed", () => {
+test("an undo restores every record that an act of one to three commands has changed", async () => {
   const undone = new Set<CommandName>();
   const command = fc.record({ kind: fc.constantFrom(...kinds), n: fc.nat(1_000) });
   const act = fc.record({
@@ -60,6 +60,6 @@ test("an undo restores every record that an act of one to three commands has cha
       for (const { name } of sent.length === 1 ? sent : []) undone.add(name);
     }
   });
-  fc.assert(restoresAll, { numRuns: 12, endOnFailure: true });
+  await fc.assert(restoresAll, { numRuns: 12, endOnFailure: true });
   assert.ok(undone.size >= 15, `only these were undone: ${[...undone].join(", ")}`);
 });

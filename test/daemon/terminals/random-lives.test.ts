@@ -109,10 +109,10 @@ const act: fc.Arbitrary<Act> = fc.oneof(
  */
 const longestMs = Math.max(stopGiveUpMs, requestTimeoutMs + inactivityMs + countdownMs) + messageMs;
 
-test("under random input a terminal never crashes, prints unconfirmed or shows another user's jobs", () => {
+test("under random input a terminal never crashes, prints unconfirmed or shows another user's jobs", async () => {
   const met = new Set<string>();
   let released = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 150, size: "max" }), (acts) => {
       const simulation = new TerminalSimulation();
       for (const each of acts) {
@@ -145,7 +145,7 @@ const visitorInput = fc.constantFrom<Input>(
   { name: "card", number: "card-amelie" },
 );
 
-test("among visitors too, every card gets an answer, unless it is the same card read again", () => {
+test("among visitors too, every card gets an answer, unless it is the same card read again", async () => {
   const anyAct = fc.oneof(
     { weight: 1, arbitrary: fc.constant(signInVisitor) },
     {
@@ -159,7 +159,7 @@ test("among visitors too, every card gets an answer, unless it is the same card 
     { weight: 10, arbitrary: act },
   );
   const turnedAwayIn = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyAct, { maxLength: 80, size: "max" }), (acts) => {
       const simulation = new TerminalSimulation();
       for (const each of acts) {
@@ -174,8 +174,8 @@ test("among visitors too, every card gets an answer, unless it is the same card 
     assert.ok(turnedAwayIn.has(name), `nobody was turned away in ${name}`);
 });
 
-test("a terminal ignores a late response meant for an earlier session", () => {
-  fc.assert(
+test("a terminal ignores a late response meant for an earlier session", async () => {
+  await fc.assert(
     fc.property(
       fc.array(act, { maxLength: 60, size: "max" }),
       fc.array(fc.nat(1_000), { maxLength: 20 }),

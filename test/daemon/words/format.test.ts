@@ -55,8 +55,8 @@ test("the first of a month is an ordinal in French, and no other day is", () => 
   assert.deepEqual(days("en"), ["1 January 2027", "11 January 2027"]);
 });
 
-test("formatting an amount never loses or adds a digit", () => {
-  fc.assert(
+test("formatting an amount never loses or adds a digit", async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (whole) => {
       const amount = money(whole);
       const read = formatMoney("en", amount, "EUR").replace(/[€,]/g, "");

@@ -47,10 +47,10 @@ test("keys that a terminal does not use are ignored", () => {
   assert.deepEqual(keys([0x04, 0x3a, 0x53, 0x54, 0x56, 0x57].flatMap((usage) => hit(usage))), []);
 });
 
-test("a PIN typed fast with overlapping keys is read correctly", () => {
+test("a PIN typed fast with overlapping keys is read correctly", async () => {
   const pin = fc.string({ unit: fc.constantFrom(..."0123456789"), minLength: 4, maxLength: 12 });
-  fc.assert(
-    fc.property(pin, fc.infiniteStream(fc.boolean()), (digits, overlap) => {
+  await fc.assert(
+    fc.property(pin, fc.iterator(fc.boolean()), (digits, overlap) => {
       const reports = toKeyReports(`${digits}\n`, {
         keyboard: keyboards.pad,
         overlaps: () => overlap.next().value === true,

@@ -78,17 +78,17 @@ test("endless input from a keyboard-style reader is discarded without using memo
   assert.deepEqual(texts(toKeyReports(`${"7".repeat(10_000)}\n1234\n`)), [undefined, "1234"]);
 });
 
-test("any text decodes correctly despite overlapping keys and empty reports", () => {
+test("any text decodes correctly despite overlapping keys and empty reports", async () => {
   const text = fc.string({
     unit: fc.constantFrom(..."0123456789abcdefABCDEFxyzXYZ"),
     minLength: 1,
     maxLength: 40,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(text, { minLength: 1, maxLength: 3 }),
-      fc.infiniteStream(fc.boolean()),
-      fc.infiniteStream(fc.boolean()),
+      fc.iterator(fc.boolean()),
+      fc.iterator(fc.boolean()),
       fc.boolean(),
       (words, overlap, noise, french) => {
         const reports = toKeyReports(words.map((word) => `${word}\n`).join(""), {
@@ -105,8 +105,8 @@ test("any text decodes correctly despite overlapping keys and empty reports", ()
   );
 });
 
-test("the keyboard decoder never throws on arbitrary reports", () => {
-  fc.assert(
+test("the keyboard decoder never throws on arbitrary reports", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 12 }), { maxLength: 200 }), (reports) => {
       for (const text of texts(reports))
         assert.ok(text === undefined || text.length <= maxTypedCharacters + 1);

@@ -47,10 +47,10 @@ test("an endless serial line is discarded without using memory", () => {
   ]);
 });
 
-test("serial lines decode the same however they are chunked", () => {
+test("serial lines decode the same however they are chunked", async () => {
   const text = fc.string({ unit: fc.constantFrom(..."0123456789ABCDEF:;?"), minLength: 1, maxLength: 40 });
   const ends = fc.constantFrom("\r", "\n", "\r\n");
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(text, ends), { maxLength: 5 }),
       fc.array(fc.nat(200), { maxLength: 20 }),
@@ -67,8 +67,8 @@ test("serial lines decode the same however they are chunked", () => {
   );
 });
 
-test("the serial line decoder never throws on arbitrary bytes", () => {
-  fc.assert(
+test("the serial line decoder never throws on arbitrary bytes", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
       for (const line of splitReaderLines(emptyLine, bytes, 1).lines)
         assert.ok(line === undefined || (line.length > 0 && line.length <= maxLineCharacters));

@@ -7,7 +7,7 @@ import { openIoModule } from "#devices/transport/io-module.ts";
 
 async function startFaultyModule(t: TestContext, answer: (socket: Socket, question: Buffer) => void) {
   const server = createServer(
-    (socket) => void socket.on("data", (question) => answer(socket, question)),
+    (socket) => void socket.on("data", (question: Buffer) => answer(socket, question)),
   ).listen(0, "127.0.0.1");
   await once(server, "listening");
   const module = openIoModule(`127.0.0.1:${(server.address() as AddressInfo).port}`, () => new BlockList());

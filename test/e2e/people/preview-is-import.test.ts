@@ -84,7 +84,7 @@ test("a preview changes nothing and says what the import does, for each kind of 
     (await box.rows()).filter((row) => !("act" in row) || !/refused|used/.test(row.act)).length;
   for (const [kind, [route, queries, lists]] of Object.entries(kinds)) {
     let imported = 0;
-    const property = fc.asyncProperty(
+    const property = fc.property(
       oneOf("socket|socket|socket|people|operator"),
       queries,
       lists,

@@ -51,7 +51,7 @@ interface Site {
 async function startSink(t: TestContext): Promise<{ port: number; paper: () => Buffer }> {
   const parts: Buffer[] = [];
   const sink = createServer(
-    (socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined),
+    (socket) => void socket.on("data", (part: Buffer) => parts.push(part)).on("error", () => undefined),
   );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());

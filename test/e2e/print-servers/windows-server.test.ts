@@ -43,7 +43,7 @@ test("a Windows print server's queues are set up in the console and charged, and
 }, async (t) => {
   const paper: Buffer[] = [];
   const sink = createServer(
-    (socket) => void socket.on("data", (part) => paper.push(part)).on("error", () => undefined),
+    (socket) => void socket.on("data", (part: Buffer) => paper.push(part)).on("error", () => undefined),
   );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());

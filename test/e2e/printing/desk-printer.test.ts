@@ -30,7 +30,7 @@ test("a script on a workstation reports the pages printed on its local printer t
 }, async (t) => {
   const inkjet: Buffer[] = [];
   const sink = createServer(
-    (socket) => void socket.on("data", (part) => inkjet.push(part)).on("error", () => undefined),
+    (socket) => void socket.on("data", (part: Buffer) => inkjet.push(part)).on("error", () => undefined),
   );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());

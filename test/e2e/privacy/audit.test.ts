@@ -83,7 +83,7 @@ test("an auditor reads each change as a sentence, filters, pages and exports the
 
   const { entries } = await readPage(audrey, "changes?limit=1000");
   const paged: AuditEntry[] = [];
-  for (let page: Partial<AuditPage> | undefined; page === undefined || page.next !== undefined; ) {
+  for (let page: Partial<AuditPage> | undefined; page === undefined || page.next !== undefined;) {
     page = await readPage(audrey, `changes?limit=3${page ? `&before=${page.next}` : ""}`);
     paged.push(...(page.entries ?? []));
   }

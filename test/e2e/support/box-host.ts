@@ -9,9 +9,7 @@ import { waitForRest } from "./box-rest.ts";
 
 /** Request to start a box with these options, or to stop the box with this data directory or skip its clock ahead. */
 export type HostRequest =
-  | { readonly start: BoxOptions }
-  | { readonly stop: string }
-  | { readonly skip: string; readonly ms: number };
+  { readonly start: BoxOptions } | { readonly stop: string } | { readonly skip: string; readonly ms: number };
 export type HostAnswer = { readonly id: number } & (
   | { readonly ready?: Box["ready"] }
   | { readonly refused: string }

@@ -51,7 +51,7 @@ function resumeProcess(pid: number): void {
  */
 export async function until<T>(poll: () => Promise<T | undefined | false>, description: string): Promise<T> {
   const start = systemClock.monotonic();
-  for (let last: unknown; ; ) {
+  for (let last: unknown; ;) {
     try {
       const found = await poll();
       if (found) return found;

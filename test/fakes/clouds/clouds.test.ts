@@ -54,7 +54,7 @@ async function visit(t: TestContext) {
   };
   const readRound = async (url: string, token: string) => {
     const pages = [(await get(url, token)).body];
-    for (let next: string; (next = pages.at(-1)["@odata.nextLink"]); )
+    for (let next: string; (next = pages.at(-1)["@odata.nextLink"]);)
       pages.push((await get(next, token)).body);
     return { pages, entries: pages.flatMap((page) => page.value), link: pages.at(-1)["@odata.deltaLink"] };
   };

@@ -2,13 +2,7 @@
 // Sources: Google's guides "Using OAuth 2.0 for Server to Server Applications" and "OAuth 2.0 Mechanism" for
 // Gmail, and the package google-auth-library. Several causes share the code `invalid_grant`, so the
 // descriptions begin with the words by which Google tells them apart.
-import {
-  generateKeyPairSync,
-  type KeyPairKeyObjectResult,
-  randomBytes,
-  randomInt,
-  verify,
-} from "node:crypto";
+import { generateKeyPairSync, type KeyObject, randomBytes, randomInt, verify } from "node:crypto";
 import type { Clock } from "#runtime/clock.ts";
 import {
   type Answer,
@@ -65,7 +59,10 @@ export class GoogleIdentity {
   readonly troubles = new Troubles<"unavailable">(
     () => refusal(503, "internal_failure", "Try later.").answer,
   );
-  readonly #accounts = new Map<string, { account: ServiceAccount; keys: KeyPairKeyObjectResult }>();
+  readonly #accounts = new Map<
+    string,
+    { account: ServiceAccount; keys: Record<"publicKey" | "privateKey", KeyObject> }
+  >();
   readonly #tokens = new Map<string, GoogleToken>();
   readonly #directory: WorkspaceDirectory;
   readonly #clock: Pick<Clock, "now">;

@@ -32,7 +32,7 @@ const flagFields: Readonly<Record<string, keyof WorkspaceUser>> = {
 /** Returns the test that a query stands for, or undefined if the query is not understood. */
 export function readUserQuery(query: string): UserTest | undefined {
   const tests: UserTest[] = [];
-  for (let rest = query.trim(); rest !== ""; ) {
+  for (let rest = query.trim(); rest !== "";) {
     const match = /^(?:([\w.]+)([=:]))?(?:'((?:[^'\\]|\\.)*)'|([^\s'=:]+))(?: +|$)/.exec(rest);
     if (!match) return undefined;
     const [clause, field = "", operator = ":", quoted, bare] = match;

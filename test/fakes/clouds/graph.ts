@@ -217,7 +217,7 @@ export class Graph {
     const filter = call.options.get("filter");
     if (filter === undefined) return () => true;
     const alternatives: [string, string][][] = [[]];
-    for (let rest = `and ${filter.trim()}`; rest !== ""; ) {
+    for (let rest = `and ${filter.trim()}`; rest !== "";) {
       const match = /^(and|or) +(\w+) eq (?:'((?:[^']|'')*)'|(true|false)) */.exec(rest);
       if (!match) throw this.#unsupported("The simulator filters with eq, and, or.");
       if (match[1] === "or") alternatives.push([]);

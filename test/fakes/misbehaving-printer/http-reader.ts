@@ -46,7 +46,7 @@ export class HttpReader {
   }
 
   async *#read(length: number): AsyncGenerator<Buffer> {
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       if (this.#unread.length === 0) this.#unread = await this.#receive();
       const bytes = this.#take(left);
       left -= bytes.length;

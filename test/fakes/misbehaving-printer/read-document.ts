@@ -56,7 +56,7 @@ async function readPostScript(bytes: Buffer): Promise<Drawn> {
   });
   running.child.stdin?.on("error", () => undefined).end(bytes);
   const pictures: Picture[] = [];
-  for (let rest = (await running).stdout; rest.length > 0; ) {
+  for (let rest = (await running).stdout; rest.length > 0;) {
     const [head, width, height] = /^P6\n(?:#.*\n)*(\d+) (\d+)\n255\n/.exec(rest.toString("latin1", 0, 200))!;
     const end = head.length + 3 * Number(width) * Number(height);
     pictures.push({ width: Number(width), height: Number(height), rgb: rest.subarray(head.length, end) });

@@ -11,7 +11,7 @@ function unpackRow(mode: number, data: Buffer, row: Buffer): void {
   if (mode > 3) throw new RangeError(`PCL compression ${mode} is not known`);
   if (mode !== 3) row.fill(0);
   if (mode === 0) return void data.copy(row);
-  for (let at = 0, to = 0; at < data.length; ) {
+  for (let at = 0, to = 0; at < data.length;) {
     const code = data[at++]!;
     if (mode === 1) row.fill(data[at++] ?? 0, to, (to += code + 1));
     else if (mode === 2 && code > 128) row.fill(data[at++] ?? 0, to, (to += 257 - code));
@@ -64,7 +64,7 @@ export function readPcl(bytes: Buffer): Drawn {
     pattern.lastIndex = at;
     return pattern.exec(text);
   };
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const byte = bytes[at++]!;
     if (byte === formFeed) endPage();
     else if (byte > 0x20) openPage();
@@ -73,7 +73,7 @@ export function readPcl(bytes: Buffer): Drawn {
     if (group === undefined && text[at] === "E" && rgb) endPage();
     at += group?.length ?? 1;
     // A lower-case letter ends a parameter, and a capital the whole sequence.
-    for (let found = group && match(parameter, at); found; ) {
+    for (let found = group && match(parameter, at); found;) {
       const [whole, value = "", letter = ""] = found;
       const start = at + whole.length;
       at = start + (/w/i.test(letter) || /^\*bv$/i.test(group + letter) ? Number(value) : 0);

@@ -37,7 +37,7 @@ const readAppleHeader = (header: Buffer): Header => ({
 function unpackLine(bytes: Buffer, start: number, line: Buffer, { bitsPerPixel, isInk }: Header): number {
   const unit = Math.ceil(bitsPerPixel / 8);
   let at = start;
-  for (let filled = 0; filled < line.length; ) {
+  for (let filled = 0; filled < line.length;) {
     const code = bytes.readUInt8(at++);
     if (code === 128) {
       line.fill(isInk ? 0 : 255, filled);
@@ -63,7 +63,7 @@ function readPicture(bytes: Buffer, start: number, header: Header): [Picture, en
     return line[bitsPerPixel === 8 ? x : 3 * x + channel]!;
   };
   let at = start;
-  for (let y = 0, row = 0; y < header.height; ) {
+  for (let y = 0, row = 0; y < header.height;) {
     y += bytes.readUInt8(at) + 1;
     at = unpackLine(bytes, at + 1, line, header);
     for (; row * step < y && row < height; row++)
@@ -79,7 +79,7 @@ export function readRaster(bytes: Buffer): Drawn {
   const isPwg = bytes.toString("latin1", 0, 4) === "RaS2";
   const pictures: Picture[] = [];
   let isTwoSided = false;
-  for (let at = isPwg ? 4 : 12; at < bytes.length; ) {
+  for (let at = isPwg ? 4 : 12; at < bytes.length;) {
     const header = (isPwg ? readPwgHeader : readAppleHeader)(bytes.subarray(at));
     const [picture, end] = readPicture(bytes, at + (isPwg ? 1796 : 32), header);
     pictures.push(picture);

@@ -178,7 +178,7 @@ export async function startPrintServer(queues: readonly QueueToMake[]): Promise<
 /** Waits until the server has written its printers.conf, and returns the file without timestamps. */
 export async function readSavedQueues({ at }: CupsServer): Promise<string> {
   const read = (): Promise<string> => readFile(at("etc/printers.conf"), "utf8");
-  for (let before = ""; ; ) {
+  for (let before = ""; ;) {
     await sleep(2_500);
     const now = await read();
     if (now === before) return withoutTimes(now);

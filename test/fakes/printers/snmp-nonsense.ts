@@ -23,7 +23,7 @@ interface SnmpRequest {
 function parseRequest(bytes: Uint8Array): SnmpRequest {
   const parts = (of: Uint8Array): Uint8Array[] => {
     const found: Uint8Array[] = [];
-    for (let at = 0; at < of.length; ) {
+    for (let at = 0; at < of.length;) {
       const long = (of[at + 1] ?? 0) & 0x80 ? (of[at + 1] ?? 0) & 0x7f : 0;
       const start = at + 2 + long;
       const length =

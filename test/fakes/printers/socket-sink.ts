@@ -12,7 +12,7 @@ export async function startSocketSink(t: { after(end: () => void): void }): Prom
   const received: string[] = [];
   const server = createServer((socket) => {
     const parts: Buffer[] = [];
-    socket.on("data", (part) => parts.push(part)).on("error", () => undefined);
+    socket.on("data", (part: Buffer) => parts.push(part)).on("error", () => undefined);
     socket.on("end", () => parts.length > 0 && received.push(Buffer.concat(parts).toString("latin1")));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -4,13 +4,7 @@ import type { Chance } from "../random.ts";
 
 /** `listed`: the directory tells whose it is. `generic`: any device may send it. `common`: all use it at one computer. */
 export type NameKind =
-  | "listed"
-  | "namesake"
-  | "first-name"
-  | "nickname"
-  | "generic"
-  | "common"
-  | "another's-login";
+  "listed" | "namesake" | "first-name" | "nickname" | "generic" | "common" | "another's-login";
 
 export interface Account {
   readonly named: string;

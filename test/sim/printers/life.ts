@@ -113,7 +113,7 @@ class Life {
     const people = this.#plan.orders.map((order) => this.#addPerson(order));
     for (const person of people) this.#later(person.order.releasedAtMs, () => this.#release(person));
     const { clock } = this.#time;
-    for (let busyAt = clock.monotonic(); clock.monotonic() < Math.min(maxLifeMs, busyAt + afterwardsMs); ) {
+    for (let busyAt = clock.monotonic(); clock.monotonic() < Math.min(maxLifeMs, busyAt + afterwardsMs);) {
       await this.#time.tick(() => this.#strikeAtStep(0));
       const isPrinting = this.#printer.jobs.some(
         ({ state }) => state === "processing" || state === "stopped",

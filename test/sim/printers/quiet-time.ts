@@ -39,7 +39,7 @@ export class QuietTime implements Disposable {
 
   /** Lets sockets and files come to rest, and then moves the clock a little. Calls `onTurn` at every turn. */
   async tick(onTurn: () => void = () => undefined): Promise<void> {
-    for (let quiet = 0; quiet < (this.#sockets.size > 0 ? quietTurns : 2); ) {
+    for (let quiet = 0; quiet < (this.#sockets.size > 0 ? quietTurns : 2);) {
       const before = this.#describeTraffic();
       await waitForNextTurn();
       onTurn();

@@ -32,7 +32,7 @@ export function listPeriodPresets(today: string, calendar = schoolCalendar): rea
 
 function listTerms(year: Period, calendar: Calendar): Preset[] {
   const terms: Preset[] = [];
-  for (let day = year.from; day <= year.to; ) {
+  for (let day = year.from; day <= year.to;) {
     const days = periodOn("term", day, calendar);
     const term = terms.length + 1;
     terms.push({ name: `term-${term}`, term, ...days, ...(days.to > year.to && { to: year.to }) });

@@ -22,7 +22,7 @@ async function fetchAllPages<R extends { readonly id: string }>(
   onProgress: (rows: number) => void,
 ): Promise<readonly R[]> {
   const all: R[] = [];
-  for (let before: string | undefined; ; ) {
+  for (let before: string | undefined; ;) {
     const rows = await fetchPage({ ...defined({ before }), limit: pageSize });
     all.push(...rows);
     onProgress(all.length);

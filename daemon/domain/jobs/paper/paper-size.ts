@@ -2,17 +2,7 @@
 
 /** The classes into which pages are sorted. `large` is one of `largeSheets`, and `other` is any other size. */
 export type SizeClass =
-  | "a5"
-  | "letter"
-  | "a4"
-  | "legal"
-  | "ledger"
-  | "a3"
-  | "a2"
-  | "a1"
-  | "a0"
-  | "large"
-  | "other";
+  "a5" | "letter" | "a4" | "legal" | "ledger" | "a3" | "a2" | "a1" | "a0" | "large" | "other";
 
 /** Paper for plans and posters. */
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];

@@ -112,7 +112,7 @@ export class CredentialLogWriter {
       records: {},
     });
     for (const prefix of loggedPrefixes)
-      for (let after: { after?: string } = {}; ; ) {
+      for (let after: { after?: string } = {}; ;) {
         const page = Array.from(replica.scan(prefix, { ...after, limit: recordsPerLine }), ({ key }) => key);
         const last = page.at(-1);
         if (last === undefined) break;

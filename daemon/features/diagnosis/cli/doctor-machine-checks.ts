@@ -15,7 +15,7 @@ import { checkOfficePackages } from "../findings/machine.ts";
 import type { FindingView } from "../routes/status.ts";
 
 /** Node version that the code is written for. */
-const requiredNodeMajor = 24;
+const requiredNodeMajor = 26;
 
 /**
  * The range of plausible times. Quoin did not exist earlier and no box will last longer, so a clock outside
@@ -56,7 +56,7 @@ export async function checkMachine(
 }
 
 const checkNodeVersion = (version: string): FindingFacts[] =>
-  Number(version.replace(/^v/, "").split(".")[0]) === requiredNodeMajor
+  Number(version.replace(/^v/, "").split(".")[0]) >= requiredNodeMajor
     ? []
     : [{ level: "advice", code: "node-old", facts: { version, needed: String(requiredNodeMajor) } }];
 

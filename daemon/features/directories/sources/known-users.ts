@@ -30,7 +30,7 @@ export async function loadKnownUsers(
 ): Promise<KnownUsers> {
   const known = new Map<string, KnownPerson>();
   const units = new SourceUnits();
-  for (let after: UserId | undefined; ; ) {
+  for (let after: UserId | undefined; ;) {
     const users = accounting.query({ name: "users-after", limit: usersPerYield, ...defined({ after }) });
     for (const listed of users) {
       const user =

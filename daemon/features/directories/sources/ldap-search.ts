@@ -116,7 +116,7 @@ function listRanges(entry: Entry): readonly Range[] {
 async function completeRanges(client: Client, entry: Entry): Promise<Entry> {
   for (const first of listRanges(entry)) {
     const parts = [first.values];
-    for (let { high } = first; high !== undefined; ) {
+    for (let { high } = first; high !== undefined;) {
       const next = await readRange(client, entry.dn, first.attribute, high + 1);
       if (!next || parts.length === maxParts) throw new IncompleteAnswer();
       parts.push(next.values);

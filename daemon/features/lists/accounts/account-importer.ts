@@ -237,7 +237,7 @@ export class AccountImporter {
 
   async #listOpenUsers(): Promise<readonly User[]> {
     const found: User[] = [];
-    for (let after: UserId | undefined; ; ) {
+    for (let after: UserId | undefined; ;) {
       const users = this.#deps.accounting.query({
         name: "users-after",
         limit: userBatchSize,

@@ -233,7 +233,7 @@ export class SchoolYear {
   async #members(group: string): Promise<readonly User[]> {
     const { accounting } = this.#deps;
     const found: User[] = [];
-    for (let after: UserId | undefined; ; ) {
+    for (let after: UserId | undefined; ;) {
       const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
       found.push(...page.filter((user) => this.#isMember(group, user)));
       after = page.at(-1)?.id;

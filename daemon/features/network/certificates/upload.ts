@@ -111,7 +111,7 @@ function buildChain(
   now: number,
 ): CertificateBundle | Refusal {
   const chain = [leaf];
-  for (let last = leaf; !isSelfSigned(last); ) {
+  for (let last = leaf; !isSelfSigned(last);) {
     const issuer = all.find(
       (certificate) =>
         certificate.ca &&

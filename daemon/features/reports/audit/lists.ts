@@ -65,7 +65,7 @@ export async function* readChanges(
   filter: Omit<ChangeListQuery, "limit">,
   language: Language,
 ): AsyncGenerator<AuditEntry> {
-  for (let before: number | undefined; ; ) {
+  for (let before: number | undefined; ;) {
     const page = await listChanges(
       context,
       { ...filter, ...defined({ before }), limit: entriesPerRead },

@@ -1,13 +1,14 @@
 // The process that makes one scan searchable, in the sandbox. `protocol.ts` describes its input and output.
 import { once } from "node:events";
-import { Socket } from "node:net";
+import { createReadStream, writeFileSync } from "node:fs";
 import { holdWhole } from "./pictures.ts";
 import { NotRecognized, type RecognitionReport, type RecognitionTask } from "./protocol.ts";
 import { recognizeScan } from "./recognize-scan.ts";
 
 const pieceBytes = 1024 * 1024;
 const maxErrorLength = 200;
-const documents = new Socket({ fd: 3, allowHalfOpen: true });
+/** The scan comes in and the PDF goes out here. A socket would need Node's permission to use the network. */
+const documents = 3;
 
 function waitForTurn(): Promise<unknown> {
   process.stdout.write("\n");
@@ -16,10 +17,10 @@ function waitForTurn(): Promise<unknown> {
 
 async function work(): Promise<RecognitionReport> {
   const task = JSON.parse(process.argv[2] ?? "") as RecognitionTask;
-  const scan = await holdWhole(documents.iterator({ destroyOnReturn: false }));
+  const scan = await holdWhole(createReadStream("", { fd: documents, autoClose: false }));
   const { pdf, ...report } = await recognizeScan(scan, task, waitForTurn);
   for (let at = 0; at < pdf.length; at += pieceBytes)
-    await new Promise((resolve) => documents.write(pdf.slice(at, at + pieceBytes), resolve));
+    writeFileSync(documents, pdf.slice(at, at + pieceBytes));
   return { ...report, bytes: pdf.length };
 }
 

@@ -93,7 +93,7 @@ export function withPdfSupport(
     },
     async print(order, following) {
       const capabilities = await device.capabilities(following.signal);
-      for (let plan = planFor(order, capabilities); ; ) {
+      for (let plan = planFor(order, capabilities); ;) {
         const outcome = await printAsPlanned(order, plan, following).catch(keepFault);
         const isRejected = isRejection(outcome);
         if (isRejected) habits.learn(habitOfRejecting(plan?.format ?? pdf));

@@ -155,12 +155,11 @@ class BufferedHeldDocument implements HeldDocument {
 }
 
 function writeAll(fd: number, bytes: Uint8Array, at: number): void {
-  for (let done = 0; done < bytes.length; )
-    done += writeSync(fd, bytes, done, bytes.length - done, at + done);
+  for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done, bytes.length - done, at + done);
 }
 
 function readAll(fd: number, target: Uint8Array, at: number): void {
-  for (let done = 0; done < target.length; ) {
+  for (let done = 0; done < target.length;) {
     const bytesRead = readSync(fd, target, done, target.length - done, at + done);
     if (bytesRead === 0) throw new Error("memory file is shorter than it was");
     done += bytesRead;

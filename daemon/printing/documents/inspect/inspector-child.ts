@@ -2,9 +2,7 @@
 // finds. It has no network, no files except its own code, and little memory, and it may be killed at any
 // time.
 
-import { once } from "node:events";
-import { readdirSync } from "node:fs";
-import { Socket } from "node:net";
+import { readdirSync, writeFileSync } from "node:fs";
 import { getPriority, setPriority } from "node:os";
 import { defined } from "#domain/defined.ts";
 import {
@@ -96,11 +94,13 @@ const maxThumbnailSourceBytes = 32 * 1024 * 1024;
 /** Results go to this file descriptor, because the engines print their warnings to stdout. */
 export const answerDescriptor = 3;
 
+/** Blocks until the daemon has room. A socket would need Node's permission to use the network. */
+const send = (bytes: Uint8Array): void => writeFileSync(answerDescriptor, bytes);
+
 class InspectionAborted extends Error {}
 
 class InspectorProcess {
   readonly #frames: AsyncGenerator<Frame>;
-  readonly #out = new Socket({ fd: answerDescriptor, readable: false, writable: true });
   #setup: InspectorSetup | undefined;
   #pdfium: Promise<Pdfium> | undefined;
   #isSpent = false;
@@ -135,7 +135,7 @@ class InspectorProcess {
       found = refuse("document-damaged");
     }
     const result: InspectorResult = { found, spent: this.#isSpent, resident: memoryBytes() };
-    this.#out.write(encodeJsonFrame(frameKinds.answer, result));
+    send(encodeJsonFrame(frameKinds.answer, result));
   }
 
   async #inspect(
@@ -182,8 +182,8 @@ class InspectorProcess {
         poppler: directory === undefined ? undefined : poppler,
         pdfium: () => this.#getPdfium(),
         avoid: request.avoid,
-        trying: (engine) => this.#out.write(encodeJsonFrame(frameKinds.trying, engine)),
-        onProgress: () => this.#out.write(encodeFrameHeader(frameKinds.progress, 0)),
+        trying: (engine) => send(encodeJsonFrame(frameKinds.trying, engine)),
+        onProgress: () => send(encodeFrameHeader(frameKinds.progress, 0)),
       };
       if (toPrintFormat(request.format) !== request.format || request.pdf)
         return await this.#convertAndInspect(request, document, makers, tools, driver);
@@ -268,8 +268,8 @@ class InspectorProcess {
 
   async #sendPdf(pdf: HeldDocument): Promise<void> {
     for await (const piece of streamHeldDocument(pdf)) {
-      this.#out.write(encodeFrameHeader(frameKinds.bytes, piece.length));
-      if (!this.#out.write(piece)) await once(this.#out, "drain");
+      send(encodeFrameHeader(frameKinds.bytes, piece.length));
+      send(piece);
     }
   }
 
@@ -310,7 +310,7 @@ class InspectorProcess {
   async #sendPicture(document: HeldDocument, settings: InspectSettings, page: number): Promise<Refusal> {
     const png = (await this.#getPdfium()).picture(document, settings, page);
     if (png && png.length <= maxFramePayloadBytes)
-      this.#out.write(Buffer.concat([encodeFrameHeader(frameKinds.picture, png.length), png]));
+      send(Buffer.concat([encodeFrameHeader(frameKinds.picture, png.length), png]));
     return refuse("document-unreadable");
   }
 

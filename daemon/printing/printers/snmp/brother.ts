@@ -26,7 +26,7 @@ const blackTags = [0x6f, 0xa1] as const;
 export function readBrotherLevels(records: SnmpValue): TonerLevels {
   const levels = new Map<(typeof colors)[number], number>();
   if (!(records instanceof Uint8Array)) return levels;
-  for (let at = 0; records[at + 1] === 1; ) {
+  for (let at = 0; records[at + 1] === 1;) {
     const tag = records[at] ?? 0;
     const end = at + 3 + (records[at + 2] ?? 0);
     if (end > records.length) break;

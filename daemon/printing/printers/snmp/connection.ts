@@ -153,7 +153,7 @@ export class SnmpConnection {
 
   /** Yields every instance below an OID, in order. */
   async *walk(branch: string): AsyncGenerator<Binding> {
-    for (let at = branch; ; ) {
+    for (let at = branch; ;) {
       const [next] = await this.#getNext([at]);
       if (!next?.oid.startsWith(`${branch}.`) || !isAfter(next.oid, at)) return;
       yield next;

@@ -87,7 +87,7 @@ export async function verifyMailSender(
     (signature) =>
       signature.status.result === "pass" && signature.status.aligned && coversWholeMail(signature, lines),
   );
-  if (dmarc && result === "pass" && (isSigned || dmarc.alignment.spf.result)) return "proven";
+  if (dmarc && result === "pass" && (isSigned || dmarc.alignment?.spf.result)) return "proven";
   // Accept an aligned DKIM signature from domains that have no DMARC policy.
   if (result === "none" && isSigned && !hasDnsFailed) return "proven";
   return hasDnsFailed ? "unknown" : "named";

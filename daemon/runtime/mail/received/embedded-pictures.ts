@@ -12,7 +12,7 @@ export function findEmbeddedPictures(
 ): MailPart[] {
   if (type !== "text/html") return [];
   const pictures: MailPart[] = [];
-  for (let at = content.indexOf(start); at >= 0 && budget.parts-- > 0; ) {
+  for (let at = content.indexOf(start); at >= 0 && budget.parts-- > 0;) {
     const end = content.indexOf('"', at + start.length);
     if (end < 0) break;
     const [head, pictureType] = header.exec(content.toString("latin1", at, at + maxHeaderLength)) ?? [];

@@ -76,7 +76,7 @@ export const fieldValues = (lines: readonly string[], name: string): string[] =>
 
 /** Subtracts a body's lines from the budget. Returns false if they are too many, or one is too long. */
 function countLines(body: Buffer, budget: MailBudget): boolean {
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     const next = body.indexOf(lineFeed, at) + 1 || body.length;
     if (body[at] === dash && body[at + 1] === dash) budget.dashedLines--;
     if (--budget.lines < 0 || budget.dashedLines < 0 || next - at > maxLineBytes) return false;

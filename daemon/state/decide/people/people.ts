@@ -64,9 +64,7 @@ export interface PeopleCommands {
 
 /** Closing a user, cards and codes have commands of their own. */
 type ChangeableField =
-  | Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code">
-  | "enteredEmail"
-  | "listKeys";
+  Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code"> | "enteredEmail" | "listKeys";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
   "claim-box": { decide: claimBox, ...usualRules.voter("none") },

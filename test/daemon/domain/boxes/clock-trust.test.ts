@@ -53,10 +53,10 @@ test("a hardware clock that was right before is trusted unless it jumps back or 
   assert.equal(judgeClock({ ...dark, last: noon - 500 * day }).trusted, false);
 });
 
-test("while clocks differ, the calendar keeps the earliest, but not one before they last agreed", () => {
+test("while clocks differ, the calendar keeps the earliest, but not one before they last agreed", async () => {
   const own = judgeClock({ reading: { now: noon, up: 0 }, synchronised: true, chip: false });
   const offsets = fc.array(fc.integer({ min: -400, max: 400 }), { minLength: 2, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(offsets, (days) => {
       const [now = 0, ...others] = days.map((n) => noon + n * day);
       const trust = compareClocks(own, { now, others, agreed: noon });

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { fc } from "#test/runner/properties.ts";
 
-test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", () => {
-  fc.assert(
+test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.boolean(), { minLength: 1, maxLength: 9 }),
       fc.integer({ min: 1, max: 6 }),

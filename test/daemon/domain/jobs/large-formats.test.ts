@@ -68,10 +68,10 @@ test("every size that can have a price has a name", () => {
   assert.deepEqual(pricedSizes.toSorted(), [...Object.keys(paperNames), "large", "other"].toSorted());
 });
 
-test("a page that holds another never costs less", () => {
+test("a page that holds another never costs less", async () => {
   const side = fc.integer({ min: 100, max: 1500 });
   const lists = fc.constantFrom({}, { a3: 2000 }, { a3: 2000, a0: 16_000 }, { a3: 2000, a2: 4000, a1: 8000 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       side,
       side,

@@ -61,8 +61,8 @@ const anyFullTariff = fc.record(
   Object.fromEntries(sizes.flatMap(listTariffKeys).map((key) => [key, anyPrice])),
 );
 
-test("with a full tariff, prints, copies and stopped prints cost the sum of its prices, whatever the factors", () => {
-  fc.assert(
+test("with a full tariff, prints, copies and stopped prints cost the sum of its prices, whatever the factors", async () => {
+  await fc.assert(
     fc.property(anySides, anyFullTariff, fc.boolean(), fc.nat(54), (sides, tariff, isDuplex, stop) => {
       const prices = { ...school, tariff };
       const listPrices = (suffix: string): number[] =>

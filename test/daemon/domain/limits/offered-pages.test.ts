@@ -36,13 +36,13 @@ function walk(colors: readonly boolean[], isDuplex: boolean, count: number, room
   return use;
 }
 
-test("a free-page quota makes a job's sides free in printing order, until its page, sheet, colour or money limit is reached", () => {
+test("a free-page quota makes a job's sides free in printing order, until its page, sheet, colour or money limit is reached", async () => {
   const rooms = fc.record(
     { pages: fc.nat(20), sheets: fc.nat(12), color: fc.nat(8), amount: fc.nat(20_000) },
     { requiredKeys: [] },
   );
   const documents = fc.array(fc.boolean(), { minLength: 1, maxLength: 7 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       documents,
       fc.boolean(),

@@ -81,9 +81,9 @@ test("nine black pages of ten are refunded with their nine sheets, and one two-s
   assert.equal(charge({ pages: pagesOf(6), ticket, prices }).refund(2, 1), 2_300);
 });
 
-test("some paid sheets of a copy are refunded at the price of printing them alone, without finishing", () => {
+test("some paid sheets of a copy are refunded at the price of printing them alone, without finishing", async () => {
   const picks = fc.array(fc.boolean(), { minLength: 9, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizedByColor, picks, fc.nat(2), (print, isPicked, freeSheets) => {
       const step = sidesPerSheet(print);
       const fullSheets = Math.floor(print.pages.length / step);
@@ -105,8 +105,8 @@ test("some paid sheets of a copy are refunded at the price of printing them alon
   );
 });
 
-test("whole copies are refunded at the price of printing them alone, with their finishing", () => {
-  fc.assert(
+test("whole copies are refunded at the price of printing them alone, with their finishing", async () => {
+  await fc.assert(
     fc.property(anyPrint, fc.integer({ min: 1, max: 4 }), (print, copies) => {
       fc.pre(copies <= print.ticket.copies && print.pages.length % sidesPerSheet(print) === 0);
       const alone = quote({ ...print, ticket: { ...print.ticket, copies } });
@@ -116,8 +116,8 @@ test("whole copies are refunded at the price of printing them alone, with their 
   );
 });
 
-test("the parts of a print never add up to more than was paid, and all its pages to exactly that", () => {
-  fc.assert(
+test("the parts of a print never add up to more than was paid, and all its pages to exactly that", async () => {
+  await fc.assert(
     fc.property(anyPrint, fc.nat(5), fc.nat(), fc.nat(), (print, free, someBlack, someColor) => {
       const { whole, refund } = charge(print, free);
       const color = whole.colorPages - (whole.offered?.colorPages ?? 0);
@@ -131,8 +131,8 @@ test("the parts of a print never add up to more than was paid, and all its pages
   );
 });
 
-test("the pages of a print in one colour have the same price whether or not their colour is given", () => {
-  fc.assert(
+test("the pages of a print in one colour have the same price whether or not their colour is given", async () => {
+  await fc.assert(
     fc.property(anyPrint, fc.boolean(), fc.nat(), (print, color, some) => {
       const { whole, refund } = charge({ ...print, pages: print.pages.map((page) => ({ ...page, color })) });
       const pages = some % whole.pages;

@@ -67,9 +67,9 @@ test("text that is not an amount is rejected", () => {
     assert.equal(readTypedAmount(text), undefined, text);
 });
 
-test("a formatted amount parses back to the same value", () => {
+test("a formatted amount parses back to the same value", async () => {
   const amounts = fc.integer({ min: -9_999_999_999_999, max: 9_999_999_999_999 }).map(money);
-  fc.assert(
+  await fc.assert(
     fc.property(amounts, fc.constantFrom("en", "fr"), (amount, language) => {
       assert.equal(readAmount(formatAmount(language, amount)), amount);
       const written = formatMoney(language, amount, "EUR");

@@ -26,8 +26,8 @@ test("at 20 % VAT, 1.20 includes 0.20 of VAT and 0.05 includes 0.0083", () => {
 
 const receipt = fc.tuple(fc.integer({ min: 1, max: 1e11 }), fc.constantFrom(21, 55, 85, 100, 200, 1000));
 
-test("net plus rounded VAT equals the amount paid, and monthly totals match the receipts", () => {
-  fc.assert(
+test("net plus rounded VAT equals the amount paid, and monthly totals match the receipts", async () => {
+  await fc.assert(
     fc.property(fc.array(receipt, { maxLength: 60 }), (paid) => {
       const receipts = paid.map(([amount, permille]) => vatIn(money(amount), permille));
       for (const [i, { net, amount, permille }] of receipts.entries()) {

@@ -12,8 +12,8 @@ test("the usage breakdown shows 8 copies and 92 prints as 8 % and 92 %, and no p
   assert.deepEqual(toPercentages([]), []);
 });
 
-test("rounded percentages sum to 100, stay within one point and keep their order", () => {
-  fc.assert(
+test("rounded percentages sum to 100, stay within one point and keep their order", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 6 }), (counts) => {
       const whole = counts.reduce((sum, count) => sum + count, 0);
       fc.pre(whole > 0);

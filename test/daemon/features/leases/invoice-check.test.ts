@@ -108,7 +108,7 @@ test("extra pages on a lease invoice that equal the A3 pages printed are accepte
   });
 });
 
-test("gaps, resets and other meter problems never get a correct invoice flagged as overbilling", () => {
+test("gaps, resets and other meter problems never get a correct invoice flagged as overbilling", async () => {
   const rarely = fc.integer({ min: 0, max: 24 }).map((n) => n === 12);
   const day = fc.record({
     black: fc.nat(900),
@@ -120,7 +120,7 @@ test("gaps, resets and other meter problems never get a correct invoice flagged 
   });
   const days = fc.array(day, { minLength: 16, maxLength: 16 });
   let caught = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(days, fc.constantFrom(...a3Rules), fc.nat(2), (life, a3, detail) => {
       let counters = { black: 500_000, color: 90_000, colorLarge: 7_000 };
       let serial = "A";

@@ -6,10 +6,10 @@ import { test } from "node:test";
 
 /** The SHA-256 of the file that defines the replaced functions, and of the one that calls them. */
 const reviewed = {
-  "xml.js": "f00808a6eade36e90284e57f70328e43339620ab25489e82138144e652ed7490",
-  "saml.js": "6a4026cd35ad737151639a3238f5993e86a924bc4c27834a0f128fb257c0dca4",
+  "xml.js": "8f5da4d61a2fc5daad98d422e6a84cd3ed0e06d81e56b2a92dd6fb487cda0bcb",
+  "saml.js": "37649021125ff3fa74f0c49631ab455a56cd96118610825398a5fb91b4ac949f",
 };
-const reviewedVersion = "5.2.0";
+const reviewedVersion = "5.3.0";
 
 const advice = `@node-saml/node-saml has changed, and daemon/features/sign-in/providers/saml-library.ts replaces its private
 decryptXml and getNameIdAsync. Re-read both in its lib/xml.js, and their callers in lib/saml.js: every decryption must

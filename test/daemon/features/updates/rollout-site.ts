@@ -72,7 +72,7 @@ export class RolloutSite {
   /** Lets the running boxes step until nothing changes, and names those that install. */
   async settle(): Promise<string[]> {
     const running = [...this.#boxes.values()].filter(({ box }) => !this.off.has(box));
-    for (let revision = -1; revision !== this.world.revision; ) {
+    for (let revision = -1; revision !== this.world.revision;) {
       revision = this.world.revision;
       await Promise.all(running.map(({ member }) => member.step()));
     }

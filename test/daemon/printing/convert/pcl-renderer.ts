@@ -23,7 +23,7 @@ export function renderPcl5(document: Buffer): Pixels {
   for (let at = document.indexOf(0x1b); at >= 0 && at < document.length; at = document.indexOf(0x1b, at)) {
     const group = /^\x1b([%(*&][a-z]?|E)/.exec(document.toString("latin1", at, at + 3))?.[0] ?? "\x1b";
     at += group.length;
-    for (let isLast = group === "\x1bE"; !isLast; ) {
+    for (let isLast = group === "\x1bE"; !isLast;) {
       const [text = " ", number = "", letter = ""] =
         /^([-+]?\d*)([@-~])/.exec(document.toString("latin1", at, at + 12)) ?? [];
       at += text.length;
@@ -69,7 +69,7 @@ function decompressRow(bytes: Buffer, method: number, seed: Uint8Array = new Uin
   if (method === 0) return bytes;
   const row: number[] = method === 3 ? [...seed] : [];
   let to = 0;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const head = bytes[at++] ?? 0;
     if (method === 3) {
       to += head & 31;

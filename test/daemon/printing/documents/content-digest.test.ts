@@ -109,9 +109,9 @@ test("files that differ in anything that may print have different hashes", () =>
     assert.notEqual(digestOf(build(earlier)), digestOf(build(later)), name);
 });
 
-test("the hash does not depend on how the document is cut into chunks", () => {
+test("the hash does not depend on how the document is cut into chunks", async () => {
   const files = Object.values(stamps).map((build) => build(earlier));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom(...files), { minLength: 40, maxLength: 60 }),
       fc.integer({ min: 1, max: 3_000 }),

@@ -56,7 +56,7 @@ test("the timer that cancels a stalled print restarts when the printer resumes",
   assert.equal(applyProgress(watch, { state: "stopped" }, 3 * minute).stoppedAt, 3 * minute);
 });
 
-test("whatever a printer reports, a job ends by its deadline and timers are never set in the past", () => {
+test("whatever a printer reports, a job ends by its deadline and timers are never set in the past", async () => {
   const steps = fc.array(
     fc.record({
       ms: fc.nat(10 * minute),
@@ -65,7 +65,7 @@ test("whatever a printer reports, a job ends by its deadline and timers are neve
     }),
     { maxLength: 60 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (each) => {
       let watch = initialWatch;
       let now = 0;

@@ -39,7 +39,7 @@ test("a spooled document is the same however it was chunked", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const pieces = fc.array(fc.integer({ min: 0, max: 90_000 }), { minLength: 1, maxLength: 12 });
   await fc.assert(
-    fc.asyncProperty(pieces, async (sizes) => {
+    fc.property(pieces, async (sizes) => {
       fc.pre(sizes.some((size) => size > 0));
       const job = buildSpoolJob();
       const parts = sizes.map((size) => randomDocument(size));

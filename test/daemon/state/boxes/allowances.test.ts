@@ -79,9 +79,9 @@ test("a box that asks twice to reserve a user's credit for outages gets it only 
   assert.deepEqual(world.breaches(), []);
 });
 
-test("credit reserved for a box's outages never exceeds the available balance, and its cap includes earlier reservations", () => {
+test("credit reserved for a box's outages never exceeds the available balance, and its cap includes earlier reservations", async () => {
   const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
-  fc.assert(
+  await fc.assert(
     fc.property(amount, amount, amount, (free, there, amount) => {
       const granted = computeAllowanceIncrease(
         { ...openAccount(userAccount(amelie), true), balance: free },

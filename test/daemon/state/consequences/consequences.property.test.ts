@@ -80,11 +80,11 @@ const listNamed = (harms: readonly Harm[], user: UserId): string[] =>
     ),
   ].sort();
 
-test("whoever's printing, payer or price differs after a change was named beforehand, and nobody else", () => {
+test("whoever's printing, payer or price differs after a change was named beforehand, and nobody else", async () => {
   const seen = new Set<string>();
   const site = createFurnishedSite();
   const commands = fc.array(changes, { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(changes, { maxLength: 4 }), commands, (past, change) => {
       const world = copyOf(site);
       for (const command of past) executeStored(world, command);

@@ -348,8 +348,8 @@ test("three pages at 0.05 printed duplex with a 10 % duplex discount cost 0.135"
   assert.equal(office.notebook.own, 0);
 });
 
-test("after any mix of prints, free credit and refunds, a user has the credit and quota left that the manual's rules give", () => {
-  fc.assert(
+test("after any mix of prints, free credit and refunds, a user has the credit and quota left that the manual's rules give", async () => {
+  await fc.assert(
     fc.property(limits, tariff, fc.array(acts, { maxLength: 25, size: "max" }), (given, list, all) => {
       const office = new SchoolOffice(given, list);
       for (const act of all) {

@@ -138,9 +138,9 @@ function printAndCheck(job: SizedJob): readonly string[] {
   return shown.resized?.map(({ outcome }) => outcome) ?? ["unchanged"];
 }
 
-test("what reaches the printer has the size and the price that were shown", () => {
+test("what reaches the printer has the size and the price that were shown", async () => {
   const outcomes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(anyJob, (job) => {
       for (const outcome of printAndCheck(job)) outcomes.add(outcome);
     }),

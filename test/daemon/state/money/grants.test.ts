@@ -128,7 +128,14 @@ test("the answer to a request for a refund says how much of it was free credit t
     const world = createSchool(money(10_000));
     grant(world, 3_000, "2026-09-01");
     const reservation = print(world, "j1", 10);
-    const request = { reservation, job: "j1", pages: 10, printed: 10, amount: money(5_000), reason: "streaks" };
+    const request = {
+      reservation,
+      job: "j1",
+      pages: 10,
+      printed: 10,
+      amount: money(5_000),
+      reason: "streaks",
+    };
     world.must({ name: "request-refund", by: asAmelie, user: amelie, request });
     world.now = now;
     refund(world, reservation, 5_000);

@@ -321,8 +321,8 @@ function audit({ world, people }: Scenario): void {
   for (const row of world.rows.filter(isMoneyRow)) assert.equal(findUnbalancedCurrency(row.legs), undefined);
 }
 
-test("under random actions and repeated or late commands, each print is charged once, at the prices in force on release", () => {
-  fc.assert(
+test("under random actions and repeated or late commands, each print is charged once, at the prices in force on release", async () => {
+  await fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 80, size: "max" }), (list) => {
       const town = new Scenario();
       for (const { act, args } of list)

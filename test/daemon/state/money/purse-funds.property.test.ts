@@ -157,7 +157,7 @@ function bookAtCopier(world: World, purse: Purse, pages: Command<"book-copies">)
   return lastJobRow(world)?.purse === purse;
 }
 
-test("prints, copies, scans, orders, moved charges, allowances, screens and samples agree on every purse", () => {
+test("prints, copies, scans, orders, moved charges, allowances, screens and samples agree on every purse", async () => {
   const seen = new Set<string>();
   const check = (story: Story): void => {
     const { purse } = story;
@@ -191,11 +191,11 @@ test("prints, copies, scans, orders, moved charges, allowances, screens and samp
     const { granted } = world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
     assert.ok(granted <= (whole ?? 0), "a box is lent no more than can be spent");
   };
-  fc.assert(fc.property(purses, check), { numRuns: 100 });
+  await fc.assert(fc.property(purses, check), { numRuns: 100 });
   assert.equal(seen.size, 5, [...seen].join());
 });
 
-test("a copier opens colour, and a purse pays a colour copy or a moved colour page, only if it pays a colour print", () => {
+test("a copier opens colour, and a purse pays a colour copy or a moved colour page, only if it pays a colour print", async () => {
   const check = (story: Story): void => {
     const { purse } = story;
     const world = createSite(story);
@@ -206,10 +206,10 @@ test("a copier opens colour, and a purse pays a colour copy or a moved colour pa
     assert.equal(bookAtCopier(copyOf(world), purse, makeCopies("c1", 0, 1)), pays, "a copy");
     assert.equal(moveCharge(copyOf(world), purse, 0, 1), pays, "a moved charge");
   };
-  fc.assert(fc.property(purses, check), { numRuns: 100 });
+  await fc.assert(fc.property(purses, check), { numRuns: 100 });
 });
 
-test("each term by which a budget declines has a sentence of its own, which names the budget", () => {
+test("each term by which a budget declines has a sentence of its own, which names the budget", async () => {
   const told = new Set<string>();
   const check = (story: Story, count: number, impressionsColor: number): void => {
     const pages = { total: money(count * side), impressions: count, impressionsColor };
@@ -218,7 +218,7 @@ test("each term by which a budget declines has a sentence of its own, which name
     told.add(String(refusal.with?.term));
     assert.match(refusalSentence("en", refusal, "EUR"), /^[^{]*“Lettres”[^{]*\.$/);
   };
-  fc.assert(fc.property(purses, fc.integer({ min: 1, max: 100 }), fc.nat(1), check), { numRuns: 200 });
+  await fc.assert(fc.property(purses, fc.integer({ min: 1, max: 100 }), fc.nat(1), check), { numRuns: 200 });
   const bounds = Object.entries(budgetFields).flatMap(([term, facts]) => ("bound" in facts ? [term] : []));
   assert.deepEqual([...told].sort(), bounds.sort());
 });

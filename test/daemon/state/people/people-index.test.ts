@@ -51,7 +51,7 @@ const someone = fc.record({
 function readAllPages(index: PeopleIndex, query: PeopleQuery): { ids: string[]; totals: Set<number> } {
   const ids: string[] = [];
   const totals = new Set<number>();
-  for (let after = query.after; ; ) {
+  for (let after = query.after; ;) {
     const page = index.page({ ...query, ...(after ? { after } : {}) });
     ids.push(...page.ids);
     totals.add(page.total);
@@ -60,8 +60,8 @@ function readAllPages(index: PeopleIndex, query: PeopleQuery): { ids: string[]; 
   }
 }
 
-test("paging through the user list returns exactly the users that fit the search, in sort order, after any changes to users", () => {
-  fc.assert(
+test("paging through the user list returns exactly the users that fit the search, in sort order, after any changes to users", async () => {
+  await fc.assert(
     fc.property(
       fc.array(someone, { maxLength: 80 }),
       fc.constantFrom(...peopleColumns),

@@ -42,7 +42,7 @@ const listCopyPrices = (world: World): Map<string, string> =>
     [...world.scan("/q/copier/")].map((copier) => [copier.name, machineOf(world.reader, copier).price]),
   );
 
-test("after any removals on a furnished site nothing dangles, no rule is wider, and copies cost the same", () => {
+test("after any removals on a furnished site nothing dangles, no rule is wider, and copies cost the same", async () => {
   const outcomes = new Set<string>();
   const choices = fc.array(fc.nat(5), { minLength: 120, maxLength: 120 });
   const leavesNothing = fc.property(
@@ -67,7 +67,7 @@ test("after any removals on a furnished site nothing dangles, no rule is wider, 
       assert.deepEqual(world.breaches(), []);
     },
   );
-  fc.assert(leavesNothing, { numRuns: 60, endOnFailure: true });
+  await fc.assert(leavesNothing, { numRuns: 60, endOnFailure: true });
   const refused = ["printer", "price", "site", "group"].map((kind) => `${kind} still-in-use`);
   assert.deepEqual(outcomes, new Set([...Object.keys(names).map((kind) => `${kind} removed`), ...refused]));
 });

@@ -97,12 +97,12 @@ const needsRow = (name: CommandName): boolean =>
 const snapshot = ({ records }: World): Map<string, number> =>
   new Map([...records].flatMap(([key, { revision }]) => (key.startsWith("/q/") ? [[key, revision]] : [])));
 
-test("every command with which an operator changes something leaves a ledger row in their name", () => {
+test("every command with which an operator changes something leaves a ledger row in their name", async () => {
   const names = Object.keys(samples) as CommandName[];
   const recorded = new Set<CommandName>();
   const silent = new Set<CommandName>();
   const step = fc.record({ name: fc.constantFrom(...names), n: fc.nat(1_000) });
-  for (const life of fc.sample(fc.array(step, { minLength: 300, maxLength: 300 }), {
+  for (const life of await fc.sample(fc.array(step, { minLength: 300, maxLength: 300 }), {
     numRuns: 40,
   })) {
     const world = createSampleWorld();

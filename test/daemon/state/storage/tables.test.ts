@@ -75,7 +75,7 @@ test("a group can have individual rights on 5,000 printers", () => {
   assert.equal(Object.keys(readAllRights(readerOf(world))["Staff"]?.printers ?? {}).length, 5_000);
 });
 
-test("groups have the same print permissions whether these were set before, after or on both sides of a storage upgrade", () => {
+test("groups have the same print permissions whether these were set before, after or on both sides of a storage upgrade", async () => {
   const change = fc.record({
     group: fc.constantFrom("*", "staff", "Staff", "pupils", "constructor"),
     where: fc.constantFrom(
@@ -86,7 +86,7 @@ test("groups have the same print permissions whether these were set before, afte
     ),
     ticks: fc.record({ print: fc.constantFrom(true, false, null) }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 12 }), fc.nat(12), (changes, upgradeAt) => {
       const commands = changes.map(
         ({ where, ...rest }): Command => ({ name: "set-right", by, ...rest, ...where }),

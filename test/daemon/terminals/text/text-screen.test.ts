@@ -85,10 +85,10 @@ test("the two-line display wraps from its last page to the first", () => {
   );
 });
 
-test("a job title cannot inject control codes or break the terminal's layout", () => {
+test("a job title cannot inject control codes or break the terminal's layout", async () => {
   const hostile = "\u001b[2J\u001b]0;owned\u0007rm\u202e fdp\u200b\n\r\t\u0000\u009bend";
   assert.equal(sanitizeText(hostile), "[2J]0;ownedrm fdp end");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: "binary", maxLength: 200 }), (title) => {
       for (const reader of readers) {
         const screen: Screen = {

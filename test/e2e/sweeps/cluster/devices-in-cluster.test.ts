@@ -100,14 +100,12 @@ test("a voter's console installs and tries the devices of another box, and still
   await drawer.getByRole("button", { name: "Lier un écran" }).click();
   const address = await drawer.getByRole("textbox", { name: "Adresse de l'écran" }).inputValue();
   assert.equal(new URL(address).port, new URL(boxes.at(1).ready.http).port);
-  // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
   assert.doesNotMatch(await page.locator("body").innerText(), /cctalk|simulated|0403/);
 
   const limited = await openAsAdministratorOfAnnex(t, boxes);
   await limited.page.getByRole("button", { name: "Installer ici" }).click();
   await limited.page.getByText(/payez une page par carte/).waitFor();
   await limited.picture("devices-bank-terminal");
-  // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
   assert.doesNotMatch(await limited.page.locator("main").innerText(), /hall|box1/i);
   const { tills } = await boxes.at(0).client.call("GET /api/v1/tills", {});
   assert.deepEqual(

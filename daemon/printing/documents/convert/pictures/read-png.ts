@@ -75,7 +75,7 @@ export async function readPng(file: ByteSource, maxPixels = maxPagePixels): Prom
 }
 
 function* listChunks(file: ByteSource): Generator<{ type: string; start: number; end: number }> {
-  for (let at = 8; at + 12 <= file.length; ) {
+  for (let at = 8; at + 12 <= file.length;) {
     const head = Buffer.from(file.slice(at, at + 8));
     const end = Math.min(file.length, at + 8 + head.readUInt32BE(0));
     yield { type: head.toString("latin1", 4), start: at + 8, end };
@@ -107,7 +107,7 @@ async function inflateInto(lines: Iterator<Uint8Array, undefined>, file: ByteSou
   try {
     for await (const piece of inflate as AsyncIterable<Buffer>) {
       if (!line) break; // viewers ignore what follows the last line
-      for (let at = 0; line && at < piece.length; ) {
+      for (let at = 0; line && at < piece.length;) {
         const copied = piece.copy(line, filled, at);
         at += copied;
         filled = (filled + copied) % line.length;

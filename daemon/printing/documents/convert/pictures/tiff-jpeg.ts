@@ -114,7 +114,7 @@ function* segmentsOf(
   jpeg: Buffer,
 ): Generator<{ readonly marker: number; readonly segment: Buffer; readonly end: number }> {
   if (jpeg.length < 4 || jpeg.readUInt16BE(0) !== 0xffd8) return;
-  for (let at = 2; at + 4 <= jpeg.length && jpeg[at] === 0xff; ) {
+  for (let at = 2; at + 4 <= jpeg.length && jpeg[at] === 0xff;) {
     const marker = jpeg[at + 1] ?? 0;
     if (marker === 0xff) {
       at += 1; // fill byte

@@ -100,7 +100,7 @@ export function readTiffPages(document: ByteSource, maxPages: number): readonly 
 
   const pages = new Map<number, TiffPage>();
   // A circular chain of directories ends at the first repeat, and is not an error.
-  for (let at = first && readNumber(first, offset); at !== 0 && !pages.has(at) && pages.size <= maxPages; ) {
+  for (let at = first && readNumber(first, offset); at !== 0 && !pages.has(at) && pages.size <= maxPages;) {
     if (at + count > document.length) return undefined;
     const length = readNumber(at, count);
     pages.set(at, pageAt(at + count, length));

@@ -147,7 +147,7 @@ function dither(line: Uint8Array, row: number, bits: Uint8Array): Uint8Array {
 function packLine(line: Uint8Array, unitBytes: number, encoded: Uint8Array): number {
   const { length } = line;
   let to = 1;
-  for (let start = 0; start < length; ) {
+  for (let start = 0; start < length;) {
     const limit = Math.min(length, start + maxRun * unitBytes);
     let end = start + unitBytes;
     while (end < limit && line[end] === line[end - unitBytes]) end += 1;

@@ -46,7 +46,7 @@ function decodeMixed(bytes: Uint8Array): {
   const counts = { whole: 0, stray: 0 };
   let from = 0;
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = utf8LengthAt(bytes, at);
     if (length > 1) counts.whole++;
     if (length > 0) {
@@ -157,7 +157,7 @@ const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x2
 function sampleNonAsciiLines(bytes: Uint8Array): Uint8Array {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const lines: Buffer[] = [];
-  for (let at = 0, length = 0; at < all.length && length < sampleBytes; ) {
+  for (let at = 0, length = 0; at < all.length && length < sampleBytes;) {
     const end = all.indexOf("\n", at) + 1 || all.length;
     const line = all.subarray(at, Math.min(end, at + sampleBytes));
     if (line.some((byte) => byte >= 0x80)) length += lines[lines.push(line) - 1]?.length ?? 0;

@@ -94,7 +94,7 @@ export function wrapLine(line: string, columns: number): string[] {
   const letters = narrowPattern.test(line) ? Array.from(line) : splitGraphemes(line);
   const mark = rightToLeftStart.test(line) ? rightToLeftMark : "";
   const pieces: string[] = [];
-  for (let at = 0; at < letters.length; ) {
+  for (let at = 0; at < letters.length;) {
     let end = at;
     for (let column = 0; end < letters.length; end++) {
       column += graphemeWidthOf(letters[end] as string);

@@ -54,7 +54,7 @@ function decodeHex(bytes: Uint8Array): Uint8Array {
 function decodeAscii85(bytes: Uint8Array): Uint8Array {
   const [text = ""] = Buffer.from(bytes).toString("latin1").replace(/\s/g, "").split("~");
   const out: number[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     if (text[at] === "z") {
       out.push(0, 0, 0, 0);
       at += 1;
@@ -75,7 +75,7 @@ function decodeAscii85(bytes: Uint8Array): Uint8Array {
  */
 function decodeRunLength(bytes: Uint8Array, maxBytes: number): Uint8Array {
   const out: number[] = [];
-  for (let at = 0; at < bytes.length && bytes[at] !== 128; ) {
+  for (let at = 0; at < bytes.length && bytes[at] !== 128;) {
     const code = bytes[at++] ?? 128;
     if (out.length > maxBytes) throw new PdfTooLarge("unpacks without end");
     if (code < 128) out.push(...bytes.subarray(at, at + code + 1));

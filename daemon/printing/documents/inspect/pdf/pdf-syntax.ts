@@ -2,14 +2,7 @@
 // is bounded.
 
 export type PdfValue =
-  | null
-  | boolean
-  | number
-  | PdfName
-  | PdfRef
-  | Uint8Array
-  | readonly PdfValue[]
-  | PdfDict;
+  null | boolean | number | PdfName | PdfRef | Uint8Array | readonly PdfValue[] | PdfDict;
 export type PdfDict = ReadonlyMap<string, PdfValue>;
 export interface PdfName {
   readonly name: string;

@@ -158,7 +158,7 @@ class JpegReader {
   }
 
   #readQuantizationTables(segment: Uint8Array): void {
-    for (let at = 0; at < segment.length; ) {
+    for (let at = 0; at < segment.length;) {
       const spec = segment[at++] ?? 0;
       const wide = spec >> 4 !== 0;
       if (at + (wide ? 128 : 64) > segment.length) throw new JpegDamage("quantization table");
@@ -172,7 +172,7 @@ class JpegReader {
   }
 
   #readHuffmanTables(segment: Uint8Array): void {
-    for (let at = 0; at + 17 <= segment.length; ) {
+    for (let at = 0; at + 17 <= segment.length;) {
       const spec = segment[at] ?? 0;
       const counts = segment.subarray(at + 1, at + 17);
       const total = counts.reduce((sum, count) => sum + count, 0);

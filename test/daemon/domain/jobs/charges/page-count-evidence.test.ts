@@ -307,7 +307,7 @@ for (const [story, evidence, expected, counting, verdict] of lines) {
   });
 }
 
-test("whatever a printer reports, the charge is between zero and the reserved amount", () => {
+test("whatever a printer reports, the charge is between zero and the reserved amount", async () => {
   const anyEvidence = fc.record({
     source: fc.constantFrom("ipp" as const, "paper-log" as const),
     final: fc.constantFrom("completed" as const, "aborted" as const, "canceled" as const, "unknown" as const),
@@ -315,7 +315,7 @@ test("whatever a printer reports, the charge is between zero and the reserved am
     sheets: fc.double(),
     sent: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       anyEvidence,
       fc.integer({ min: 1, max: 99 }),

@@ -204,10 +204,10 @@ test("only the pages asked for are priced", () => {
   assert.deepEqual([priced.impressions, priced.total], [2, 1000]);
 });
 
-test("overlapping or unordered page ranges count each page once", () => {
+test("overlapping or unordered page ranges count each page once", async () => {
   const facts = pages(..."ckkckckkkkc");
   const range = fc.tuple(fc.integer({ min: -2, max: 14 }), fc.integer({ min: -2, max: 14 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { maxLength: 6 }), fc.constantFrom(1, 2, 4), (pageRanges, numberUp) => {
       const ticket: Ticket = { ...plainTicket, numberUp, pageRanges };
       const chosen = [...facts.pages].filter((_, i) =>
@@ -247,8 +247,8 @@ test("a percentage of a price is rounded half up, once", () => {
   assert.equal(applyPermille(money(1), 499), 0);
 });
 
-test("amounts are parsed and formatted without loss", () => {
-  fc.assert(
+test("amounts are parsed and formatted without loss", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -1_000_000_000_000, max: 1_000_000_000_000 }), (amount) => {
       assert.equal(parseMoney(showMoney(money(amount))), amount);
     }),
@@ -291,8 +291,8 @@ const anyProfile = fc.record(anyPrices).map(({ mono, color, a3, duplex, sheet, f
   finishing: money(finishing),
 }));
 
-test("a group pays its percentage of the standard price, rounded once, also for partial prints", () => {
-  fc.assert(
+test("a group pays its percentage of the standard price, rounded once, also for partial prints", async () => {
+  await fc.assert(
     fc.property(
       anyFacts,
       anyTicket,
@@ -317,8 +317,8 @@ test("a group pays its percentage of the standard price, rounded once, also for 
   );
 });
 
-test("the price of a partial print never falls as more sides are printed, and reaches the quoted price with the last side", () => {
-  fc.assert(
+test("the price of a partial print never falls as more sides are printed, and reaches the quoted price with the last side", async () => {
+  await fc.assert(
     fc.property(anyFacts, anyTicket, anyProfile, (facts, ticket, prices) => {
       const whole = quoteDocument(facts, ticket, prices);
       let before = 0;

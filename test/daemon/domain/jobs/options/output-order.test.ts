@@ -39,8 +39,8 @@ const tickets = fc.record(
   { requiredKeys: ["copies", "numberUp", "sides"] },
 );
 
-test("the sheets printed before a jam plus those left to print equal the whole job and its price", () => {
-  fc.assert(
+test("the sheets printed before a jam plus those left to print equal the whole job and its price", async () => {
+  await fc.assert(
     fc.property(
       fc.stringMatching(/^[aA]{1,23}$/, { size: "max" }),
       tickets,

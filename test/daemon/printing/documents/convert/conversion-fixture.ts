@@ -85,10 +85,10 @@ export function decodeRasterPage(bytes: Buffer, page: number): Pixels {
     const height = bytes.readUInt32BE(at + sizeAt + 4);
     const rgb = new Uint8Array(width * height * 3).fill(255);
     at += header;
-    for (let line = 0; line < height; ) {
+    for (let line = 0; line < height;) {
       const repeat = (bytes[at++] ?? 0) + 1;
       const from = line * width * 3;
-      for (let x = 0; x < width; ) {
+      for (let x = 0; x < width;) {
         const code = bytes[at++] ?? 0;
         if (code === 128) break; // the rest of the line is white
         const [count, isRun] = code < 128 ? [code + 1, true] : [257 - code, false];

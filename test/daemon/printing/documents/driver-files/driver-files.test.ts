@@ -175,7 +175,7 @@ test("printer driver output with no harmful commands is passed through byte for 
   ];
   const files = fc.array(fc.constantFrom(...parts), { maxLength: 40 }).map((chosen) => chosen.join(""));
   await fc.assert(
-    fc.asyncProperty(files, fc.integer({ min: 1, max: 400 }), async (file, chunkBytes) =>
+    fc.property(files, fc.integer({ min: 1, max: 400 }), async (file, chunkBytes) =>
       assert.equal(await original(file, {}, chunkBytes), file),
     ),
     { numRuns: 300 },

@@ -53,7 +53,7 @@ test("a malformed result from the document analysis process is rejected", () => 
   assert.equal(parseInspectorResult(Buffer.from("{"), 10), undefined);
 });
 
-test("messages from the document analysis process are reassembled however they are chunked", () => {
+test("messages from the document analysis process are reassembled however they are chunked", async () => {
   const document = Buffer.from("0123456789".repeat(50));
   const stream = Buffer.concat([
     encodeJsonFrame(frameKinds.begin, { format: "image/urf" }),
@@ -62,7 +62,7 @@ test("messages from the document analysis process are reassembled however they a
     encodeFrameHeader(frameKinds.end, 0),
     encodeJsonFrame(frameKinds.trying, "poppler"),
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: stream.length }), { maxLength: 60 }), (cuts) => {
       const reader = createFrameReader();
       const frames: Frame[] = [];

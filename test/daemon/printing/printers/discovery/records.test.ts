@@ -96,14 +96,14 @@ test("discovered names are sanitised, and non-default ports and paths are kept i
   assert.equal(printer?.model, undefined);
 });
 
-test("no malformed DNS record aborts printer discovery", () => {
+test("no malformed DNS record aborts printer discovery", async () => {
   const anything = fc.record({
     name: fc.oneof(fc.constant(service), fc.constant(`x.${service}`), fc.string()),
     type: fc.constantFrom("PTR", "SRV", "TXT", "A", "AAAA"),
     ttl: fc.option(fc.nat(), { nil: undefined }),
     data: fc.oneof(fc.constant(`x.${service}`), fc.anything()),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anything), (records) => {
       const announcements = new Announcements();
       announcements.add(records, "192.0.2.1");

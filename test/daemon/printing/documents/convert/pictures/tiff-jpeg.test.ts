@@ -23,9 +23,9 @@ test("a TIFF's fourteen JPEG strips are joined into one standard JPEG", () => {
   assert.deepEqual(readBlocks({ width, height, rgb: data.filter((_, i) => i % 4 < 3) }), blocks);
 });
 
-test("extracting JPEG images from a corrupt or truncated TIFF never throws", () => {
+test("extracting JPEG images from a corrupt or truncated TIFF never throws", async () => {
   const whole = scan();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 8 }),
       fc.boolean(),

@@ -18,10 +18,10 @@ test("tab stops are at every eighth column", () => {
   ]);
 });
 
-test("long lines wrap at word boundaries where possible, without losing a character", () => {
+test("long lines wrap at word boundaries where possible, without losing a character", async () => {
   assert.deepEqual(pages("one two three"), [["one two", "three"]]);
   assert.deepEqual(pages("0123456789abcdef"), [["0123456789", "abcdef"]]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom("a", "é", "😀", " "), maxLength: 60 }), (line) => {
       const signs = (text: string): string => text.replaceAll(" ", "");
       const set = paginate(line, { columns: 10, lines: 99 }, 1) ?? [];

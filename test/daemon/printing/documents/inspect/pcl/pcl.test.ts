@@ -197,7 +197,7 @@ test("PCL page counting stops at the page limit", () => {
   assert.equal(summarize("x\f".repeat(1_000)), "document-too-large");
 });
 
-test("the PCL page counter returns a result for arbitrary bytes", () => {
+test("the PCL page counter returns a result for arbitrary bytes", async () => {
   const piece = fc.constantFrom(
     "\x1b&l1L\x1b&s0C",
     "\x1b&f0X",
@@ -217,7 +217,7 @@ test("the PCL page counter returns a result for arbitrary bytes", () => {
   const bytes = fc
     .array(fc.oneof(piece, fc.string({ unit: "binary-ascii" })), { maxLength: 20 })
     .map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.integer({ min: 1, max: 50 }), (document, pieceBytes) =>
       assert.deepEqual(decodePcl(document, pieceBytes), decodePcl(document)),
     ),

@@ -40,7 +40,7 @@ const pagesIn = (bytes: Uint8Array): number => {
   return isRefusal(tree) ? 0 : tree.pages.length;
 };
 
-test("PDF objects round-trip through the writer and the parser", () => {
+test("PDF objects round-trip through the writer and the parser", async () => {
   const { value } = fc.letrec<{ value: PdfValue }>((tie) => ({
     value: fc.oneof(
       { depthSize: "small" },
@@ -56,7 +56,7 @@ test("PDF objects round-trip through the writer and the parser", () => {
         .map((object) => new Map(Object.entries(object))),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(value, (written) =>
       assert.deepEqual(
         new PdfScanner(Buffer.from(`${serializePdfValue(written)} `, "latin1")).value(),
@@ -149,7 +149,7 @@ test("a PDF's counted pages are never fewer than Ghostscript prints", async (t) 
     "/Type /Pages",
   ]) {
     const bytes = hiddenPages(more);
-    const out = execFileSync(
+    const out: string = execFileSync(
       gs,
       ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-sDEVICE=inkcov", "-o", "-", "-"],
       { input: bytes },
@@ -172,11 +172,11 @@ test("encrypted PDFs that need no password are read, including their object stre
   }
 });
 
-test("each page in a PDF page tree of any shape is counted once", () => {
+test("each page in a PDF page tree of any shape is counted once", async () => {
   const { tree } = fc.letrec<{ tree: "page" | unknown[] }>((tie) => ({
     tree: fc.oneof({ maxDepth: 4 }, fc.constant("page" as const), fc.array(tie("tree"), { maxLength: 4 })),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(tree, { maxLength: 5 }), fc.integer({ min: -3, max: 9 }), (shape, count) => {
       const objects = new Map<number, string>([[1, "<< /Type /Catalog /Pages 2 0 R >>"]]);
       let next = 2;
@@ -207,7 +207,7 @@ test("a corrupt or truncated PDF never makes the parser loop", async () => {
     readFileSync((await fixture("owner-aes256.pdf")).path),
   ];
   const known = [PdfDamage, PdfLocked, PdfTooLarge];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: samples.length - 1 }),
       fc.array(

@@ -84,9 +84,9 @@ test("near-grey noise and tinted paper do not count as colour", () => {
   assert.equal(isColor(bytes, inspectDefaults.colorThreshold), false);
 });
 
-test("a corrupt or truncated JPEG is quickly either analysed or refused", () => {
+test("a corrupt or truncated JPEG is quickly either analysed or refused", async () => {
   const samples = [jpegOf(photo(), 30), progressivePhoto(), restartPhoto(), progressiveFullPhoto()];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: samples.length - 1 }),
       fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { maxLength: 8 }),

@@ -10,7 +10,7 @@ const limits = { pictures: 10, pixels: 1_000 };
 const ppm = (width: number, height: number, pixels: readonly number[]): Buffer =>
   Buffer.concat([Buffer.from(`P6\n${width} ${height}\n255\n`), Buffer.from(pixels)]);
 
-test("a rendered page counts as colour if over two pixels exceed the colour threshold, however the stream is chunked", () => {
+test("a rendered page counts as colour if over two pixels exceed the colour threshold, however the stream is chunked", async () => {
   const pixel = fc.tuple(
     fc.integer({ min: 0, max: 255 }),
     fc.integer({ min: -60, max: 60 }),
@@ -22,7 +22,7 @@ test("a rendered page counts as colour if over two pixels exceed the colour thre
     height: fc.integer({ min: 1, max: 5 }),
     pixels: fc.array(pixel, { minLength: 45, maxLength: 45 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(image, { minLength: 1, maxLength: 4 }),
       fc.array(fc.nat(), { maxLength: 30 }),

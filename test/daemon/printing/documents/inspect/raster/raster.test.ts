@@ -31,7 +31,7 @@ test("raster inspection gives the same result however the data is chunked", asyn
     const made = await fixture(name);
     const bytes = readFileSync(made.path);
     const { raster } = decode(make(inspectDefaults), bytes) as DocumentFacts;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: bytes.length }), { maxLength: 40 }), (cuts) => {
         assert.deepEqual(decode(make(inspectDefaults), bytes, cuts).valueOf(), {
           ...made.facts,
@@ -89,7 +89,7 @@ function colouredCells({ width, height, dpi, pixel }: RasterPageToWrite): number
   ).length;
 }
 
-test("a raster page is a colour page only if, averaged into small cells, it has more coloured cells than the threshold", () => {
+test("a raster page is a colour page only if, averaged into small cells, it has more coloured cells than the threshold", async () => {
   const spot = fc.record({
     x: fc.integer({ min: 0, max: 119 }),
     y: fc.integer({ min: 0, max: 79 }),
@@ -101,7 +101,7 @@ test("a raster page is a colour page only if, averaged into small cells, it has 
       fc.integer({ min: 0, max: 255 }),
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(spot, { maxLength: 5 }),
       fc.constantFrom(40, 50, 90, 150, 203, 300),
@@ -168,7 +168,7 @@ test("the number of copies is detected in a raster whose pages the client repeat
   );
 });
 
-test("an inconsistent raster page header is refused", () => {
+test("an inconsistent raster page header is refused", async () => {
   const page: RasterPageToWrite = { width: 100, height: 100, dpi: 100, kind: "srgb", pixel: () => [0, 0, 0] };
   const file = pwgFile([page]);
   const field = fc.constantFrom(...Object.values(pwgOffsets));
@@ -176,7 +176,7 @@ test("an inconsistent raster page header is refused", () => {
     fc.integer({ min: 0, max: 0xffffffff }),
     fc.constantFrom(0, 1, 7, 255, 65_536, 0x7fffffff, 0xffffffff),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(field, value), { minLength: 1, maxLength: 3 }), (changes) => {
       const bytes = Buffer.from(file);
       for (const [offset, to] of changes) bytes.writeUInt32BE(to, 4 + offset);
@@ -190,12 +190,12 @@ test("an inconsistent raster page header is refused", () => {
   );
 });
 
-test("arbitrary bytes are either analysed as a raster or refused", () => {
+test("arbitrary bytes are either analysed as a raster or refused", async () => {
   const pages = [pwgFile, urfFile].map((write) =>
     write([{ width: 60, height: 30, dpi: 60, kind: "srgb", pixel: (x, y) => [x * 4, y * 8, 99] }]),
   );
   const change = fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 1 }),
       fc.array(change, { maxLength: 20 }),

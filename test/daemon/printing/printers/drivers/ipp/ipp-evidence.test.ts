@@ -57,8 +57,8 @@ test("what was read while a completed job still printed is not taken for its cou
   assert.deepEqual(counts, [3, undefined, undefined]);
 });
 
-test("the final page count never exceeds the highest that the printer reported", () => {
-  fc.assert(
+test("the final page count never exceeds the highest that the printer reported", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.nat(), { nil: undefined })), (counts) => {
       const { impressions } = evidenceAfter(counts);
       const shown = counts.filter((each) => each !== undefined);
@@ -104,8 +104,8 @@ test("a job's IPP state and reasons tell the box whether it is stopped at the pr
   assert.ok(!isIncomplete({ state: "processing", reasons: [] }));
 });
 
-test("job names sent to a printer are truncated at character boundaries, and their tracking tokens are unique", () => {
-  fc.assert(
+test("job names sent to a printer are truncated at character boundaries, and their tracking tokens are unique", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), fc.nat(40), (text, octets) => {
       const short = truncateToBytes(text, octets);
       return (

@@ -92,14 +92,14 @@ test("capabilities, state, toner level and job id are read from a valid IPP resp
   );
 });
 
-test("mutated printer responses give values within bounds or are refused", () => {
+test("mutated printer responses give values within bounds or are refused", async () => {
   const change = fc.record({
     at: fc.nat(good.length - 1),
     kind: fc.constantFrom("set", "cut", "insert", "double" as const),
     byte: fc.nat(255),
     length: fc.nat(40),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 6 }), (changes) => {
       let bytes = Buffer.from(good);
       for (const { at, kind, byte, length } of changes) {
