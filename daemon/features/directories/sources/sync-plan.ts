@@ -137,21 +137,23 @@ export const displayNameOf = ({ person }: ChangedPerson): string => person.field
 export const countPresent = (known: ReadonlyMap<string, KnownPerson>): number =>
   sumBy(known.values(), ({ isGone }) => (isGone ? 0 : 1));
 
-const minLeaverLimit = 50;
-const leaverLimitShare = 0.1;
+const maxLeaversOfRun = 50;
+const maxLeaverShare = 0.1;
+/** So many may leave a small place in a week, as long as they are not most of its people. */
+const handfulOfLeavers = 5;
 
 /**
- * Says whether so many users are leaving that an administrator must confirm it. Users who left in the last
- * seven days count too. This catches a broken directory that loses users gradually (say 49 an hour), as well
- * as one that loses 5,000 at once.
+ * Says whether so many users are leaving that an administrator must confirm it: more than 50 at once, or more than
+ * a tenth within seven days. The week catches a broken directory that loses users gradually, say 49 an hour.
  */
 export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
   const recentLeavers = sumBy(before, ({ people: left }) => left);
-  return (
-    leavers > 0 &&
-    recentLeavers + leavers >
-      Math.max(minLeaverLimit, Math.floor((people + recentLeavers) * leaverLimitShare))
+  const everybody = people + recentLeavers;
+  const weeklyLimit = Math.max(
+    everybody * maxLeaverShare,
+    Math.min(handfulOfLeavers, Math.ceil(everybody / 2)),
   );
+  return leavers > maxLeaversOfRun || (leavers > 0 && recentLeavers + leavers > weeklyLimit);
 }
 
 /**

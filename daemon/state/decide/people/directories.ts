@@ -6,6 +6,7 @@ import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/i
 import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { isDirectoryLogin, normalizeLogin } from "#domain/people/login.ts";
 import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
+import { toComparableName } from "#domain/people/person-names.ts";
 import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import {
   isAdministrator,
@@ -23,6 +24,7 @@ import {
   type SyncedFields,
 } from "#domain/people/user-source.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
@@ -249,9 +251,8 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
   const login = normalizeLogin(command.login);
   if (!isDirectoryLogin(login)) return badInput("login", "login");
   const known = findSyncedUser(view, command, login);
-  // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
-  // same login next year would inherit the closed user's money.
-  if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
+  if (known?.closed && normalizeLogin(command.personId) === login && !isBackSoon(known, command, view.at))
+    return refuse("account-closed");
   if (known && isClosedByHand(known, command.source)) return refuse("account-closed");
   const before = known ?? createSyncedUser(view, command, login);
   const cards = syncCards(view, command, before);
@@ -295,6 +296,18 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
     appendAuditRow(view, command, "user changed", user.login);
   return { user, change: known ? "changed" : "added", cardsTaken: cards.taken };
 }
+
+/** Somebody who is missing from a source for less than this was left out by mistake, and has no successor yet. */
+const shortAbsenceMs = 30 * dayMs;
+
+/**
+ * Says whether a closed user whom the source identifies only by login is back. The login alone is no proof: a new
+ * person who gets it next year must not inherit the closed user's money.
+ */
+const isBackSoon = ({ name, leavingSince }: User, { fields }: Command<"sync-person">, now: number): boolean =>
+  leavingSince !== undefined &&
+  now - leavingSince < shortAbsenceMs &&
+  toComparableName(fields.name ?? "") === toComparableName(name);
 
 /**
  * Removes a field if the source that gave it gives none any more. What an operator has set stays. The user's other

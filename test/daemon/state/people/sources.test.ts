@@ -8,6 +8,7 @@ import type { Account } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import type { SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { Command } from "#state/commands.ts";
 import type { SyncAnswer } from "#state/decide/people/directories.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -192,4 +193,18 @@ test("a directory reopens an account that reached its last day, but not one that
   close(ended.id);
   assert.equal(read("ended").closed, false);
   assert.throws(() => read("early"), /account-closed/);
+});
+
+test("a login and a name reopen a leaver's account for 30 days, and later may be a namesake's", () => {
+  const world = createWithTwoSources();
+  const read = (login: string) =>
+    sync(world, sciences, login, login, { fields: { name: "Léa Martin" } }).user;
+  for (const { id: user } of [read("soon"), read("late")]) {
+    world.must({ name: "leave-source", by, source: sciences, run: 1, user });
+    world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+  }
+  world.now += 29 * dayMs;
+  assert.equal(read("soon").closed, false);
+  world.now += dayMs;
+  assert.throws(() => read("late"), /account-closed/);
 });

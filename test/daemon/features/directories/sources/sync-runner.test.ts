@@ -12,6 +12,7 @@ import { money } from "#domain/money/money.ts";
 import type { SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
+import { hasTooManyLeavers } from "#features/directories/sources/sync-plan.ts";
 import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -228,10 +229,51 @@ test("the preview of a random list has the counts and the refused rows of the sy
 
 test("the guard against mass account closures stops a directory sync that removes 49 users an hour by the second hour", async (t) => {
   const { read } = await setUp(t);
-  await read(rows(0, 300));
-  assert.equal((await read(rows(49, 300))).counts?.left, 49);
-  const second = await read(rows(98, 300));
+  await read(rows(0, 500));
+  assert.equal((await read(rows(49, 500))).counts?.left, 49);
+  const second = await read(rows(98, 500));
   assert.deepEqual([second.awaits, second.counts?.left], [49, 0]);
+});
+
+test("a sync asks above 50 leavers or a tenth of the people, but not for a handful unless that is most of them", () => {
+  for (const [people, allowed] of [
+    [1, 1],
+    [4, 2],
+    [12, 5],
+    [45, 5],
+    [200, 20],
+    [40_000, 50],
+  ] as const)
+    assert.deepEqual(
+      [hasTooManyLeavers(allowed, people), hasTooManyLeavers(allowed + 1, people)],
+      [false, true],
+      `${people} people`,
+    );
+});
+
+const staff = (people: number): string =>
+  ["login,name,card", ...Array.from({ length: people }, (_, n) => `e${n},Person ${n},C${1000 + n}`)].join(
+    "\n",
+  );
+
+test("one bad reading of a small place closes nobody, and the next good one ends the question", async (t) => {
+  const { read, named } = await setUp(t);
+  await read(staff(45));
+  const before = named("e40");
+  const bad = await read(staff(2));
+  assert.deepEqual([bad.awaits, bad.counts?.left], [43, 0]);
+  const good = await read(staff(45));
+  assert.deepEqual([good.awaits, good.counts?.refused, named("e40")], [undefined, 0, before]);
+});
+
+test("somebody whom a list knows only by login gets their account back under the same name, and nobody else does", async (t) => {
+  const { read, named, runs } = await setUp(t);
+  await read(staff(45));
+  const id = named("e43")?.id ?? assert.fail();
+  assert.equal((await read(staff(43))).counts?.left, 2);
+  await read(staff(45).replace("Person 44", "Louise Martin"));
+  assert.deepEqual([named("e43")?.id, named("e43")?.cards.length, named("e44")], [id, 1, undefined]);
+  assert.partialDeepStrictEqual(runs.problems(school), [{ why: "closed", what: "e44" }]);
 });
 
 test("a billing code that disappears from a synced user list is closed, and reopens when a user has it again", async (t) => {
