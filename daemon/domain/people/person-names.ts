@@ -1,4 +1,5 @@
 // Splits and compares the names of people as lists write them. Pure.
+import { normalizeLogin } from "./login.ts";
 
 export interface PersonName {
   readonly first: string;
@@ -60,34 +61,20 @@ export const isRenaming = (
   name: string,
 ): boolean => account.name !== account.login && toComparableName(account.name) !== toComparableName(name);
 
-/** One changed letter makes another name of a shorter word: Léa and Léo. */
-const minRespelledLength = 4;
-
-/** Whether two words may be one name: shortened, as Liz for Elizabeth, or with one letter changed, added or swapped. */
-function isAlike(a: string, b: string): boolean {
-  const [short, long] = a.length <= b.length ? [a, b] : [b, a];
-  if (long.startsWith(short) || (short.length > 2 && long.includes(short))) return true;
-  if (long.length < minRespelledLength) return false;
-  let at = 0;
-  while (short[at] === long[at]) at++;
-  const swapped = `${short.charAt(at + 1)}${short.charAt(at)}${short.slice(at + 2)}`;
-  const rest = long.slice(at + 1);
-  return rest === short.slice(at) || rest === short.slice(at + 1) || swapped === long.slice(at);
-}
-
 /**
- * Whether a name is evidently not that of the account's owner. A surname may change, and a name may be shortened or
- * spelt otherwise. Another first name is another person: Lucas Martin gets the login `lmartin` after Léa Martin.
+ * Whether a name may be somebody else's than the account's, because it differs by more than typing. No likeness
+ * counts: Louise Martin gets the login `lmartin` after Louis Martin. A first name or a surname alone need only be
+ * part of the account's name.
  */
 export function namesAnotherPerson(
   account: { readonly login: string; readonly name: string },
   { first, last }: PersonName,
 ): boolean {
-  const name = `${first} ${last}`;
-  if (!isRenaming(account, name) || toComparableName(name) === toComparableName(account.login)) return false;
-  const [known, listed] = [listNameWords(account.name), listNameWords(name)];
-  const fitsInto = (words: readonly string[], others: readonly string[]): boolean =>
-    words.every((word) => others.some((other) => isAlike(word, other)));
-  const keepsFirstName = listNameWords(first).some((word) => known.includes(word));
-  return !keepsFirstName && !fitsInto(known, listed) && !fitsInto(listed, known);
+  const name = `${first} ${last}`.trim();
+  if (!isRenaming(account, name) || normalizeLogin(name) === account.login) return false;
+  return (first !== "" && last !== "") || !includesName(account.name, name);
 }
+
+/** Whether every word of `part` is in the name `whole`. */
+export const includesName = (whole: string, part: string): boolean =>
+  listNameWords(part).every((word) => listNameWords(whole).includes(word));

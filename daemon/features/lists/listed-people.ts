@@ -38,6 +38,8 @@ export interface ListedPerson {
   readonly cells: readonly string[];
   readonly name: string;
   readonly parts: PersonName;
+  /** The name that an account gets from the row. A column of whole names may differ from the parts beside it. */
+  readonly shownName: string;
   readonly department?: string;
   /** The sign-in address, or else the mail address. Empty if the row has neither. */
   readonly address: string;
@@ -163,6 +165,7 @@ export function createPersonReader(
       cells,
       name,
       parts,
+      shownName: cell("name") || name,
       keys,
       address: signIn || normalizeEmail(cell("email")),
       ...defined({

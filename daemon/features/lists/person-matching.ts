@@ -1,7 +1,13 @@
 // Finds the accounts that the people of a list without logins already have. Where two accounts or two rows could be
 // meant, the row is left to the operator.
 
-import { listNameWords, namesAnotherPerson, toComparableName } from "#domain/people/person-names.ts";
+import {
+  includesName,
+  isRenaming,
+  listNameWords,
+  namesAnotherPerson,
+  toComparableName,
+} from "#domain/people/person-names.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import type { KeyKind, ListedPerson } from "./listed-people.ts";
@@ -99,21 +105,25 @@ const hasBirthDateOf = ({ birthKeyAs }: ListedPerson, user: User): boolean =>
 const hasOtherNumber = (person: ListedPerson, user: User): boolean =>
   differsIn("national", person, user) && !user.listKeys?.includes(person.keys.birth ?? "");
 
-/** Says whether a row is evidently not about the owner of the account that has its login. */
-export function isAnotherPerson(person: ListedPerson, user: User): boolean {
+/**
+ * Says whether a row may be about somebody else than the owner of the account that has its login or address, since
+ * both pass to newcomers. Another name needs proof.
+ */
+export function mayBeAnotherPerson(person: ListedPerson, user: User): boolean {
   if (person.keys.national && keyOf(user, "national")) return hasOtherNumber(person, user);
-  const hasOtherBirthDate = differsIn("birth", person, user) && !hasBirthDateOf(person, user);
-  return hasOtherBirthDate || namesAnotherPerson(user, person.parts);
+  if (differsIn("birth", person, user) && !hasBirthDateOf(person, user)) return true;
+  return (
+    isRenaming(user, person.shownName) &&
+    namesAnotherPerson(user, person.parts) &&
+    !provesNewSurname(person, user)
+  );
 }
 
-/** A mail address alone proves little: a sibling or a later pupil of the same name may inherit it. */
-const mayShareAddress = (person: ListedPerson, user: User): boolean =>
-  toComparableName(user.name) === toComparableName(person.name)
-    ? differsIn("birth", person, user)
-    : !person.keys.address &&
-      person.parts.first !== "" &&
-      user.name !== user.login &&
-      !sharesWord(user.name, person.parts.first);
+/** The first name must stay, since twins share a birth date, and a site's number may be a mere place in a class. */
+const provesNewSurname = (person: ListedPerson, user: User): boolean =>
+  person.parts.first !== "" &&
+  includesName(user.name, person.parts.first) &&
+  (hasBirthDateOf(person, user) || (user.listKeys ?? []).includes(person.keys.number ?? ""));
 
 /** Returns what was found for each row. Stronger signs are tried first, and no account is given to two rows. */
 export async function matchPeople(
@@ -178,7 +188,7 @@ class Matcher {
     if (!user) return;
     const isSure = {
       national: person.name === "" || user.name === user.login || sharesWord(user.name, person.name),
-      address: !differsIn("national", person, user) && !mayShareAddress(person, user),
+      address: !differsIn("national", person, user) && !mayBeAnotherPerson(person, user),
       birth: !differsIn("national", person, user),
       number:
         toComparableName(user.name) === toComparableName(person.name) && !differsIn("national", person, user),

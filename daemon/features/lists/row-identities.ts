@@ -22,11 +22,11 @@ import { FreeLogins, loadTransliteration, toAddressLogin, toNameLogin } from "./
 import {
   AccountIndex,
   addTo,
-  isAnotherPerson,
   isProvenBy,
   type Match,
   matchPeople,
   maxCandidates,
+  mayBeAnotherPerson,
 } from "./person-matching.ts";
 import { hasField, type ImportedList } from "./reading/columns.ts";
 import { isCloudLayout } from "./reading/export-layouts.ts";
@@ -105,7 +105,7 @@ export async function identifyRows(
 }
 
 /**
- * Compares the rows that have a login with the accounts. The login decides, unless its account is evidently another
+ * Compares the rows that have a login with the accounts. The login decides, unless its account may be another
  * person's, or the operator calls the row a new person and the name differs. A new login is added to the account that
  * the person's number or birth date proves, and is shown if an account that the list does not name has their name.
  * `named` gets the login of the account that was found or chosen.
@@ -173,7 +173,7 @@ export function wouldTakeOthersAccount(
       : roles.length === 0 && !sources.some(({ name }) => accounting.query({ name: "source", source: name }));
     if (!goesByLogin) return false;
   }
-  return isAnotherPerson(person, holder) || (answer === "" && isRenaming(holder, person.name));
+  return mayBeAnotherPerson(person, holder) || (answer === "" && isRenaming(holder, person.name));
 }
 
 interface ReadRows {

@@ -69,6 +69,7 @@ test("the preview shows whose name a list changes and whose account was closed, 
     .getByLabel("Ou collez une liste")
     .fill("Identifiant;Prénom;Nom\nmdupont;Marie;Martin\npleroy;Paul;Leroy\n");
   await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByLabel("Ligne 2 · Marie Martin").selectOption("mdupont");
   await page.getByText("Marie Dupont → Marie Martin (mdupont)").waitFor();
   await page.getByText("Ligne 3 · Le compte de Paul Leroy est fermé.").waitFor();
   await picture("admin-import-renamed");

@@ -109,7 +109,7 @@ export async function syncPerson(
   return synced.change;
 }
 
-/** An entry does not take over an account that is evidently somebody else's. A list has asked about that by now. */
+/** An entry does not take over an account that may be somebody else's. A list has asked about that by now. */
 function mayAdopt(
   { accounting }: SyncWriteDeps,
   source: SourceName,

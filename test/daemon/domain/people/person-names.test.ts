@@ -26,12 +26,13 @@ test("names are compared without case, accents, punctuation or word order", () =
   assert.equal(toComparableName(" N’DIAYE, Lætitia-Éva "), "eva laetitia ndiaye");
 });
 
-test("another first name is another person, and a new surname, a short form or a spelling is not", () => {
+test("a name that differs by more than typing may be another person's, however alike it is", () => {
   const isAnother = (name: string, listed: string): boolean =>
     namesAnotherPerson({ login: "lm", name }, splitName(listed, false));
-  for (const listed of ["Lucas Martin", "MARTIN Léo", "Paul Léandre", "Roux"])
+  for (const listed of ["Lucas Martin", "Léa Moreau", "Léane Martin", "Léa-Rose Martin", "L. Martin", "Roux"])
     assert.equal(isAnother("Léa Martin", listed), true, listed);
-  for (const listed of ["Léa Roux", "ROUX Lea", "Martin Léa", "L. Martin", "Leah Matrin", "MARTIN", "lm", ""])
+  for (const listed of ["MARTIN Lea", "Martin, Léa", "léa-martin", "MARTIN", "Léa", "lm", ""])
     assert.equal(isAnother("Léa Martin", listed), false, listed);
+  assert.equal(isAnother("Louis Martin", "Louise Martin"), true);
   assert.equal(isAnother("lm", "Paul Roux"), false);
 });

@@ -83,7 +83,7 @@ async function setUp(t: TestContext) {
 }
 
 const choices = { from: "list", reason: "Opening credit" };
-const people = "login;name;department;card;code\nann;Ann B;3eA;C0FFEE;87654321\nbob;Bob;3eA;BEEF01;\n";
+const people = "login;name;department;card;code\nann;ANN;3eA;C0FFEE;87654321\nbob;Bob;3eA;BEEF01;\n";
 /** Number of commands in the import: Ann's name, card and code, and Bob and his card. */
 const commands = 5;
 
@@ -95,7 +95,7 @@ test("undoing an import restores people's previous names, cards and codes", asyn
   assert.ok("id" in done, JSON.stringify(done));
   assert.deepEqual([done.added, done.changed, done.refused], [1, 1, []]);
   const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
-  assert.deepEqual([code, cards, name], [index("87654321"), [index("C0FFEE")], "Ann B"]);
+  assert.deepEqual([code, cards, name], [index("87654321"), [index("C0FFEE")], "ANN"]);
   assert.deepEqual(
     (await one.past()).map(({ id, added, changed, partial }) => [id, added, changed, partial]),
     [[done.id, 1, 1, false]],
@@ -210,8 +210,8 @@ test("a list brings back a code that another list replaced, but not one that a p
 test("a past import counts as many changed people as the import did, also if it stored a birth date", async (t) => {
   const { accounting, importer } = await setUp(t);
   const one = importer();
-  await one.run(list("login;name\nann;Ann Roy\n"), by, choices);
-  const done = await one.run(list("login;name;birth date\nann;Ann Roy;2012-03-24\n"), by, choices);
+  await one.run(list("login;name\nann;Ann\n"), by, choices);
+  const done = await one.run(list("login;name;birth date\nann;Ann;2012-03-24\n"), by, choices);
   assert.ok("id" in done, JSON.stringify(done));
   assert.ok(accounting.query({ name: "user", id: ann })?.listKeys);
   assert.deepEqual([done.changed, (await one.past())[0]?.changed], [0, 0]);

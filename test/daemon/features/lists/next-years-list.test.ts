@@ -259,24 +259,24 @@ test("a mistyped pupil number in an import closes no account, and a confirmed na
   assert.equal((await send("imports/preview", ["léa;Martin;6A", "paul;Roux;6A"])).needsColumns, true);
 });
 
-test("a new surname or spelling keeps the login's account, and the preview and the result show it", async () => {
+test("a new surname keeps the account that a birth date or a number proves, and the preview and the result show it", async () => {
   for (const [preview, route] of [
     ["imports/preview", "imports"],
     ["school-year/preview?group=staff", "school-year?group=staff"],
   ] as const) {
     await using school = await openSchool();
     const { send, classes } = school;
-    const head = "login,name,birth date,department";
+    const head = "login,name,birth date,department,matricule";
     await send("imports", [
       head,
-      "md,Marie Dupont,1980-03-24,Sales",
-      "js,Jon Smith,,Sales",
-      "ec,Eva Cole,,Sales",
+      "md,Marie Dupont,1980-03-24,Sales,",
+      "js,Jon Smith,,Sales,417",
+      "ec,Eva Cole,,Sales,",
     ]);
-    const next = [head, "md,Marie Martin,1980-03-24,Legal", "js,John Smith,,Legal", "ec,Éva COLE,,Legal"];
+    const next = [head, "md,Marie Martin,1980-03-24,Legal,", "js,Jon Reed,,Legal,417", "ec,Éva COLE,,Legal,"];
     const renamed = [
       { login: "md", before: "Marie Dupont", after: "Marie Martin" },
-      { login: "js", before: "Jon Smith", after: "John Smith" },
+      { login: "js", before: "Jon Smith", after: "Jon Reed" },
     ];
     for (const path of [preview, route]) {
       const answer = await send(path, next);
@@ -286,12 +286,55 @@ test("a new surname or spelling keeps the login's account, and the preview and t
   }
 });
 
-test("a payment is booked by its login, also under a short form of the name", async () => {
+test("a payment under another form of the name is booked once the operator has chosen the account", async () => {
   await using school = await openSchool();
   await school.send("imports", ["login,name", "eb,Elizabeth Baker"]);
-  const paid = await school.send("imports?creditAs=taken", ["login,name,credit", "eb,Liz Baker,7.00"]);
-  const { balance } = (await requestApi(school.it.web, "GET", "/api/v1/users/eb")).json;
-  assert.deepEqual([paid.refused, balance], [[], 70_000]);
+  const list = ["login,name,credit", "eb,Liz Baker,7.00"];
+  const readBalance = async () => (await requestApi(school.it.web, "GET", "/api/v1/users/eb")).json.balance;
+  assert.deepEqual(
+    [kinds(await school.send("imports?creditAs=taken", list)), await readBalance()],
+    [["2 doubt"], 0],
+  );
+  await school.send("imports?creditAs=taken&same=2=eb", list);
+  assert.equal(await readBalance(), 70_000);
+});
+
+test("a like name under a known login or address is asked about, and nobody ends or is added meanwhile", async () => {
+  for (const [head, louis, lea] of [
+    ["login,first name,last name", "lmartin", "lea.m"],
+    ["email,first name,last name", "lmartin@school.example", "lea.m@school.example"],
+    ["userPrincipalName,givenName,surname", "lmartin@school.example", "lea.m@school.example"],
+  ] as const) {
+    await using school = await openSchool();
+    const year = "school-year?group=pupils&leave=4000000000000";
+    await school.send(year, [head, `${louis},Louis,Martin`, `${lea},Léa,Martin`]);
+    const next = [head, `${louis},Louise,Martin`, `${lea},Léa,Moreau`];
+    const asked = await school.send(year, next);
+    assert.deepEqual([kinds(asked), asked.added, asked.left], [["2 doubt", "3 doubt"], 0, 0], head);
+    await school.send(`${year}&same=3=lea.m`, next);
+    assert.deepEqual(
+      ["lmartin", "lea.m"].map((login) => school.user(login)?.name),
+      ["Louis Martin", "Léa Moreau"],
+    );
+    assert.deepEqual(kinds(await school.send(year, next)), ["2 doubt"], "an answer is needed only once");
+  }
+});
+
+test("a twin does not get the account that has her login and birth date", async () => {
+  await using school = await openSchool();
+  const head = "login,name,birth date";
+  await school.send("imports", [head, "lm,Louis Martin,2011-03-24"]);
+  assert.deepEqual(kinds(await school.send("imports", [head, "lm,Louise Martin,2011-03-24"])), ["2 doubt"]);
+});
+
+test("a list whose whole names differ from its first and last names is imported again without a question", async () => {
+  await using school = await openSchool();
+  const list = ["login,full name,first name,last name", "eb,Liz Baker,Elizabeth,Baker"];
+  await school.send("imports", list);
+  assert.deepEqual(
+    [school.user("eb")?.name, (await school.send("imports", list)).unchanged],
+    ["Liz Baker", 1],
+  );
 });
 
 test("a newcomer who has a leaver's login does not get that account, and the operator is asked", async () => {
@@ -324,9 +367,9 @@ test("an operator may confirm a login's account, and a row that they call a new 
 test("the import command names a change of name, and counts skipped rows on stderr while it ends with 0", async () => {
   await using school = await openSchool();
   const { data } = school.it;
-  await school.send("imports", ["login,name", "md,Marie Dupont"]);
+  await school.send("imports", ["login,name,matricule", "md,Marie Dupont,417"]);
   const file = join(data, "night.csv");
-  await writeFile(file, "login,name,email\nmd,Marie Martin,\njs,Jon Smith,no address\n");
+  await writeFile(file, "login,name,email,matricule\nmd,Marie Martin,,417\njs,Jon Smith,no address,\n");
   const { code, stdout, stderr } = await runQuoinInProcess(["import", file, "--data", data]);
   assert.deepEqual([code, stderr], [0, "quoin: 1 row skipped\n"]);
   assert.match(stdout, /md · Marie Dupont → Marie Martin/);

@@ -72,17 +72,17 @@ test("a sync reports aliases and cards that already belong to other users", asyn
   ]);
 });
 
-test("a directory takes over the account of its login, unless that has another first name", async (t) => {
+test("a directory takes over the account of its login, unless that has another name", async (t) => {
   const { sync, must, accounting } = await setUp(t);
   const [lea, marie] = ["lmartin", "marie"] as [UserId, UserId];
   await must({ name: "add-user", by, user: lea, login: lea, displayName: "Léa Martin", limited: true });
   await must({ name: "add-user", by, user: marie, login: marie, displayName: "Marie Roux", limited: true });
-  await sync(lea, { fields: { name: "Lucas Martin" } });
-  await sync(marie, { fields: { name: "Marie Noir" } });
+  await sync(lea, { fields: { name: "Léa Moreau" } });
+  await sync(marie, { fields: { name: "ROUX, Marie" } });
   const names = [lea, marie].map((id) => accounting.query({ name: "user", id })?.name);
-  assert.deepEqual(names, ["Léa Martin", "Marie Noir"]);
+  assert.deepEqual(names, ["Léa Martin", "ROUX, Marie"]);
   assert.partialDeepStrictEqual(accounting.query({ name: "local-namesakes" }), [
-    { local: { id: lea }, synced: { name: "Lucas Martin" } },
+    { local: { id: lea }, synced: { name: "Léa Moreau" } },
   ]);
 });
 

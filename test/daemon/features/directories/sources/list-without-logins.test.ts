@@ -142,7 +142,7 @@ test("a damaged cell of a synchronised list takes nothing away, and a damaged ke
 test("the preview of a synchronised list shows who gets a new surname", async () => {
   await using school = await openSchool();
   const { it, accounting, send, user } = school;
-  const list = ["login,name", "md,Marie Martin"];
+  const list = ["login,name,matricule", "md,Marie Martin,417"];
   await send(list);
   const { id, sources } = user("md") ?? assert.fail();
   // The account is as an earlier file left it.
@@ -167,4 +167,17 @@ test("a synchronised list gives a newcomer no account by its login, unless the o
   assert.deepEqual(await send(next), { counts: [0, 0, 0], problem: undefined, rows: ["2", "3"] });
   await send(next, "same=3=proux");
   assert.deepEqual([user("lmartin")?.name, user("proux")?.name], ["Léa Martin", "Pierre Roux"]);
+});
+
+test("a synchronised list without numbers asks about a new surname, and the account stays open meanwhile", async () => {
+  await using school = await openSchool();
+  const { send, user } = school;
+  await send(["login,name", "md,Marie Dupont", "js,Jon Smith"]);
+  const before = user("md");
+  const next = ["login,name", "md,Marie Martin", "js,Jon Smith"];
+  assert.partialDeepStrictEqual(await send(next), { counts: [0, 0, 0], rows: ["2"] });
+  assert.deepEqual(user("md"), before);
+  await send(next, "same=2=md");
+  assert.deepEqual([user("md")?.id, user("md")?.name], [before?.id, "Marie Martin"]);
+  assert.deepEqual((await send(next)).rows, []);
 });
