@@ -99,6 +99,7 @@ export type RowProblem =
   | "credit-of-leaver"
   | "credit-no-account"
   | "credit-account-gone"
+  | "credit-similar-list"
   | "credit-too-large"
   | "credit-not-now"
   | "credit-spent"

@@ -155,6 +155,17 @@ export async function findBookedList(
   return best.entries.length === 0 && overlap > 0 ? { ...best, overlap } : best;
 }
 
+/** Yields the entries of each list without a name. A list has none if too few of them fit. */
+export async function* listUnnamedLists(
+  ledger: BookedCredit,
+  { occasion }: FileKey,
+  fits: (entry: BookedEntry) => boolean,
+): AsyncGenerator<readonly BookedEntry[]> {
+  const root = `list.${occasion}.`;
+  for await (const first of inTurns((await listFiles(ledger, root)).keys()))
+    yield await readRelatedEntries(ledger, `${root}${first}.`, fits);
+}
+
 const countRows = (file: string): number => Number.parseInt(file, 10);
 
 /** Lists the files of each list by its first file. It reads one id for each file. */

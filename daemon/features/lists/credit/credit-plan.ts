@@ -26,7 +26,7 @@ import {
 } from "./booked-lists.ts";
 import { type CreditChoice, canBook, isBookedPerList } from "./credit-choice.ts";
 import { type CreditSums, completeSums } from "./credit-sums.ts";
-import { findEqualList } from "./equal-lists.ts";
+import { findSimilarList } from "./similar-lists.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 import { readNamedList, toListPrefix } from "./named-lists.ts";
 
@@ -94,7 +94,9 @@ export async function planCredit(
   const staying = new Set(due.map(({ login }) => login));
   const gone = already.filter(({ user, login }) => !user && !staying.has(login));
   for (const { row, login } of gone) refused.push({ row, why: "credit-account-gone", what: login });
-  const goneLogins = new Set(gone.map(({ login }) => login));
+  const notAdded = new Set(
+    refused.flatMap(({ why, what }) => (why === "credit-account-gone" || why === "credit-similar-list" ? what : [])),
+  );
   const logins = [...rows, ...due].map(({ login }) => login);
   const sums = completeSums({
     listed: sumBy(amounts, ({ amount = 0 }) => amount),
@@ -106,7 +108,7 @@ export async function planCredit(
   return {
     plan: {
       ...plan,
-      added: plan.added.filter(({ login }) => !goneLogins.has(login)),
+      added: plan.added.filter(({ login }) => !notAdded.has(login)),
       refused: refused.sort((a, b) => a.row - b.row),
     },
     credit: { sums, due, already, logins, commandIdOf, overlap },
@@ -125,24 +127,29 @@ export function listUnknownPayees({ added, changed, same }: ImportPlan, { due }:
     .map(({ row, login }) => ({ row, why: "credit-no-account", what: login }));
 }
 
-/** Counts a list that seems new as booked if it equals another, unless the operator says that it is booked `again`. */
+/**
+ * Books nothing of a list that seems new but mostly repeats another, unless the operator says that it is booked
+ * `again`. A row that differs is named, since only they know whether it corrects the other list or adds to it.
+ */
 async function withoutRepeat(
   deps: CreditPlanDeps,
-  { amounts, rows }: SortedAmounts,
+  { amounts, rows, refused }: SortedAmounts,
   source: CreditSource,
   compared: Comparison,
 ): Promise<Comparison> {
   if (!isBookedPerList(source) || source.again !== undefined || compared.booked !== 0) return compared;
   const key = computeFileKey(deps.secrets.mac, amounts);
-  const at = await findEqualList(deps, {
+  const similar = await findSimilarList(deps, {
     key,
     rows,
     isGift: source.creditAs === "offered",
     now: deps.clock.now(),
   });
-  if (at === undefined) return compared;
-  const already = rows.map((row) => ({ ...row, at }));
-  return { ...compared, due: [], already, booked: totalAmount(rows), overlap: rows.length };
+  if (!similar) return compared;
+  const already = rows.filter(similar.hasRow).map((row) => ({ ...row, at: similar.at }));
+  for (const each of rows)
+    if (!similar.hasRow(each)) refused.push({ row: each.row, why: "credit-similar-list", what: each.login });
+  return { ...compared, due: [], already, booked: totalAmount(already), overlap: already.length };
 }
 
 /** Each person is due the sum of their rows, less what the name has booked for them. */

@@ -37,16 +37,16 @@ export async function readNamedList(
   }
 }
 
-/** Yields each named list that has booked something for this person. */
+/** Yields each named list that has booked something for one of these people, with their bookings. */
 export async function* listNamedListsOf(
   ledger: BookedCredit,
-  user: UserId,
+  users: readonly UserId[],
 ): AsyncGenerator<{ readonly prefix: string; readonly bookings: readonly Booking[] }> {
   for (let after = "named."; ; await yieldToEventLoop()) {
     const [id] = ledger.listRowIds("named.", after, 1);
     if (id === undefined) return;
     const prefix = `named.${id.split(".")[1]}.`;
-    const bookings = readSeries(ledger, `${prefix}${user}.`);
+    const bookings = users.flatMap((user) => readSeries(ledger, `${prefix}${user}.`));
     if (bookings.length > 0) yield { prefix, bookings };
     after = `${prefix}~`;
   }

@@ -35,6 +35,8 @@ export const listedCredit = {
   "import.why.credit-of-leaver": "{what} has left or is switched off, and gets no credit.",
   "import.why.credit-no-account":
     "There is no account {what}. Correct the row, or say that it is a new person.",
+  "import.why.credit-similar-list":
+    "{what} gets nothing: a recent list was nearly the same. Correct or undo that one, or book this as new money.",
   "import.why.credit-account-gone":
     "{what} is not added: this amount was booked for an account that is now closed or renamed.",
   "import.why.credit-too-large": "The amount of {what} is too large for one booking.",

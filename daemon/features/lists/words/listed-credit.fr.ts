@@ -42,6 +42,8 @@ export const listedCredit: Translation<typeof english> = {
   "import.why.credit-of-leaver": "Le compte de {what} est terminé ou désactivé, et n'est pas crédité.",
   "import.why.credit-no-account":
     "Le compte {what} n'existe pas. Corrigez la ligne, ou indiquez que c'est une nouvelle personne.",
+  "import.why.credit-similar-list":
+    "Rien pour {what} : une liste récente est presque la même. Corrigez-la, annulez-la, ou confirmez de nouvelles sommes.",
   "import.why.credit-account-gone":
     "{what} n'est pas ajouté : ce montant est allé à un compte fermé ou renommé depuis.",
   "import.why.credit-too-large": "Le montant de {what} est trop élevé pour une seule écriture.",

@@ -68,7 +68,7 @@ test("a corrected or extended list books only its new rows, and another list is 
   assert.deepEqual(longer.split, [3, 15, 0]);
   assert.deepEqual((await send(it, march)).split, [0, 15, 0]);
   const other = await send(it, `${march}\nzoe;4`);
-  assert.deepEqual([other.split, other.overlap], [[19, 0, 0], 2]);
+  assert.deepEqual([other.split, other.overlap], [[0, 15, 4], 2]);
   assert.deepEqual((await send(it, "lea;7")).split, [7, 0, 0]);
 });
 
@@ -129,6 +129,18 @@ test("a large list of payments waits for an approval, and so does booking it aga
     assert.equal(await post(query), undefined);
   }
   assert.deepEqual(await readBalances(site.it), [37, 38]);
+});
+
+test("a list with one amount changed is not booked again under another name or none, until it is called new money", async () => {
+  for (const [first, second] of [["", ""], ["&name=March", "&name=Fixed"], ["", "&name=Fixed"], ["&name=March", ""]]) {
+    await using it = await startWithPeople("zoe");
+    await send(it, `zoe;3\n${march}`, `creditAs=taken${first}`);
+    const changed = await send(it, `zoe;4\n${march}`, `creditAs=taken${second}`);
+    assert.deepEqual([changed.split, changed.refusedRows], [[0, 15, 4], [2]], `${first} ${second}`);
+    const mistyped = await send(it, `zoee;3\n${march}`, `creditAs=taken${second}`);
+    assert.deepEqual([mistyped.split, mistyped.added], [[0, 15, 3], 0]);
+    assert.deepEqual((await send(it, `zoe;4\n${march}`, `creditAs=taken${second}&again=April`)).split, [19, 0, 0]);
+  }
 });
 
 test("a much longer list warns that it contains an earlier one", async () => {
