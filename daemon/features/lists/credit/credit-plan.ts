@@ -26,9 +26,9 @@ import {
 } from "./booked-lists.ts";
 import { type CreditChoice, canBook, isBookedPerList } from "./credit-choice.ts";
 import { type CreditSums, completeSums } from "./credit-sums.ts";
-import { findSimilarList } from "./similar-lists.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 import { readNamedList, toListPrefix } from "./named-lists.ts";
+import { findSimilarList } from "./similar-lists.ts";
 
 export interface CreditPlanDeps extends BookedCredit {
   readonly accounting: Pick<Accounting, "query">;
@@ -95,7 +95,9 @@ export async function planCredit(
   const gone = already.filter(({ user, login }) => !user && !staying.has(login));
   for (const { row, login } of gone) refused.push({ row, why: "credit-account-gone", what: login });
   const notAdded = new Set(
-    refused.flatMap(({ why, what }) => (why === "credit-account-gone" || why === "credit-similar-list" ? what : [])),
+    refused.flatMap(({ why, what }) =>
+      why === "credit-account-gone" || why === "credit-similar-list" ? what : [],
+    ),
   );
   const logins = [...rows, ...due].map(({ login }) => login);
   const sums = completeSums({

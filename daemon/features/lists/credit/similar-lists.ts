@@ -3,7 +3,13 @@
 import type { UserId } from "#domain/ids.ts";
 import { totalAmount } from "#domain/sum.ts";
 import { dayMs } from "#domain/time-units.ts";
-import { type BookedCredit, type Booking, type FileKey, findBookedList, listUnnamedLists } from "./booked-lists.ts";
+import {
+  type BookedCredit,
+  type Booking,
+  type FileKey,
+  findBookedList,
+  listUnnamedLists,
+} from "./booked-lists.ts";
 import { listNamedListsOf, readNamedList } from "./named-lists.ts";
 
 /** A list that comes back each month, such as that of standing orders, is new money. */
@@ -39,11 +45,15 @@ const isRecent = ({ isGift, now }: ListToBook, booking: Booking | undefined): bo
   booking !== undefined && Boolean(booking.grant) === isGift && now - booking.at < repeatWindowMs;
 
 /** Finds a recent list that gave the same sums to most people of both lists. */
-export async function findSimilarList(ledger: BookedCredit, list: ListToBook): Promise<SimilarList | undefined> {
+export async function findSimilarList(
+  ledger: BookedCredit,
+  list: ListToBook,
+): Promise<SimilarList | undefined> {
   const { key, rows } = list;
   const { isRepeat, entries } = await findBookedList(ledger, key, { keys: new Set(), isOpen: () => true });
   const booking = isRepeat && entries[0] ? ledger.findBooking(entries[0].id) : undefined;
-  if (isRecent(list, booking) && entries.length === rows.length) return { at: booking.at, hasRow: () => true };
+  if (isRecent(list, booking) && entries.length === rows.length)
+    return { at: booking.at, hasRow: () => true };
   const byUser = Map.groupBy(rows, ({ user }) => user);
   for await (const { at, amounts } of listRecentLists(ledger, list)) {
     const isEqual = (user: UserId | undefined): boolean =>

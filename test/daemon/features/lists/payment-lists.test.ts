@@ -132,14 +132,22 @@ test("a large list of payments waits for an approval, and so does booking it aga
 });
 
 test("a list with one amount changed is not booked again under another name or none, until it is called new money", async () => {
-  for (const [first, second] of [["", ""], ["&name=March", "&name=Fixed"], ["", "&name=Fixed"], ["&name=March", ""]]) {
+  for (const [first, second] of [
+    ["", ""],
+    ["&name=March", "&name=Fixed"],
+    ["", "&name=Fixed"],
+    ["&name=March", ""],
+  ]) {
     await using it = await startWithPeople("zoe");
     await send(it, `zoe;3\n${march}`, `creditAs=taken${first}`);
     const changed = await send(it, `zoe;4\n${march}`, `creditAs=taken${second}`);
     assert.deepEqual([changed.split, changed.refusedRows], [[0, 15, 4], [2]], `${first} ${second}`);
     const mistyped = await send(it, `zoee;3\n${march}`, `creditAs=taken${second}`);
     assert.deepEqual([mistyped.split, mistyped.added], [[0, 15, 3], 0]);
-    assert.deepEqual((await send(it, `zoe;4\n${march}`, `creditAs=taken${second}&again=April`)).split, [19, 0, 0]);
+    assert.deepEqual(
+      (await send(it, `zoe;4\n${march}`, `creditAs=taken${second}&again=April`)).split,
+      [19, 0, 0],
+    );
   }
 });
 
