@@ -11,6 +11,7 @@ import {
   approvalStepOf,
   asksAboutOldCards,
   isAboutNewCard,
+  isAboutNewPassword,
   isAboutScans,
   type Message,
 } from "#domain/reports/user-notification.ts";
@@ -33,6 +34,7 @@ export function messageSentence(
   title: string,
   zone?: string,
 ): string {
+  if (isAboutNewPassword(message)) return passwordSentence(language, message, zone);
   const { purse, purseTitle, decision, reason, rest } = message.facts ?? {};
   const kept = rest && message.event === "refunded" ? ` ${say(language, "rest.kept")}` : "";
   const ending = causesText(language, message) + releaserText(language, message) + kept;
@@ -137,6 +139,12 @@ function eventSentence(
         },
       );
   }
+}
+
+/** Says who set the password, and when. A key and the command line have no name. */
+function passwordSentence(language: Language, { at, facts }: Message, zone: string | undefined): string {
+  const name = String(facts?.["passwordBy"] || say(language, "message.password-set.staff"));
+  return say(language, "message.password-set", { name, at: formatWhen(language, at, zone) });
 }
 
 function cardSentence(language: Language, message: Message): string {

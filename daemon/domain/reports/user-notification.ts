@@ -57,6 +57,10 @@ export const asksAboutOldCards = ({ problem, facts }: Pick<Message, "problem" | 
 export const isAboutNewCard = ({ facts }: Pick<Message, "facts">): boolean =>
   facts?.["newCard"] !== undefined;
 
+/** Whether a message says who of the staff has set the person's password. Such a message has the event `refused`. */
+export const isAboutNewPassword = ({ facts }: Pick<Message, "facts">): boolean =>
+  facts?.["passwordBy"] !== undefined;
+
 /** Returns which step of a print's approval a message reports, if any. Such a message has the event `refused`. */
 export const approvalStepOf = ({
   facts,
@@ -92,12 +96,13 @@ const maxTitleLength = 80;
 
 /**
  * Whether a message is still shown. `info` messages expire after an hour, except a question, which is kept as long
- * as its job, a deletion warning, which is kept until the time that it names, and the news of a deletion or of a
- * card, which stays until it is read.
+ * as its job, a deletion warning, which is kept until the time that it names, and the news of a deletion, a card
+ * or a password, which stays until it is read.
  */
 export const isMessageCurrent = ({ notice, at, event, job, ...rest }: Message, now: number): boolean =>
   notice === "confirm" ||
   isAboutNewCard(rest) ||
+  isAboutNewPassword(rest) ||
   (event === "expired" && now < Number(rest.facts?.["until"] ?? Number.POSITIVE_INFINITY)) ||
   (job !== undefined && asksForAnswer(rest.problem)) ||
   Math.abs(now - at) < infoLifetimeMs;

@@ -13,6 +13,7 @@ import {
   approvalStepOf,
   isAboutBudget,
   isAboutNewCard,
+  isAboutNewPassword,
   isAboutScans,
   type Message,
   orderStepOf,
@@ -119,7 +120,9 @@ export async function sendMailOrder(
 
 const isAwaited = (order: MailOrder): boolean =>
   order.kind === "message"
-    ? approvalStepOf(order.message) !== undefined || isAboutNewCard(order.message)
+    ? approvalStepOf(order.message) !== undefined ||
+      isAboutNewCard(order.message) ||
+      isAboutNewPassword(order.message)
     : order.kind !== "toner";
 
 type MessageOrder = MailOrder & { readonly kind: "message" | "push" };
@@ -147,7 +150,7 @@ async function pushToBrowsers(
 /** Returns the page of the users' web portal on which the recipient can act on a notification. */
 function pageOf(message: Message): string {
   if (approvalStepOf(message) === "asked") return "/my/approvals";
-  if (isAboutNewCard(message)) return "/my/account";
+  if (isAboutNewCard(message) || isAboutNewPassword(message)) return "/my/account";
   return message.event === "credit-low" && !isAboutBudget(message) ? "/my/account" : "/";
 }
 
@@ -157,6 +160,7 @@ function subjectOf(language: Language, message: Message): string {
   const orderStep = orderStepOf(message);
   if (orderStep) return say(language, `mail.order.${orderStep}`);
   if (isAboutNewCard(message)) return say(language, "mail.card-added.subject");
+  if (isAboutNewPassword(message)) return say(language, "mail.password-set.subject");
   if (isAboutScans(message)) return say(language, "portal.scans");
   if (asksForAnswer(message.problem)) return say(language, "message.waits.subject");
   return isAboutBudget(message)
@@ -169,6 +173,7 @@ function footerOf(language: Language, message: Message): string {
   if (approvalStepOf(message)) return say(language, "mail.approval.why");
   if (orderStepOf(message)) return say(language, "mail.order.why");
   if (isAboutNewCard(message)) return say(language, "mail.card-added.why");
+  if (isAboutNewPassword(message)) return say(language, "mail.password-set.why");
   return say(language, isAboutBudget(message) ? "mail.budget-low.why" : "mail.message.why");
 }
 

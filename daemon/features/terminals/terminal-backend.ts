@@ -12,7 +12,7 @@ import type { User } from "#domain/people/user.ts";
 import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
 import { displayName, type Terminal } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { isMessageCurrent, type Message } from "#domain/reports/user-notification.ts";
+import { isAboutNewPassword, isMessageCurrent, type Message } from "#domain/reports/user-notification.ts";
 import { containsText, foldForSearch } from "#domain/search-text.ts";
 import type { CardBinding, CardReading, TypedProof } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
@@ -222,6 +222,7 @@ export function createTerminalService({
           (message) =>
             isMessageCurrent(message, clock.now()) &&
             !isAboutShownCard(message, user, place) &&
+            !isAboutNewPassword(message) &&
             !message.facts?.["atReader"],
         ),
     ],

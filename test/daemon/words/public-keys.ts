@@ -29,7 +29,7 @@ const daemonSources = [
 
 /** Public texts whose keys those files do not spell out: those of a two-line display, and some of mails. */
 const alsoPublic =
-  /^pad\.|^old-browser\.|^job\.away\.|^because\.import|^mail\.(message|card-added|budget-low|approval|order|slip|visit)\./;
+  /^pad\.|^old-browser\.|^job\.away\.|^because\.import|^mail\.(message|card-added|password-set|budget-low|approval|order|slip|visit)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [

@@ -113,6 +113,11 @@ export const units = {
     "The card ending in {ends} now opens your account. If it is not yours, remove it on your page.",
   "mail.card-added.subject": "A card was added to your account",
   "mail.card-added.why": "You get this mail whenever a card is added in your name.",
+  "message.password-set":
+    "{name} set your password on {at}. If you did not expect this, change it and tell an administrator.",
+  "message.password-set.staff": "A member of staff",
+  "mail.password-set.subject": "Your password was set",
+  "mail.password-set.why": "You get this mail whenever somebody else replaces your password.",
 
   "doctor.card-claimed": "{name} wanted to add the card ending in {ends}, which belongs to {owner}.",
   "doctor.card-claimed.remedy": "If the card changed hands, remove it from {owner}.",

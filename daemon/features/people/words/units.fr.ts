@@ -121,6 +121,12 @@ export const units: Translation<typeof english> = {
     "La carte qui finit par {ends} ouvre désormais votre compte. Si elle n'est pas à vous, retirez-la sur votre page.",
   "mail.card-added.subject": "Une carte a été ajoutée à votre compte",
   "mail.card-added.why": "Vous recevez ce message chaque fois qu'une carte est ajoutée en votre nom.",
+  "message.password-set":
+    "{name} a défini votre mot de passe le {at}. Si cela vous surprend, changez-le et prévenez un administrateur.",
+  "message.password-set.staff": "Un membre du personnel",
+  "mail.password-set.subject": "Votre mot de passe a été défini",
+  "mail.password-set.why":
+    "Vous recevez ce message chaque fois qu'une autre personne remplace votre mot de passe.",
 
   "doctor.card-claimed": "{name} a voulu ajouter la carte qui finit par {ends}, et qui appartient à {owner}.",
   "doctor.card-claimed.remedy": "Si la carte a changé de main, retirez-la à {owner}.",

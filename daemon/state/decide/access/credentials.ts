@@ -114,7 +114,9 @@ const firstCardsMs = 60 * 60_000;
 
 /** A person is notified of every card but the first ones that the staff hand to them. */
 const isCardNews = (view: View, user: User, { by }: Command<"add-card">): boolean =>
-  (by.kind === "user" && isUser(by, user)) ||
+  (by.kind === "user" && isUser(by, user)) || hasEarlierCard(view, user);
+
+export const hasEarlierCard = (view: View, user: User): boolean =>
   user.cards.some((card) => (view.get(keys.card(card))?.addedAt ?? 0) < view.at - firstCardsMs);
 
 function detachExpiredCard(view: View, id: User["id"], index: string): void {

@@ -20,6 +20,7 @@ import { withActivityNames } from "#state/money/account-labels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import { notifyOfNewPassword } from "../access/password-news.ts";
 import { type CommandOf, type CommandTable, type PermissionRule, usualRules } from "../command-table.ts";
 import { endJob } from "../jobs/job-ending.ts";
 import { bookGrantsOf } from "../money/grant-booking.ts";
@@ -196,6 +197,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
   if (inDebt) return inDebt;
   view.put(keys.user(user.id), user);
   if (user.login !== before.login) removeNamesake(view, before);
+  if (user.password !== before.password && change.password) notifyOfNewPassword(view, command.by, before);
   // The box now has an administrator, so from now on nobody can use a code to become its first one.
   if (change.roles?.includes("administrator") && !view.get(keys.claim))
     view.put(keys.claim, { user: user.id, at: view.at });

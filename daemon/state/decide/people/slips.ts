@@ -19,6 +19,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { slipCodeCutoffOf } from "#state/people/slip-codes.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import { notifyOfNewPassword } from "../access/password-news.ts";
 import { listChanges } from "../changed-records.ts";
 import {
   type CommandHeader,
@@ -99,6 +100,7 @@ function giveSlip(command: Command<"give-slip">, view: View): User | Refusal {
   };
   view.put(keys.user(user.id), user);
   if (code) view.put(keys.code(code.index), { user: user.id, digits: code.digits });
+  notifyOfNewPassword(view, command.by, before);
   const isReset = before.password !== undefined && !before.slip;
   const act = mailTo === undefined ? "slip given" : "link mailed";
   if (isReset) appendAuditRow(view, command, "password reset", user.login);

@@ -268,7 +268,7 @@ export const notifyBudgetHead = (view: View, head: User, facts: MessageContent):
     facts,
   );
 
-/** Tells a user of an approver's answer or of a new card, also by mail, regardless of their preferences. */
+/** Tells a user of an approver's answer or of a new credential, also by mail, regardless of their preferences. */
 export const notifyAndMail = (
   view: View,
   owner: User,
