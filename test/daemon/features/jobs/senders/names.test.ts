@@ -139,3 +139,18 @@ test("where no logins are believed, a name with the site's domain is marked as t
   for (const named of ["SCHOOL\\odile", "noe@school.example"])
     assert.deepEqual([site.send(named), site.send(named, away)].map(hasOnlyTypedName), [false, true], named);
 });
+
+test("a full name under an unknown domain may be the person's own laptop's, so it leads to her, marked as typed", () => {
+  const site = new Site();
+  site.add("noe.garcin", "Noé Garcin");
+  site.describeNetwork({ logins: true }, { loginsElsewhere: false });
+  for (const named of ["FIRM\\noe.garcin", "AzureAD\\NoeGarcin"]) {
+    const jobs = [site.send(named, away), site.send(named)];
+    assert.deepEqual(
+      jobs.map((job) => site.whose(job)),
+      ["noe.garcin named", "noe.garcin named"],
+      named,
+    );
+    assert.deepEqual(jobs.map(hasOnlyTypedName), [true, false], named);
+  }
+});
