@@ -57,6 +57,17 @@ export function isLogo(part: MailPart, shown: ShownPictures): boolean {
 export const isNamedLogo = (part: MailPart): boolean =>
   isPicture(part) && logoName.test(part.name) && isSmall(part.content);
 
+/** Picks, among a text's small pictures, the one that is least likely to belong to a signature: the largest. */
+export function findPastedPicture(pictures: readonly MailPart[]): MailPart | undefined {
+  const countPixels = ({ content }: MailPart): number => {
+    const { width = 0, height = 0 } = readPictureSize(content) ?? {};
+    return width * height;
+  };
+  return pictures
+    .filter(({ name }) => !logoName.test(name))
+    .sort((a, b) => countPixels(b) - countPixels(a))[0];
+}
+
 function isSmall(picture: Buffer): boolean {
   const size = readPictureSize(picture);
   if (!size) return picture.length < minBytes;

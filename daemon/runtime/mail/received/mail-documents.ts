@@ -2,7 +2,7 @@
 // winmail.dat or a signed mail.
 import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { findEmbeddedPictures } from "./embedded-pictures.ts";
-import { findShownPictures, isLogo, isNamedLogo, type ShownPictures } from "./logos.ts";
+import { findPastedPicture, findShownPictures, isLogo, isNamedLogo, type ShownPictures } from "./logos.ts";
 import {
   createMailBudget,
   type MailBudget,
@@ -40,7 +40,7 @@ interface Search {
   bytesLeft: number;
   readonly files: MailPart[];
   readonly unread: UnreadPart[];
-  logos: number;
+  readonly logos: MailPart[];
 }
 
 /** How deep mails and winmail.dat files may lie in one another. */
@@ -64,15 +64,18 @@ export async function findMailDocuments(mail: SplitMail): Promise<MailContents |
   const budget = createMailBudget();
   const parts = await readMimeParts(mail, budget);
   if (!parts) return undefined;
-  const search: Search = { budget, bytesLeft: maxInnerBytes, files: [], unread: [], logos: 0 };
+  const search: Search = { budget, bytesLeft: maxInnerBytes, files: [], unread: [], logos: [] };
   await searchParts(search, parts, 0);
   const { files, unread, logos } = search;
+  // Whoever sends a mail that has nothing else to print means the picture in its text, however small.
+  const pasted = files.length + unread.length === 0 ? findPastedPicture(logos) : undefined;
+  if (pasted) files.push(...logos.splice(logos.indexOf(pasted), 1));
   // A picture that only its name marks as a logo is wanted if the mail contains nothing else.
   const wanted = files.every(isNamedLogo) ? files : files.filter((file) => !isNamedLogo(file));
   return {
     documents: wanted.map((file) => ({ title: titleOf(file), declared: file.type, content: file.content })),
     unread,
-    logos: logos + files.length - wanted.length,
+    logos: logos.length + files.length - wanted.length,
   };
 }
 
@@ -122,7 +125,7 @@ async function searchPart(
   if (/\.rpmsg$/i.test(name)) return "encrypted";
   if (type === "application/vnd.ms-outlook" || /\.msg$/i.test(name)) return "outlook-item";
   if (type === oleObjectType) return "pasted-object";
-  if (isLogo(part, shown)) search.logos++;
+  if (isLogo(part, shown)) search.logos.push(part);
   else if (!isAccessory(part)) search.files.push(part);
   else
     for (const picture of findEmbeddedPictures(part, search.budget))

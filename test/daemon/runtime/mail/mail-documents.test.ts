@@ -92,6 +92,21 @@ test("Outlook's logos and banners are not printed, even when marked as attachmen
   assert.deepEqual(await found(multipart("mixed", textPart, named)), ["school-logo.png"]);
 });
 
+test("a small pasted picture is printed if the mail has nothing else, but not the signature beside it", async () => {
+  const pasted = shownPart("image002.png", "image/png", pngStart(620, 240));
+  const related = (...parts: string[]): string => multipart("related", html("<p>Please</p>"), ...parts);
+  assert.deepEqual(await found(related(pasted)), ["image002.png"]);
+  assert.deepEqual(await found(related(shownPart("image001.png", "image/png", logo), pasted)), [
+    "image002.png",
+    "logos: 1",
+  ]);
+  assert.deepEqual(await found(related(shownPart("signature.png", "image/png", logo))), ["logos: 1"]);
+  assert.deepEqual(await found(multipart("mixed", related(pasted), pdf("Plan.pdf"))), [
+    "Plan.pdf",
+    "logos: 1",
+  ]);
+});
+
 test("a small image attached in Gmail is printed although it has a Content-ID", async () => {
   const code = attachedPart("QR.png", "image/png", pngStart(200, 200), "Content-ID: <f_lx3k9a0>");
   const text = multipart("alternative", textPart, html("<div>Please</div>"));
