@@ -91,6 +91,7 @@ export const officePackages = Object.keys({
   "fonts-crosextra-caladea": "Cambria",
   "fonts-crosextra-carlito": "Calibri and Aptos",
   "fonts-liberation": "Arial, Times New Roman and Courier New",
+  "fonts-noto-color-emoji": "emoji",
   "fonts-urw-base35": "other fonts",
   "libreoffice-calc": "spreadsheets",
   "libreoffice-impress": "slides",

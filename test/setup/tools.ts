@@ -81,6 +81,7 @@ export const debianPackages = {
   "truetype/crosextra/Caladea-Regular.ttf": "fonts-crosextra-caladea",
   "truetype/crosextra/Carlito-Regular.ttf": "fonts-crosextra-carlito",
   "truetype/liberation/LiberationSans-Regular.ttf": "fonts-liberation",
+  "truetype/noto/NotoColorEmoji.ttf": "fonts-noto-color-emoji",
   // Fonts for names in other scripts, by their files.
   "truetype/noto/NotoSansTamil-Regular.ttf": "fonts-noto-core",
   "truetype/wqy/wqy-microhei.ttc": "fonts-wqy-microhei",

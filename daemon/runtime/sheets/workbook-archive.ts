@@ -10,6 +10,12 @@ export interface ZipEntry {
   readonly packed: Buffer;
 }
 
+export interface ListedEntry extends ZipEntry {
+  /** The name as the archive spells it. */
+  readonly name: string;
+  readonly crc: number;
+}
+
 const maxEntries = 10_000;
 const sliceBytes = 32 * 1024;
 const stored = 0;
@@ -35,13 +41,13 @@ export async function* unpackEntry({ method, size, packed }: ZipEntry): AsyncGen
 export const toEntryName = (name: string): string => name.replaceAll("\\", "/").toLowerCase();
 
 /** Reads the archive's central directory, and returns the entries by name. Throws if it is damaged. */
-export function listEntries(archive: Buffer): Map<string, ZipEntry> {
+export function listEntries(archive: Buffer): Map<string, ListedEntry> {
   const end = archive.lastIndexOf(endSignature);
   if (end < 0) throw new Error("the archive has no end");
   const read64 = (at: number): number => Number(archive.readBigUInt64LE(at));
   let at = archive.readUInt32LE(end + 16);
   if (at === seeZip64) at = read64(read64(end - 12) + 48);
-  const entries = new Map<string, ZipEntry>();
+  const entries = new Map<string, ListedEntry>();
   for (let count = 0; archive.subarray(at, at + 4).equals(directorySignature); count++) {
     if (count === maxEntries) throw new SheetRefused("too-much");
     const nameEnd = at + 46 + archive.readUInt16LE(at + 28);
@@ -51,8 +57,11 @@ export function listEntries(archive: Buffer): Map<string, ZipEntry> {
       .map((field) => archive.readUInt32LE(at + field))
       .map((value) => (value === seeZip64 ? (large.shift() ?? value) : value));
     const from = header + 30 + archive.readUInt16LE(header + 26) + archive.readUInt16LE(header + 28);
-    entries.set(toEntryName(archive.toString("utf8", at + 46, nameEnd)), {
+    const name = archive.toString("utf8", at + 46, nameEnd);
+    entries.set(toEntryName(name), {
+      name,
       method: archive.readUInt16LE(at + 10),
+      crc: archive.readUInt32LE(at + 16),
       size,
       packed: archive.subarray(from, from + packedSize),
     });

@@ -14,6 +14,8 @@ export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
   /** Width and height in points of pages that name no size themselves. Default: A4. */
   readonly paper?: PaperSize;
   readonly place?: OfficePlace | undefined;
+  /** The name of the job, for the fields of an office document that show the name of its file. */
+  readonly title?: string | undefined;
   readonly onLayout?: (layout: OfficeLayout) => void;
 };
 

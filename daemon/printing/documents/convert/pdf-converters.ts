@@ -106,6 +106,7 @@ const officePackageFiles = {
   "fonts-crosextra-caladea": `${crosextraFolder}/Caladea-Regular.ttf`,
   "fonts-crosextra-carlito": `${crosextraFolder}/Carlito-Regular.ttf`,
   "fonts-liberation": "/usr/share/fonts/truetype/liberation/LiberationSans-Regular.ttf",
+  "fonts-noto-color-emoji": "/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf",
   "fonts-urw-base35": "/usr/share/fonts/opentype/urw-base35/NimbusSans-Regular.otf",
   "libreoffice-calc": "libsclo.so",
   "libreoffice-impress": "libsdlo.so",

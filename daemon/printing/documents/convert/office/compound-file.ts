@@ -7,6 +7,8 @@ export interface CompoundFile {
   readonly names: readonly string[];
   /** Reads the first `bytes` bytes of a stream; empty if there is no stream of that name. */
   read(name: string, bytes: number): Buffer;
+  /** Returns where in the file a stream's byte is. The stream must be long enough to have that byte. */
+  locate(name: string, offset: number): number;
 }
 
 const signature = "d0cf11e0a1b11ae1";
@@ -78,10 +80,11 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
   }).filter(({ type }) => type !== 0);
   const [root] = entries;
   const cutoff = header.readUInt32LE(56);
+  const miniTable = (): Buffer => readChain(header.readUInt32LE(60), maxDirectoryBytes);
 
   /** Reads a short stream. Short streams are packed into the root entry's stream, in mini sectors. */
   const readMiniStream = (first: number, length: number): Buffer => {
-    const table = readChain(header.readUInt32LE(60), maxDirectoryBytes);
+    const table = miniTable();
     const miniStream = root
       ? readChain(root.first, Math.min(root.length, maxDirectoryBytes))
       : Buffer.alloc(0);
@@ -97,13 +100,29 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
     return Buffer.concat(parts).subarray(0, length);
   };
 
+  const locateInChain = (first: number, offset: number): number => {
+    let number = first;
+    for (let left = offset; left >= sector; left -= sector) number = nextSector(number);
+    return sectorOffset(number) + (offset % sector);
+  };
+  const findStream = (name: string) => entries.find((entry) => entry.name === name && entry.type === 2);
+
   return {
     names: entries.map(({ name }) => name),
     read(name, maxBytes) {
-      const stream = entries.find((entry) => entry.name === name && entry.type === 2);
+      const stream = findStream(name);
       if (stream === undefined) return Buffer.alloc(0);
       const length = Math.min(maxBytes, stream.length);
       return stream.length < cutoff ? readMiniStream(stream.first, length) : readChain(stream.first, length);
+    },
+    locate(name, offset) {
+      const { first = 0, length = 0 } = findStream(name) ?? {};
+      if (length >= cutoff) return locateInChain(first, offset);
+      const table = miniTable();
+      let number = first;
+      for (let left = offset; left >= smallSector; left -= smallSector)
+        number = table.readUInt32LE(4 * number);
+      return locateInChain(root?.first ?? 0, number * smallSector + (offset % smallSector));
     },
   };
 }

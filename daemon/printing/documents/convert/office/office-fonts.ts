@@ -34,6 +34,13 @@ export const hasReplacedFont = (pdf: Buffer): boolean => pdf.includes("+Nimbus")
 const addFamily = (qual: "first" | "any", asked: string, mode: string, family: string): string =>
   `<match><test name="family" qual="${qual}"><string>${asked}</string></test><edit name="family" mode="${mode}" binding="strong"><string>${family}</string></edit></match>`;
 
+/**
+ * LibreOffice asks for the language "und-zsye" whenever a font lacks a sign that can be an emoji, and fontconfig then
+ * insists on a colour font. A tick or an arrow in plain text would cost the price of colour, so DejaVu goes first.
+ */
+const blackSignsRule =
+  '<match><test name="lang" compare="contains"><string>und-zsye</string></test><test name="family" qual="first" compare="not_contains"><string>Emoji</string></test><edit name="color" mode="delete_all"/><edit name="family" mode="prepend_first" binding="strong"><string>DejaVu Sans</string></edit></match>';
+
 /** Fills a profile's font folder. A font that is installed under the name that a document asks for still wins. */
 export function writeOfficeFonts(folder: string): void {
   mkdirSync(folder, { recursive: true });
@@ -42,6 +49,7 @@ export function writeOfficeFonts(folder: string): void {
       originals.map((original) => addFamily("first", original, "append", family)),
     ),
     ...Object.entries(lastResorts).map(([kind, family]) => addFamily("any", kind, "append_last", family)),
+    blackSignsRule,
   ];
   writeFileSync(join(folder, "fc_local.conf"), `<fontconfig>${rules.join("")}</fontconfig>`);
   for (const font of scaledFonts)

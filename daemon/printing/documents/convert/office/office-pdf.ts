@@ -5,63 +5,63 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
-import { detectOfficeFormat } from "#printing/documents/office-archive.ts";
 import { type Sandbox, scratchFolder } from "#runtime/sandbox.ts";
 import type { OfficeLayout, PdfLimits } from "../converter-interface.ts";
 import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import { blankProperties } from "../pdf-properties.ts";
+import { hasMissingGlyph } from "./missing-glyphs.ts";
 import {
   detectOfficeProtection,
   diagnoseOfficeFailure,
   hasEquations,
   hasLinkedPicture,
 } from "./office-flaw.ts";
-import { hasReplacedFont, writeOfficeFonts } from "./office-fonts.ts";
+import { hasReplacedFont } from "./office-fonts.ts";
+import { writeOfficeProfile } from "./office-profile.ts";
+import { preparePrintableFile } from "./printable-file.ts";
 import { readStatedPages } from "./stated-pages.ts";
-import { setWorkbookPaper } from "./workbook-paper.ts";
 
 const folder = join(scratchFolder, "office");
 const profile = join(folder, "profile");
+/** The file is not named after its title, because other processes can read a command line. */
 const source = join(folder, "document");
 
 /** LibreOffice needs this much for a long spreadsheet. */
 const limits = { addressBytes: 2 * 1024 * 1024 * 1024, cpuSeconds: 60 };
 
-const setting = (path: string, name: string, value: string): string =>
-  `<item oor:path="/org.openoffice.${path}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`;
-
-function writeProfile(locale: string): void {
-  const settings = [
-    setting("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
-    setting("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
-    // Decides dates, numbers and paper wherever a document leaves them to the computer.
-    setting("Setup/L10N", "ooSetupSystemLocale", locale),
-    // A profile of an earlier version makes LibreOffice test its graphics, which takes longer than a letter.
-    setting("Setup/Product", "ooSetupLastVersion", "999.0"),
-    setting("Setup/Office", "ooSetupInstCompleted", "true"),
-  ];
-  writeOfficeFonts(join(profile, "user", "fonts"));
-  writeFileSync(
-    join(profile, "user", "registrymodifications.xcu"),
-    `<oor:items xmlns:oor="http://openoffice.org/2001/registry">${settings.join("")}</oor:items>`,
-  );
-}
-
 const defaultPlace = { locale: "en-GB", zone: "UTC" };
 
-/** Writes the file that LibreOffice opens, and returns what it says of its layout. */
-function writeSource(bytes: Uint8Array): OfficeLayout {
-  const isWorkbook = detectOfficeFormat(bytes)?.endsWith("spreadsheetml.sheet");
-  writeFileSync(source, (isWorkbook && setWorkbookPaper(bytes)) || bytes);
-  return { statedPages: readStatedPages(bytes), linkedPicture: hasLinkedPicture(bytes) };
+/** Writes the profile and the file that LibreOffice opens. Returns its arguments, and what the file says of its layout. */
+function prepareRun(
+  bytes: Uint8Array,
+  locale: string,
+  title: string,
+): { args: string[]; layout: OfficeLayout } {
+  const { bytes: printable, ...habits } = preparePrintableFile(bytes, title);
+  const options = writeOfficeProfile(profile, locale, habits);
+  writeFileSync(source, printable);
+  return {
+    args: [
+      "--headless",
+      "--norestore",
+      "--nologo",
+      ...options,
+      "--convert-to",
+      "pdf",
+      "--outdir",
+      folder,
+      source,
+    ],
+    layout: { statedPages: readStatedPages(bytes), linkedPicture: hasLinkedPicture(bytes) },
+  };
 }
 
 export async function convertOfficeToPdf(
   document: HeldDocument,
   program: string,
   sandbox: Sandbox,
-  { maxBytes, place = defaultPlace, onLayout }: PdfLimits,
+  { maxBytes, place = defaultPlace, title = "", onLayout }: PdfLimits,
   { found, lacksMath }: PdfConverters,
 ): Promise<Iterable<Uint8Array> | Refusal> {
   const protection = detectOfficeProtection(document);
@@ -70,28 +70,15 @@ export async function convertOfficeToPdf(
   if (lacksMath && hasEquations(document.slice(0, document.length)))
     return refuse("document-format-not-supported");
   try {
-    writeProfile(place.locale);
-    const layout = writeSource(document.slice(0, document.length));
-    const args = [
-      `TZ=${place.zone}`,
-      program,
-      "--headless",
-      "--norestore",
-      "--nologo",
-      `-env:UserInstallation=file://${profile}`,
-      "--convert-to",
-      "pdf",
-      "--outdir",
-      folder,
-    ];
-    const output = await runConverter(sandbox, "env", [...args, source], document, {
+    const { args, layout } = prepareRun(document.slice(0, document.length), place.locale, title);
+    const output = await runConverter(sandbox, "env", [`TZ=${place.zone}`, program, ...args], document, {
       ...limits,
       maxBytes,
     });
     if (isRefusal(output)) return output;
     output.close();
     const pdf = readFileSync(`${source}.pdf`);
-    onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) });
+    onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) || hasMissingGlyph(pdf, sandbox) });
     blankProperties(pdf);
     return [pdf];
   } catch (error) {

@@ -13,7 +13,12 @@ export interface FontFile {
  * Resource limits for fontconfig's `fc-list` program. They assume that fontconfig's caches already exist,
  * because rebuilding the caches for hundreds of fonts takes seconds.
  */
-const limits = { addressBytes: 512 * 1024 * 1024, cpuSeconds: 10, fileBytes: 1024 * 1024, openFiles: 256 };
+export const fontListLimits = {
+  addressBytes: 512 * 1024 * 1024,
+  cpuSeconds: 10,
+  fileBytes: 1024 * 1024,
+  openFiles: 256,
+};
 
 /** Linux's font folders. An inspector process may not read fonts from anywhere else. */
 export const fontFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"] as const;
@@ -40,7 +45,7 @@ function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string):
       sandbox,
       "fc-list",
       ["-f", "%{file}\t%{index}\t%{style}\n", pattern],
-      { limits, nested: true },
+      { limits: fontListLimits, nested: true },
     );
     return execFileSync(command, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
       .split("\n")
@@ -54,7 +59,8 @@ function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string):
       .toSorted((a, b) => a.path.localeCompare(b.path));
   };
   try {
-    const charsetPattern = `:charset=${codePoint.toString(16)}`;
+    // A colour font has pictures instead of outlines, and its characters would be blank.
+    const charsetPattern = `:color=false:charset=${codePoint.toString(16)}`;
     return [...listFonts(`${charsetPattern}:lang=${language}`), ...listFonts(charsetPattern)];
   } catch {
     return [];

@@ -1,0 +1,280 @@
+// Tests that office documents come out as their own programs print them, where LibreOffice's export differs.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { isRefusal } from "#domain/refusal.ts";
+import { preparePrintableFile } from "#printing/documents/convert/office/printable-file.ts";
+import { findFontsFor } from "#printing/documents/convert/text/system-fonts.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { quietLog } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
+import {
+  type Entries,
+  excelNamespaces,
+  excelWorkbook,
+  flatOffice,
+  letterEntries,
+  relationships,
+  wordDocument,
+  wordLine,
+} from "#test/fixtures/office-bytes.ts";
+import { zipFile } from "#test/fixtures/zip-bytes.ts";
+import { machineSandbox } from "#test/setup/sandbox.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
+import { asSingleChunk, run } from "../assert-blocks.ts";
+
+const skip =
+  needs("soffice", "localc", "loimpress", "pdftotext", "truetype/crosextra/Carlito-Regular.ttf") ||
+  ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
+
+const inspection = createInspection({ clock: systemClock, log: quietLog });
+const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));
+after(() => Promise.all([inspection.close(), rm(folder, { recursive: true })]));
+
+/** Returns the text of each page, whether each is in colour, and the notice. */
+async function print(document: Uint8Array, title = "Untitled") {
+  let text = "";
+  const facts = await inspection.inspect(
+    "application/msword",
+    () => asSingleChunk(document),
+    document.length,
+    undefined,
+    undefined,
+    undefined,
+    async (pdf) => {
+      text = execFileSync("pdftotext", ["-layout", "-", "-"], {
+        input: pdf.slice(0, pdf.length),
+        encoding: "utf8",
+      });
+    },
+    title,
+  );
+  assert.ok(!isRefusal(facts), JSON.stringify(facts));
+  const pages = text
+    .split("\f")
+    .slice(0, -1)
+    .map((page) => page.replace(/\s+/g, " ").trim());
+  return { pages, colors: facts.pages.map(({ color }) => color), reflow: facts.reflow };
+}
+
+/** Has LibreOffice save a document in another format. */
+async function saveAs(kind: string, name: string, document: Uint8Array | string): Promise<Buffer> {
+  await writeFile(join(folder, name), document);
+  const profile = `-env:UserInstallation=file://${join(folder, "profile")}`;
+  const args = ["--headless", profile, "--convert-to", kind, "--outdir", folder, join(folder, name)];
+  await run(toolPath("soffice") as string, args);
+  return readFile(join(folder, name.replace(/\w+$/, kind)));
+}
+
+const cell = (text: string): string =>
+  `<sheetData><row r="1"><c r="A1" t="inlineStr"><is><t>${text}</t></is></c></row></sheetData>`;
+
+const rota = excelWorkbook({
+  sheets: [
+    {
+      xml: cell("Rota").replace("</sheetData>", '<row r="9"><c r="A9"><v>9</v></c></row>$&'),
+      printArea: "$A$1:$C$3",
+    },
+    { xml: cell("Salaries"), state: "hidden", printArea: "$A$1:$C$3" },
+    { xml: cell("Keys"), state: "veryHidden", printArea: "$A$1:$C$3" },
+  ],
+});
+
+for (const kind of ["xlsx", "xls", "ods"])
+  test(`${kind}: hidden sheets stay off the paper although they have print areas`, { skip }, async () => {
+    const { pages } = await print(kind === "xlsx" ? rota : await saveAs(kind, "rota.xlsx", rota));
+    assert.deepEqual(pages, ["Rota"]);
+  });
+
+test("a footer of a sheet shows the job's title as the file's name, and no folder", { skip }, async () => {
+  const footer = "<headerFooter><oddFooter>&amp;L&amp;Z&amp;9&amp;F, R&amp;&amp;F</oddFooter></headerFooter>";
+  const workbook = excelWorkbook({ sheets: [{ xml: cell("Rota") + footer }] });
+  const title = "2027 été <Q&A> $1.xlsx";
+  assert.deepEqual((await print(workbook, title)).pages, [`Rota ${title}, R&F`]);
+  const { pages } = await print(await saveAs("ods", "footer.xlsx", workbook), "Rota.ods");
+  assert.match(pages.join(), /^Rota (?:Rota\.ods)+, R&F$/);
+});
+
+test('only the sheet with the page setting "Black and white" loses its colours', { skip }, async () => {
+  const red = '<color rgb="FFFF0000"/>';
+  const fill =
+    '<fill><patternFill patternType="solid"><fgColor rgb="FF0000FF"/><bgColor rgb="FF0000FF"/></patternFill></fill>';
+  const styles = `<numFmts><numFmt numFmtId="164" formatCode="[Red]0.0"/></numFmts>
+    <fonts><font><sz val="24"/></font><font><sz val="24"/>${red}</font></fonts>
+    <fills><fill><patternFill patternType="none"/></fill>${fill}</fills>
+    <borders><border/><border><bottom style="thick">${red}</bottom></border></borders>
+    <cellStyleXfs><xf/></cellStyleXfs>
+    <cellXfs><xf fontId="0" xfId="0"/><xf numFmtId="164" fontId="1" fillId="1" borderId="1" xfId="0"/></cellXfs>
+    <dxfs><dxf><font>${red}</font>${fill}</dxf></dxfs>`;
+  const xml = `<sheetData><row r="1"><c r="A1" s="1"><v>7</v></c><c r="B1"><v>8</v></c><c r="C1" t="s"><v>0</v></c></row></sheetData>
+    <conditionalFormatting sqref="B1"><cfRule type="expression" dxfId="0" priority="1"><formula>1</formula></cfRule></conditionalFormatting>`;
+  const { pages, colors } = await print(
+    excelWorkbook({
+      styles,
+      strings: `<si><r><rPr><sz val="24"/>${red}</rPr><t>late</t></r></si>`,
+      sheets: [{ xml: `${xml}<pageSetup blackAndWhite="1"/>` }, { xml }],
+    }),
+  );
+  assert.deepEqual(pages, ["7.0 8 late", "7.0 8 late"]);
+  assert.deepEqual(colors, [false, true]);
+});
+
+test("a sheet's open note, and a shape that is not to be printed, stay off the paper", { skip }, async () => {
+  const drawing = "http://schemas.openxmlformats.org/drawingml/2006";
+  const corner = (column: number, row: number): string =>
+    `<col>${column}</col><colOff>0</colOff><row>${row}</row><rowOff>0</rowOff>`;
+  const shape = (row: number, text: string, prints: number): string =>
+    `<twoCellAnchor><from>${corner(1, row)}</from><to>${corner(4, row + 3)}</to><sp><nvSpPr><cNvPr id="${row}" name="${text}"/><cNvSpPr/></nvSpPr><spPr><a:prstGeom prst="rect"/></spPr><txBody><a:bodyPr/><a:p><a:r><a:t>${text}</a:t></a:r></a:p></txBody></sp><clientData fPrintsWithSheet="${prints}"/></twoCellAnchor>`;
+  const note =
+    '<xml xmlns:v="urn:schemas-microsoft-com:vml" xmlns:x="urn:schemas-microsoft-com:office:excel"><v:shape id="_x0000_s1025" style="position:absolute;margin-left:200pt;margin-top:2pt;width:108pt;height:59pt;visibility:visible"><v:textbox/><x:ClientData ObjectType="Note"><x:Anchor>4,15,0,2,6,15,4,16</x:Anchor><x:Row>0</x:Row><x:Column>0</x:Column><x:Visible/></x:ClientData></v:shape></xml>';
+  const parts: Entries = [
+    [
+      "xl/worksheets/_rels/s0.xml.rels",
+      relationships([
+        ["drawing", "../drawings/drawing1.xml"],
+        ["vmlDrawing", "../drawings/notes.vml"],
+        ["comments", "../comments1.xml"],
+      ]),
+    ],
+    [
+      "xl/drawings/drawing1.xml",
+      `<wsDr xmlns="${drawing}/spreadsheetDrawing" xmlns:a="${drawing}/main">${shape(5, "Arrow", 1)}${shape(10, "Help", 0)}</wsDr>`,
+    ],
+    ["xl/drawings/notes.vml", note],
+    [
+      "xl/comments1.xml",
+      `<comments ${excelNamespaces}><authors><author>Ann</author></authors><commentList><comment ref="A1" authorId="0"><text><t>Note</t></text></comment></commentList></comments>`,
+    ],
+  ];
+  const printWith = async (setup: string): Promise<string[]> => {
+    const xml = `${cell("Rota")}${setup}<drawing r:id="r0"/><legacyDrawing r:id="r1"/>`;
+    return (await print(excelWorkbook({ sheets: [{ xml }], parts }))).pages;
+  };
+  assert.deepEqual(await printWith(""), ["Rota Arrow"]);
+  assert.deepEqual(await printWith('<pageSetup cellComments="asDisplayed"/>'), ["Rota Note Arrow"]);
+});
+
+const wordNamespaces =
+  'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"';
+const text = (words: string): string => `<w:r><w:t xml:space="preserve">${words}</w:t></w:r>`;
+const section = (words: string, properties: string): string =>
+  `<w:p><w:pPr><w:sectPr>${properties}</w:sectPr></w:pPr>${text(words)}</w:p>`;
+
+/** A Word document with this content, and with parts that are given by their kind. The first has the id r0. */
+const wordWith = (content: string, parts: Readonly<Record<string, string>>): Buffer =>
+  zipFile([
+    ...letterEntries("").slice(0, 2),
+    ["word/document.xml", `<w:document ${wordNamespaces}>${content}</w:document>`],
+    ["word/_rels/document.xml.rels", relationships(Object.keys(parts).map((kind) => [kind, `${kind}.xml`]))],
+    ...Object.entries(parts).map(
+      ([kind, xml]) => [`word/${kind}.xml`, xml.replace(">", ` ${wordNamespaces}>`)] as const,
+    ),
+  ]);
+
+const onOddPage = '<w:type w:val="oddPage"/>';
+const reports = wordWith(
+  `<w:body>${section("Ada", onOddPage)}${section("Ben", onOddPage)}<w:p>${text("Cleo")}</w:p><w:sectPr>${onOddPage}</w:sectPr></w:body>`,
+  {},
+);
+
+/** LibreOffice does not save the start of an RTF file's sections. */
+const ready: Readonly<Record<string, Buffer>> = {
+  docx: reports,
+  rtf: Buffer.from(String.raw`{\rtf1\sectd\sbkodd Ada\par\sect\sectd\sbkodd Ben\par}`),
+};
+
+for (const kind of ["docx", "doc", "rtf", "odt"])
+  test(`${kind}: a section that begins on an odd page has a blank page before it`, { skip }, async () => {
+    const { pages } = await print(ready[kind] ?? (await saveAs(kind, "reports.docx", reports)));
+    assert.deepEqual(pages.slice(0, 3), ["Ada", "", "Ben"]);
+  });
+
+test("page numbers that start again after a cover add no blank page", { skip }, async () => {
+  const body = `<w:body>${section("Cover", "")}<w:p>${text("Essay")}</w:p><w:sectPr><w:pgNumType w:start="1"/></w:sectPr></w:body>`;
+  assert.deepEqual((await print(wordWith(body, {}))).pages, ["Cover", "Essay"]);
+});
+
+test("Word's fields show the file's name, today's date and their stored references", { skip }, async () => {
+  const mark = (type: string): string => `<w:r><w:fldChar w:fldCharType="${type}"/></w:r>`;
+  const field = (instruction: string, stored: string): string =>
+    `<w:p>${mark("begin")}<w:r><w:instrText> ${instruction} </w:instrText></w:r>${mark("separate")}${text(stored)}${mark("end")}</w:p>`;
+  const fields = [
+    field("REF gone \\h", "Table 2"),
+    field('PRINTDATE \\@ "yyyy"', "1999"),
+    field('DATE \\@ "yyyy"', "1999"),
+  ];
+  const body = `<w:body>${fields.join("")}<w:sectPr><w:footerReference w:type="default" r:id="r0"/></w:sectPr></w:body>`;
+  const footer = `<w:ftr>${field("FILENAME \\p", "H:\\Old.docx")}<w:p><w:fldSimple w:instr=" FILENAME ">${text("Document1")}</w:fldSimple></w:p></w:ftr>`;
+  const { pages } = await print(wordWith(body, { footer }), "Procès-verbal.docx");
+  assert.match(pages.join(), /^Table 2 (2\d{3}) \1 H:\\Old\.docx Procès-verbal\.docx$/);
+});
+
+test("tracked changes print in black unless hidden; hidden text, comments and the page's colour do not print", {
+  skip,
+}, async () => {
+  const by = 'w:author="Ann" w:date="2026-01-01T00:00:00Z"';
+  const content = `<w:background w:color="FFC000"/><w:body><w:p>${text("Pay ")}<w:ins w:id="1" ${by}>${text("twenty ")}</w:ins><w:del w:id="2" ${by}><w:r><w:delText>thirty</w:delText></w:r></w:del>
+    <w:r><w:rPr><w:vanish/></w:rPr><w:t>Answer</w:t></w:r><w:r><w:commentReference w:id="0"/></w:r></w:p></w:body>`;
+  const comments = `<w:comments><w:comment w:id="0" ${by}><w:p>${text("Sure?")}</w:p></w:comment></w:comments>`;
+  const printWith = (view: string) =>
+    print(
+      wordWith(content, {
+        comments,
+        settings: `<w:settings><w:displayBackgroundShape/>${view}</w:settings>`,
+      }),
+    );
+  assert.deepEqual(await printWith(""), { pages: ["Pay twenty thirty"], colors: [false], reflow: undefined });
+  assert.deepEqual((await printWith('<w:revisionView w:markup="0"/>')).pages, ["Pay twenty"]);
+});
+
+test("a hidden slide is not printed", { skip }, async () => {
+  const style =
+    '<style:style style:name="hidden" style:family="drawing-page"><style:drawing-page-properties presentation:visibility="hidden"/></style:style>';
+  const slide = (words: string, attributes: string): string =>
+    `<draw:page ${attributes}><draw:frame svg:width="20cm" svg:height="5cm"><draw:text-box><text:p>${words}</text:p></draw:text-box></draw:frame></draw:page>`;
+  const slides = flatOffice(
+    "presentation",
+    style,
+    slide("Quiz", "") + slide("Answers", 'draw:style-name="hidden"'),
+  );
+  assert.deepEqual((await print(await saveAs("pptx", "quiz.fodp", slides))).pages, ["Quiz"]);
+});
+
+test("a character that no font has raises the notice, and ticks and arrows stay black without one", {
+  skip,
+}, async () => {
+  const printLine = (line: string) => print(wordDocument(wordLine(line, "Calibri"), 1));
+  // A pictograph that Unicode has not assigned.
+  assert.deepEqual((await printLine("Count \u{1FAFF}")).reflow, { replacedFont: true });
+  assert.deepEqual(await printLine("Ωμέγα ✔ ➡ ☺"), {
+    pages: ["Ωμέγα ✔ ➡ ☺"],
+    colors: [false],
+    reflow: undefined,
+  });
+});
+
+const skipEmoji = skip || needs("truetype/noto/NotoColorEmoji.ttf");
+
+test("emoji print in colour, or raise the notice where LibreOffice is too old for that", {
+  skip: skipEmoji,
+}, async () => {
+  const version = execFileSync(toolPath("soffice") as string, ["--version"], { encoding: "utf8" });
+  const isOld = / (?:6\.\d|7\.[0-4])\./.test(version);
+  const { colors, reflow } = await print(wordDocument(wordLine("🍎🍌", "Segoe UI Emoji"), 1));
+  assert.deepEqual(
+    { colors, reflow },
+    { colors: [!isOld], reflow: isOld ? { replacedFont: true } : undefined },
+  );
+});
+
+test("plain text is not set in the emoji font, which has no outlines", { skip: skipEmoji }, () => {
+  assert.ok(findFontsFor({}, 0x1f34e, "en").every(({ path }) => !path.includes("ColorEmoji")));
+});
+
+test("a file that needs no change, or is cut short, reaches LibreOffice as it is", () => {
+  for (const file of [reports, rota.subarray(0, -30), rota.subarray(0, 100), Buffer.alloc(0)])
+    assert.equal(preparePrintableFile(file, "Title").bytes, file);
+});
