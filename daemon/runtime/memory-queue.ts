@@ -13,6 +13,8 @@ export interface Need {
   readonly urgency: Urgency;
   /** Set for work that may take minutes, with about the same memory throughout. */
   readonly isLong?: boolean | undefined;
+  /** Says whether work that was expected to be short has turned out long. */
+  readonly isOverdue?: () => boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -59,10 +61,12 @@ export const createMemoryFault = (message: string): Fault =>
 const rankOf = ({ urgency }: Need): number => urgencies.indexOf(urgency);
 const displaced = new Error("the work made room for a print");
 
-/** Says whether `turn` would wait too long for `running`, which is a long print, or a thread that a print cannot stop. */
-const mayOvertake = (turn: Turn, running: Turn): boolean =>
-  !turn.isLong &&
-  (running.stop ? running.isLong === true && !running.isLastAttempt : turn.urgency === "printer");
+/** Says whether `turn` would wait too long for `running`, which is long work, or a thread that a print cannot stop. */
+function mayOvertake(turn: Turn, running: Turn): boolean {
+  if (turn.isLong) return false;
+  if (!running.stop) return turn.urgency === "printer";
+  return (running.isLong === true || running.isOverdue?.() === true) && !running.isLastAttempt;
+}
 
 /** Sorts work by what is stopped first: the least urgent, then first attempts, then short work, then the largest. */
 const compareVictims = (a: Turn, b: Turn): number =>

@@ -4,6 +4,7 @@ import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
 import { measureJpegCoefficients, readPictureSize } from "#runtime/formats/picture-size.ts";
 import { mebibyte } from "#runtime/free-memory.ts";
+import { isLargeNeed, type Need } from "#runtime/memory-queue.ts";
 import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;
@@ -54,6 +55,45 @@ const estimateContent = (fileBytes: number): number =>
 
 export const estimateInspection = (format: DocumentFormat, heldBytes: number): number =>
   inspectorBytes + estimateContent(heldBytes) + (unpackedFormats.includes(format) ? unpackedBytes : 0);
+
+const isOffice = (format: DocumentFormat): boolean => officeFormats.some((each) => each === format);
+
+/** Says whether an inspector has grown by its work. What LibreOffice takes is freed when that program ends. */
+export const growsInspector = ({
+  format,
+  bytes,
+  isLong,
+}: Pick<Need, "bytes" | "isLong"> & { format: DocumentFormat }): boolean =>
+  isLong === true || isLargeNeed({ bytes: bytes - (isOffice(format) ? unpackedBytes : 0) });
+
+/** LibreOffice takes seconds for each mebibyte of text and cells, and much less for one of pictures. */
+const maxShortXmlBytes = 2 * mebibyte;
+const maxShortFileBytes = 16 * mebibyte;
+/** A ZIP archive ends with its directory. This holds the entries of a thousand slides. */
+const directoryBytes = 256 * 1024;
+const directoryEntry = "PK\x01\x02";
+
+/** Says whether an office document will keep LibreOffice busy for long, which a small ZIP archive can. */
+export async function isLongOfficeWork(
+  format: DocumentFormat,
+  open: Open,
+  fileBytes: number,
+): Promise<boolean> {
+  if (!isOffice(format)) return false;
+  if (fileBytes > maxShortFileBytes) return true;
+  let end = Buffer.alloc(0);
+  for await (const piece of open()) end = Buffer.concat([end.subarray(-directoryBytes), piece]);
+  let xmlBytes = 0;
+  for (
+    let at = end.indexOf(directoryEntry);
+    at >= 0 && at + 46 < end.length;
+    at = end.indexOf(directoryEntry, at + 46)
+  ) {
+    const nameEnd = at + 46 + end.readUInt16LE(at + 28);
+    if (end.toString("latin1", nameEnd - 4, nameEnd) === ".xml") xmlBytes += end.readUInt32LE(at + 24);
+  }
+  return xmlBytes > maxShortXmlBytes;
+}
 
 /** A shorter PDF holds no photo that matters, and is not read for its estimate. */
 const minPhotoBytes = mebibyte;

@@ -116,6 +116,17 @@ test("a photo passes a large book's conversion, and waits for it only if memory 
   await expectRunning("book");
 });
 
+test("with little memory, a Word file passes a spreadsheet once that is overdue", async () => {
+  const { clock, begin, expectRunning } = startBox(600);
+  let isOverdue = false;
+  void begin("spreadsheet", 280, "screen", { isOverdue: () => isOverdue });
+  for (const name of ["letter", "next letter"]) void begin(name, 280);
+  await expectRunning("spreadsheet");
+  isOverdue = true;
+  await clock.advance(100);
+  await expectRunning("spreadsheet", "letter");
+});
+
 test("a released photo that fits does not wait for a report's download", async () => {
   const { turns, begin, expectRunning } = startBox(400);
   await turns.takeForThread();

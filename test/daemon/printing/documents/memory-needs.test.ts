@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import { writePicturePdf } from "#printing/documents/convert/pictures/picture-pdf.ts";
-import { estimateConversion, estimatePixels } from "#printing/documents/memory-needs.ts";
+import { estimateConversion, estimatePixels, isLongOfficeWork } from "#printing/documents/memory-needs.ts";
+import { excelWorkbook, noise, wordDocument } from "#test/fixtures/office-bytes.ts";
 import { asSingleChunk } from "./convert/assert-blocks.ts";
 
 /** The start of a JPEG of 8,000 by 6,000 pixels in three colours. */
@@ -17,6 +18,15 @@ test("only a progressive JPEG asks for memory by its pixels, and twice as much w
   assert.equal(await estimate(beginJpeg("c2", "11")), 288e6);
   for (let length = 0; length < 20; length++)
     assert.equal(await estimate(beginJpeg("c2", "11").subarray(0, length)), 0);
+});
+
+test("a small workbook of many cells is long work, and a larger letter with a photo is not", async () => {
+  const isLong = (file: Buffer) =>
+    isLongOfficeWork("application/msword", () => asSingleChunk(file), file.length);
+  const workbook = excelWorkbook({ sheets: [{ xml: "<row><c><v>1</v></c></row>".repeat(100_000) }] });
+  const letter = wordDocument("", 1, [["word/media/image1.jpeg", noise(3_000_000)]]);
+  assert.ok(workbook.length < letter.length);
+  assert.deepEqual([await isLong(workbook), await isLong(letter)], [true, false]);
 });
 
 test("a progressive photo asks for the same memory again when its PDF is converted", async () => {
