@@ -312,7 +312,7 @@ export class Arrivals {
   }
 
   async #inspect(
-    { id: job, queue: name }: Job,
+    { id: job, queue: name, title }: Job,
     document: JobDocument,
     header: HeaderAccountReader,
   ): Promise<Pick<JobDocument, "facts" | "pdf"> | Refusal> {
@@ -335,6 +335,7 @@ export class Arrivals {
           (png) => (picture = png),
           queue?.driver ? queue.driver.commands : undefined,
           keepsPdf ? keepPdf : undefined,
+          title,
         );
         if (isRefusal(found)) return found;
         if (picture) await spool.keepPicture(job, picture);

@@ -31,7 +31,7 @@ export interface InspectSettings {
    * other PDF rendering engine (PDFium or poppler).
    */
   readonly timeoutMs: number;
-  /** How many everyday documents are inspected at once, memory permitting. Half as many large ones may join them. */
+  /** How many everyday documents are inspected at once, memory permitting. Large ones may join them, one for each core unless this is 1. */
   readonly inspectors: number;
   /** An inspector that has been idle this long is stopped. */
   readonly idleMs: number;

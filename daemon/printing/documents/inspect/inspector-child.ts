@@ -69,6 +69,7 @@ export interface InspectionRequest {
   /** The paper of a text or a picture, which states none. */
   readonly paper?: OfficePaper;
   readonly place?: OfficePlace;
+  readonly title?: string;
   /** If set, the PDF is not inspected; only this page (numbered from 1) is rendered. */
   readonly picture?: number;
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
@@ -215,6 +216,7 @@ class InspectorProcess {
       cpuSeconds: Math.ceil(timeoutMs / 2_000),
       asks: onRequests,
       place: request.place,
+      title: request.title,
       onLayout: (found: OfficeLayout): void => void (layout = found),
       ...(paper ? { paper } : {}),
     };

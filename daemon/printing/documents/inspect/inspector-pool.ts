@@ -2,19 +2,20 @@
 // or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
 
+import { availableParallelism } from "node:os";
 import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
 import type { DriverCommand } from "#domain/printers/queue-driver.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault, isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import { createMemoryFault, isLargeNeed, memoryQueue } from "#runtime/memory-queue.ts";
+import { createMemoryFault, memoryQueue } from "#runtime/memory-queue.ts";
 import { findProgram, findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import { findPdfConverters } from "../convert/pdf-converters.ts";
 import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { createDocumentQueue } from "../document-queue.ts";
-import { estimateInspection, estimatePixels } from "../memory-needs.ts";
+import { estimateInspection, estimatePixels, growsInspector, isLongOfficeWork } from "../memory-needs.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
 import {
@@ -40,7 +41,7 @@ export interface Inspection {
    * Inspects a document. `open` may be called several times. `onFirstPage` receives a PNG thumbnail of page 1 if it
    * can be rendered. Throws Fault overloaded if the queue is full, the signal's reason, or any error of the
    * stream. `commands` are those of the driver that the document's queue is tied to. `onPdf` may read the PDF that
-   * the document was converted to, until it resolves.
+   * the document was converted to, until it resolves. `title` fills the fields that show the file's name.
    */
   inspect(
     format: DocumentFormat,
@@ -50,6 +51,7 @@ export interface Inspection {
     onFirstPage?: (png: Uint8Array) => void,
     commands?: readonly DriverCommand[],
     onPdf?: (pdf: HeldDocument) => Promise<void>,
+    title?: string,
   ): Promise<DocumentFacts | Refusal>;
   /**
    * Converts a document to a PDF for printing, and inspects that. The caller must close the PDF. This does not
@@ -121,7 +123,7 @@ export function createInspection(options: InspectionOptions): Inspection {
     urgency: "screen",
     clock,
     maxRunning: settings.inspectors,
-    maxRunningLarge: Math.ceil(settings.inspectors / 2),
+    maxRunningLarge: settings.inspectors === 1 ? 1 : Math.max(settings.inspectors, availableParallelism()),
     maxWaiting: settings.maxWaiting,
     maxPauseMs: settings.maxPauseMs,
   });
@@ -162,7 +164,7 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   const releaseInspector = async (inspector: Inspector, task: SizedTask): Promise<void> => {
-    const isSurplus = memoryQueue.isTight && (idleInspectors.length > 0 || isLargeNeed(task));
+    const isSurplus = memoryQueue.isTight && (idleInspectors.length > 0 || growsInspector(task));
     if (!inspector.fit || isSurplus) {
       inspector.kill();
       return inspector.gone;
@@ -246,10 +248,11 @@ export function createInspection(options: InspectionOptions): Inspection {
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
     },
-    async inspect(format, open, size, signal, firstPage, commands, onPdf) {
+    async inspect(format, open, size, signal, firstPage, commands, onPdf, title) {
       const heldBytes = isHeldWhole(format) ? size : 0;
       if (heldBytes > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
-      const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands };
+      const isLong = await isLongOfficeWork(format, open, size);
+      const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands, title, isLong };
       const work = async (turn: AbortSignal) => {
         if (!onPdf) return inspect(task, turn);
         const converted = await convert(task, turn);
@@ -257,7 +260,7 @@ export function createInspection(options: InspectionOptions): Inspection {
         await onPdf(converted.pdf).finally(() => converted.pdf.close());
         return converted.facts;
       };
-      return queue.run({ bytes: task.bytes, signal }, work).catch(refuseForMemory);
+      return queue.run({ bytes: task.bytes, isLong, signal }, work).catch(refuseForMemory);
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });

@@ -36,6 +36,7 @@ export interface InspectionTask {
   readonly open: () => AsyncIterable<Uint8Array>;
   readonly avoid: PdfEngineName | undefined;
   readonly place?: OfficePlace | undefined;
+  readonly title?: string | undefined;
   /**
    * Asks the inspector to render this page (numbered from 1), and to pass it to `take` as PNG if that
    * succeeds. When this option is set, the result of `inspect` is meaningless.
@@ -287,7 +288,7 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, avoid, picture, firstPage, pdf, password, stamp, commands, place } = task;
+    const { format, avoid, picture, firstPage, pdf, password, stamp, commands, place, title } = task;
     const begin: InspectionRequest = {
       format,
       paper: usualPaper(),
@@ -295,7 +296,7 @@ class RunningInspector implements Inspector {
       ...(picture ? { picture: picture.page } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, stamp, commands, place }),
+      ...defined({ password, stamp, commands, place, title }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     // A race of each piece with one lasting promise would keep all pieces in memory until that settles.
