@@ -10,7 +10,7 @@ export interface PrintHabits {
 }
 
 /**
- * LibreOffice starts twice if a profile lacks the id of its build, which adds a third to a letter's time. An inspector
+ * LibreOffice starts twice if a profile lacks the id of its build, which adds about a third to a letter's time. An inspector
  * may not read the real id, so the profile and the command line agree on this one.
  */
 const buildId = "quoin";
