@@ -150,8 +150,11 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
   const getTools = (): Promise<InstalledTools> => (tools ??= findTools());
 
-  const acquireInspector = async (): Promise<Inspector> => {
-    for (let idleEntry = idleInspectors.pop(); idleEntry !== undefined; idleEntry = idleInspectors.pop()) {
+  const acquireInspector = async ({ isLong }: SizedTask): Promise<Inspector> => {
+    // Starting an inspector takes longer than a letter, so long work leaves the last idle one to short work.
+    const spared = isLong && !memoryQueue.isTight ? 1 : 0;
+    const takeIdle = () => (idleInspectors.length > spared ? idleInspectors.pop() : undefined);
+    for (let idleEntry = takeIdle(); idleEntry !== undefined; idleEntry = takeIdle()) {
       idleEntry.cancel();
       if (idleEntry.inspector.fit) return idleEntry.inspector;
     }
@@ -183,7 +186,7 @@ export function createInspection(options: InspectionOptions): Inspection {
     let avoid: PdfEngineName | undefined;
     let failure: Refusal = refuse("document-unreadable");
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-      const inspector = await acquireInspector();
+      const inspector = await acquireInspector(task);
       try {
         const found = await inspector.inspect({ ...task, avoid, place: options.place?.() }, signal);
         if (isRefusal(found) && found.refused === "document-out-of-memory")
@@ -294,7 +297,7 @@ export function createInspection(options: InspectionOptions): Inspection {
 }
 
 /** A task with the memory that it is expected to need. */
-type SizedTask = Omit<InspectionTask, "avoid"> & { readonly bytes: number };
+type SizedTask = Omit<InspectionTask, "avoid"> & { readonly bytes: number; readonly isLong?: boolean };
 
 const sizeTask = async (
   format: DocumentFormat,
