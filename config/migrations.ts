@@ -24,6 +24,7 @@ export const migrations: readonly Migration[] = [];
  * line has no effect. The file's version stays, because the previous release must read it after a failed update.
  */
 export const retiredSettings: readonly string[] = [
+  "inspect.engine",
   "listen.plainIpp",
   "listen.plainPages",
   "mailToPrint.onlyEncrypted",

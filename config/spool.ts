@@ -2,7 +2,6 @@
 import { z } from "zod";
 import {
   booleanSetting,
-  choiceSetting,
   durationSetting,
   GiB,
   integerSetting,
@@ -76,11 +75,6 @@ export const spool = section({
 });
 
 export const inspect = section({
-  engine: choiceSetting(
-    ["auto", "poppler", "pdfium"],
-    "auto",
-    "Who looks into PDF files; auto: PDFium for small ones, poppler for large ones where it is installed.",
-  ),
   dpi: integerSetting(20, 300, 50, "Resolution in which pages are looked at, in dots per inch."),
   colorThreshold: integerSetting(
     0,
@@ -95,6 +89,6 @@ export const inspect = section({
     1000,
     600_000,
     60_000,
-    "Time for one try at one document; then the job is held with a sentence. With poppler it begins anew after each 250 pages, up to nine times.",
+    "Time for one try at one document; then the job is held with a sentence. It begins anew after each 250 pages, up to nine times.",
   ),
 });

@@ -2,8 +2,7 @@
 import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
 
 const size = 192;
-/** Blue, green and red, in the order in which `encodePng` reads them. */
-const blue = [0x5c, 0x35, 0x1f];
+const blue = [0x1f, 0x35, 0x5c];
 
 /** Says whether a point is blue. Both coordinates go from -1 to 1, and `y` grows downwards. */
 function isBlue(x: number, y: number): boolean {
@@ -13,9 +12,9 @@ function isBlue(x: number, y: number): boolean {
 }
 
 export function drawCrestPng(): Uint8Array {
-  const pixels = new Uint8Array(size * size * 4).fill(255);
+  const pixels = new Uint8Array(size * size * 3).fill(255);
   for (let row = 0; row < size; row++)
     for (let column = 0; column < size; column++)
-      if (isBlue((2 * column) / size - 1, (2 * row) / size - 1)) pixels.set(blue, (row * size + column) * 4);
-  return encodePng(pixels, size, size);
+      if (isBlue((2 * column) / size - 1, (2 * row) / size - 1)) pixels.set(blue, (row * size + column) * 3);
+  return encodePng(pixels, size, size, 3);
 }

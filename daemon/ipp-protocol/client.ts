@@ -37,7 +37,7 @@ export interface IppCallOptions extends ConnectOptions {
    */
   readonly document?: AsyncIterable<Uint8Array>;
   /** The document's length, for a printer that takes no chunks. */
-  readonly documentBytes?: number;
+  readonly measureDocument?: () => Promise<number>;
   /** Called with the total bytes sent so far, after each chunk of the document is written to the socket. */
   readonly taken?: (bytes: number) => void;
   readonly maxAnswerBytes?: number;
@@ -84,6 +84,8 @@ interface Call {
   readonly habits: KnownHabits;
   isEncrypted: boolean;
   hasMetChallenge: boolean;
+  /** Set if the printer demands the length of the document. */
+  documentBytes?: number | undefined;
 }
 
 /**
@@ -109,6 +111,7 @@ export async function sendIppRequest(
     });
   try {
     for (;;) {
+      if (habits.has("no-chunks")) call.documentBytes ??= await options.measureDocument?.();
       const result = await exchange(await connectForCall(call, options), call, message, options, next);
       if (result.kind === "message") return result.message;
       const isMended = meetDemand(call, result, options);
@@ -132,7 +135,7 @@ function meetDemand(call: Call, { status, challenge = "" }: HttpAnswer, options:
   )
     call.hasMetChallenge = true;
   else if (status === 417 && expectsContinue(call, options)) habits.learn("no-expect");
-  else if (refusalsOfChunks.includes(status) && options.documentBytes && !habits.has("no-chunks"))
+  else if (refusalsOfChunks.includes(status) && options.measureDocument && !habits.has("no-chunks"))
     habits.learn("no-chunks");
   else return false;
   return true;
@@ -184,8 +187,8 @@ function buildHeaders(
   headBytes: number,
   options: IppCallOptions,
 ): Record<string, string | number> {
-  const { document, documentBytes, login } = options;
-  const bodyBytes = document === undefined ? 0 : call.habits.has("no-chunks") ? documentBytes : undefined;
+  const { document, login } = options;
+  const bodyBytes = document === undefined ? 0 : call.documentBytes;
   return {
     host: call.target.authority,
     "content-type": "application/ipp",

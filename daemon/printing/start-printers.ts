@@ -4,11 +4,10 @@ import type { PrinterName } from "#domain/ids.ts";
 import { paperOf } from "#domain/printers/lifetime-counter.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
-import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
-import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
+import { type Conversion, type ConversionOptions, createConversion } from "./documents/convert/conversion.ts";
+import { deliverAsPdf, type ToPdf } from "./documents/convert/convert-at-release.ts";
 import { withConversion } from "./documents/convert/convert-before-delivery.ts";
 import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
-import { type WatermarkDeps, withWatermarks } from "./documents/convert/watermarks/watermark-delivery.ts";
 import { withCopyRounds } from "./jobs/copy-rounds.ts";
 import { createCoverSheets } from "./jobs/cover-sheet.ts";
 import { createDelivery, type Delivery } from "./jobs/delivery.ts";
@@ -42,8 +41,12 @@ export interface PrinterServices {
 }
 
 /** Starts the parts that talk to printers: monitoring, page counts, conversion and delivery. */
-export async function startPrinters(parts: PrintingParts, spool: Spool): Promise<PrinterServices> {
-  const { data, config, guard, clock, random, shutdown } = parts;
+export async function startPrinters(
+  parts: PrintingParts,
+  spool: Spool,
+  inspection: ConversionOptions["inspection"],
+): Promise<PrinterServices> {
+  const { data, config, guard, clock, random } = parts;
   const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock) } : {};
   const pages = await openPageCounts(parts);
   const monitor = await createMonitor(parts, { ...simulated, pages, guard });
@@ -52,8 +55,8 @@ export async function startPrinters(parts: PrintingParts, spool: Spool): Promise
     keepFreeBytes: config.spool.keepFreeBytes,
     clock,
     random,
+    inspection,
   });
-  shutdown.add("conversion", () => conversion.close());
   let watchPrint: WatchPrint | undefined;
   const delivery = buildDelivery(monitor, spool, pages, conversion, parts, (...of) => watchPrint?.(...of));
   return {
@@ -184,8 +187,8 @@ function buildDelivery(
 export const madeFor = (
   delivery: Delivery,
   conversion: Conversion,
-  { toPdf, stamp }: WatermarkDeps["inspection"],
-  { accounting, config, log, mac, decrypt, zone }: PrintingParts,
+  toPdf: ToPdf,
+  { accounting, config, mac, decrypt, zone }: PrintingParts,
 ): Deliver =>
   deliverOriginals({
     accounting,
@@ -193,17 +196,7 @@ export const madeFor = (
     conversion,
     send: delivery.deliver,
     convert: deliverAsPdf(
-      withWatermarks(
-        {
-          accounting,
-          conversion,
-          inspection: { toPdf, stamp },
-          site: config,
-          zone,
-          send: delivery.deliver,
-        },
-        withConversion({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
-      ),
+      withConversion({ accounting, conversion, toPdf, site: config, zone }, delivery.deliver),
       toPdf,
     ),
   });

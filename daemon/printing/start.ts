@@ -79,12 +79,13 @@ export async function startPrinting(
 ): Promise<Printing> {
   const { box, config, accounting, clock, log, shutdown, others } = parts;
   const spool = await openSpool(parts);
-  const { conversion, ...printers } = await startPrinters(parts, spool);
+  const { conversion, ...printers } = await startPrinters(parts, spool, {
+    writeSides: (...of) => inspection.writeSides(...of),
+  });
   const { monitor, delivery } = printers;
   const documents = createDocuments(parts, spool);
   const toPdf = keepLargePdfsOnDisk((...of) => inspection.toPdf(...of), conversion.keep);
-  const stamp: Inspection["stamp"] = (...of) => inspection.stamp(...of);
-  const deliverOnce = madeFor(delivery, conversion, { toPdf, stamp }, parts);
+  const deliverOnce = madeFor(delivery, conversion, toPdf, parts);
   const unreadable = findUnreadable(parts, spool);
   const unreachableBox = watchAwayBoxes(parts);
   const deletions = new PendingJobDeletions(clock);

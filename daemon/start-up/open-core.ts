@@ -29,7 +29,7 @@ import type { StartupCore } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import about from "#package.json" with { type: "json" };
-import { enginesOf, findConversionTools } from "#printing/documents/convert/installed-converters.ts";
+import { findConversionEngines } from "#printing/documents/convert/installed-converters.ts";
 import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type ClockWatch, type MachineTime, watchClock } from "#runtime/clock-watch.ts";
@@ -318,7 +318,7 @@ async function openAccounting(
   parts: AccountingParts,
 ): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
   const { clock, books, past, box, config, secrecy, shutdown, time, decideOnKeys } = parts;
-  const machine = findConversionTools();
+  const engines = findConversionEngines();
   const departmentsHeadedBy = (user: UserId): readonly string[] =>
     accounting.query({ name: "departments-headed-by", user });
   const userSigningInBy = (email: string): UserId | undefined =>
@@ -383,7 +383,7 @@ async function openAccounting(
     },
     ...(access.offline ? { sleep: clock.sleep } : {}),
     ...(store ? { store } : {}),
-    engines: enginesOf(await machine),
+    engines: await engines,
     // With no domains configured, users of any domain are accepted.
     domains: config.people.domains.length > 0 ? config.people.domains : "any",
   });

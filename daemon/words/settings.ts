@@ -60,7 +60,6 @@ const options: Readonly<Record<FullLanguage, Readonly<Record<string, Readonly<Re
   fr: {
     messages: notices.fr,
     language: languages,
-    "inspect.engine": { auto: "Automatique", poppler: "Poppler", pdfium: "PDFium" },
     "snmp.authentication": { sha256: "SHA-256", sha1: "SHA-1", md5: "MD5" },
     ...mailOptions("Aucun", "Mot de passe"),
     "log.level": { debug: "Tout", info: "Normal", warn: "Avertissements et erreurs", error: "Erreurs" },
@@ -68,7 +67,6 @@ const options: Readonly<Record<FullLanguage, Readonly<Record<string, Readonly<Re
   en: {
     messages: notices.en,
     language: languages,
-    "inspect.engine": { auto: "Automatic", poppler: "Poppler", pdfium: "PDFium" },
     "snmp.authentication": { sha256: "SHA-256", sha1: "SHA-1", md5: "MD5" },
     ...mailOptions("None", "Password"),
     "log.level": { debug: "Everything", info: "Normal", warn: "Warnings and errors", error: "Errors" },

@@ -1,5 +1,5 @@
-// Benchmarks converting a PDF into printer formats, up to the point where the output is encrypted and ready
-// to send. The baseline is plain Ghostscript on the same file. The two take turns and the best time of each
+// Benchmarks converting a PDF into printer formats, up to the last byte that a printer
+// would get. The baseline is plain Ghostscript on the same file. The two take turns and the best time of each
 // counts, because the machine has other load.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,6 +9,7 @@ import { setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import { type Conversion, createConversion } from "#printing/documents/convert/conversion.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { systemRandom } from "#runtime/random.ts";
 import { findProgram } from "#runtime/sandbox.ts";
@@ -34,7 +35,9 @@ export async function runBenchmarks(): Promise<Figure[]> {
   if (gs === undefined) return [];
   const { path } = await fixture("mixed-100.pdf");
   const directory = await mkdtemp(join(tmpdir(), "quoin-bench-"));
+  const inspection = createInspection({ clock: systemClock, log: { warn: () => undefined } });
   const conversion = createConversion({
+    inspection,
     directory,
     keepFreeBytes: 0,
     clock: systemClock,
@@ -64,7 +67,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
       },
     ];
   } finally {
-    await conversion.close();
+    await inspection.close();
     await rm(directory, { recursive: true });
   }
 }
@@ -75,6 +78,7 @@ async function convertFile(conversion: Conversion, path: string): Promise<void> 
     { document: () => createReadStream(path) },
     new AbortController().signal,
   );
+  for await (const _ of raster.read());
   await raster.close();
 }
 

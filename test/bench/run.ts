@@ -39,7 +39,6 @@ import { runBenchmarks as schoolYear } from "./school-year.ts";
 import { runBenchmarks as spool } from "./spool.ts";
 import { runBenchmarks as store } from "./store.ts";
 import { runBenchmarks as university } from "./university/run.ts";
-import { runBenchmarks as watermark } from "./watermark.ts";
 
 const { values, positionals } = parseArgs({
   options: {
@@ -61,7 +60,6 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   decide: { minutes: 1, measure: decide },
   inspect: { minutes: 2, measure: inspect },
   convert: { minutes: 3, measure: convert },
-  watermark: { minutes: 1, measure: watermark },
   ipptool: { minutes: 2, measure: ipptool },
   door: { minutes: 4, measure: printJobRate },
   flood: { minutes: 1, measure: flood },

@@ -1,7 +1,8 @@
 // Unpacks the code of an earlier release from this repository's history, so that a test can run it.
 
 import { execFile, spawnSync } from "node:child_process";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Checkout, type Replacement, replaceTexts } from "#test/rig/checkout.ts";
@@ -50,5 +51,12 @@ export async function unpackCommit(commit: string, more: readonly string[] = [])
   await run("git", ["-C", root, "archive", "--output", archive, commit, ...parts]);
   await run("tar", ["-C", into, "-xf", archive]);
   await linkPackages(root, into);
+  // Releases up to 0.6 ran on Node 24, whose permissions did not keep an inspector from opening its socket.
+  const inspector = globSync("daemon/printing/**/inspector-process.ts", { cwd: into });
+  for (const file of inspector.map((path) => join(into, path)))
+    await writeFile(
+      file,
+      (await readFile(file, "utf8")).replace('"--permission",', '"--permission", "--allow-net",'),
+    );
   return into;
 }

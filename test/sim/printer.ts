@@ -151,7 +151,7 @@ export class SimPrinter {
       title,
       wanted: expected.impressions,
       ticket: order.ticket,
-      sheets: listSheets(order.bytes, order.ticket),
+      sheets: listSheets(Number(order.bytes), order.ticket),
       out: 0,
       bytes: 0,
       state: "receiving",

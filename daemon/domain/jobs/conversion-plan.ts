@@ -20,6 +20,7 @@ import {
   isColorType,
   isRaster,
   prefersUrf,
+  type RasterFormat,
   type RasterType,
   sheetBackFor,
 } from "../printers/raster.ts";
@@ -52,7 +53,7 @@ import {
 } from "./paper/paper-size.ts";
 import { findMaxPageWidth, needsTurning, withPagePapers } from "./paper/roll-pages.ts";
 
-/** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
+/** The converters on a box: the built-in ones for PDF and rasters, Ghostscript, and watermarks. */
 export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
 
 /**
@@ -76,7 +77,7 @@ export interface ConversionSpec {
   readonly target: TargetFormat;
   /** Convert to greyscale, even if pages have colour. */
   readonly gray: boolean;
-  /** Set if the printer would print any colour that the conversion to greyscale leaves in the document. */
+  /** Set if the printer has no grey mode, so that the document itself must lose its colour. */
   readonly isStrictlyGray?: true;
   /** The pages to print, as ranges in ascending order without overlaps. */
   readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
@@ -101,6 +102,8 @@ export interface ConversionSpec {
   readonly dpi: number;
   /** Pixel type of a PWG or Apple raster. Defaults to sGray or sRGB. */
   readonly rasterType?: RasterType;
+  /** Pixel type of the sides without colour, if it differs from `rasterType`. */
+  readonly grayType?: RasterType;
   /** Lines in each strip of PCLm. */
   readonly stripHeight?: number;
   /**
@@ -219,7 +222,7 @@ const needsGrayDocument = ({ ticket, facts, able }: PrintRequest): boolean =>
 /** Whether a document that the printer accepts should still be converted if the box can do so. */
 function gainsByConversion(request: PrintRequest): boolean {
   const { ticket, facts, format, able: capabilities } = request;
-  if (needsGrayDocument(request)) return true;
+  if (needsGrayDocument(request) || facts.needsCorrection) return true;
   // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
   // the same whether one copy is printed or several.
   if (format === "image/jpeg") return false;
@@ -244,9 +247,9 @@ export function planConversion(
   request: PrintRequest,
   engines: readonly ConversionEngine[],
 ): PrintPlan | undefined {
-  const { ticket, facts, format, able: capabilities } = request;
-  const conversion = buildConversionSpec(request, engines);
-  if (!conversion || !listRequiredEngines(conversion, format).every((engine) => engines.includes(engine)))
+  const { ticket, facts, able: capabilities } = request;
+  const conversion = buildConversionSpec(request);
+  if (!conversion || !listRequiredEngines(conversion).every((engine) => engines.includes(engine)))
     return undefined;
   const printerTicket = withOwnPaper(buildPrinterTicket(conversion, ticket, facts, capabilities), request);
   const hasOwnPages = conversion.target === "application/pdf" && !conversion.sheet;
@@ -339,9 +342,8 @@ function canConversionProvide(feature: Feature, request: PrintRequest): boolean 
 }
 
 /**
- * Limit on the total number of printed sides when all copies are written into one converted document.
- * Ghostscript renders every copy before the first is sent. Above this limit, sending one job per copy
- * therefore starts printing sooner.
+ * Limit on the total number of printed sides when all copies are written into one converted document, which a
+ * printer may read whole before it begins. Above this limit, sending one job per copy starts printing sooner.
  */
 const maxDrawnRepeats = 500;
 
@@ -392,16 +394,11 @@ function withSinglePaperSize(request: PrintRequest): Ticket {
   return withCommonestPaper(ticket, facts, capabilities, isLaidOut);
 }
 
-function buildConversionSpec(
-  request: PrintRequest,
-  engines: readonly ConversionEngine[],
-): ConversionSpec | undefined {
+function buildConversionSpec(request: PrintRequest): ConversionSpec | undefined {
   const { ticket, facts, format, able: capabilities } = request;
   const target = chooseTarget(request);
   if (target === undefined) return undefined; // The printer accepts no format that the box can produce.
-  // Without Ghostscript a picture still becomes a PDF, which is then sent once for each copy.
-  const copies =
-    isRaster(target) || engines.includes("ghostscript") ? countEmbeddedCopies(request, target) : 1;
+  const copies = countEmbeddedCopies(request, target);
   const layout = planLayout(request, target);
   const keepsSizes =
     target === "application/pdf" ||
@@ -428,10 +425,19 @@ function buildConversionSpec(
           zoomIntoMargins(facts, ticket, sheet, capabilities.margin ?? usualMargin)),
       maxWidth: sheet || keepsSizes ? undefined : findMaxPageWidth(capabilities),
       uncollated: copies > 1 ? ticket.uncollated : undefined,
-      rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,
+      ...(isRaster(target) ? chooseRasterTypes(request, target) : {}),
       stripHeight: target === "application/PCLm" ? capabilities.pclm?.stripHeight : undefined,
     }),
   };
+}
+
+function chooseRasterTypes(
+  request: PrintRequest,
+  target: RasterFormat,
+): Record<"rasterType" | "grayType", RasterType | undefined> {
+  const rasterType = chooseType(target, request.able, isGrayJob(request));
+  const grayType = chooseType(target, request.able, true);
+  return { rasterType, grayType: grayType === rasterType || isRaster(request.format) ? undefined : grayType };
 }
 
 function planLayout(request: PrintRequest, target: TargetFormat): Layout | undefined {
@@ -480,35 +486,15 @@ function buildPrinterTicket(
   };
 }
 
-const pictures: readonly DocumentFormat[] = ["image/jpeg", "image/pwg-raster", "image/urf"];
-
 /** Whether the conversion only re-encodes a raster, without rendering it again. */
 export const isRasterRewrite = (
   { target, layout, sheet, maxWidth }: ConversionSpec,
   format: string,
 ): boolean => isRaster(format) && isRaster(target) && !layout && !sheet && !maxWidth;
 
-/**
- * Lists the converters needed. An image is first wrapped in a PDF by the built-in code; anything beyond that
- * needs Ghostscript.
- */
-export function listRequiredEngines(
-  conversion: ConversionSpec,
-  format: DocumentFormat,
-): readonly ConversionEngine[] {
-  if (isRasterRewrite(conversion, format)) return ["rasters"];
-  const { target, gray, pageRanges, layout, copies, sheet } = conversion;
-  const isPicture = pictures.includes(format);
-  const isDone =
-    isPicture &&
-    target === "application/pdf" &&
-    !gray &&
-    pageRanges === undefined &&
-    !layout &&
-    !sheet &&
-    copies === 1;
-  return [...(isPicture ? (["rasters"] as const) : []), ...(isDone ? [] : (["ghostscript"] as const))];
-}
+/** Only PostScript and PCL need a program besides the built-in converters. */
+const listRequiredEngines = ({ target }: ConversionSpec): readonly ConversionEngine[] =>
+  target === "application/pdf" || isStreamed(target) ? ["rasters"] : ["rasters", "ghostscript"];
 
 /** Returns the printer's own spelling of a media type. Media types are case-insensitive (RFC 2045 §5.1). */
 const findFormatSpelling = (target: TargetFormat, { formats }: Capabilities): string | undefined =>

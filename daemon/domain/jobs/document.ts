@@ -199,6 +199,10 @@ const sizeLetters: Readonly<Record<SizeClass, string>> = {
 };
 
 /** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
+/** Says for each page whether it has colour. */
+export const listColorPages = ({ pages }: PackedFacts): readonly boolean[] =>
+  Array.from(pages, (letter) => unpackPage(letter).color);
+
 export const packFacts = (facts: DocumentFacts): PackedFacts => ({
   ...facts,
   pages: facts.pages

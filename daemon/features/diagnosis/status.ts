@@ -42,7 +42,7 @@ export interface StatusParts {
  * called once.
  */
 async function detectMachineCapabilities(): Promise<Pick<BoxStatus, "engines" | "sandbox">> {
-  const [poppler, sandbox] = await Promise.all([findProgram("pdftoppm"), findSandbox()]);
+  const [poppler, sandbox] = await Promise.all([findProgram("pdftops"), findSandbox()]);
   return {
     engines: [...(poppler === undefined ? [] : ["poppler"]), "pdfium"],
     sandbox: rateSandbox(sandbox),

@@ -99,7 +99,7 @@ function describeOrder(order: PrintOrder, filter: TextFilter): FailedPrint["orde
   const keep = (name: string, text?: string) => text && keepText(name, text, true, filter);
   return {
     format,
-    bytes,
+    bytes: typeof bytes === "number" ? bytes : 0, // a converted document is not measured
     ticket: {
       ...{ copies, sides, color, numberUp },
       media: keep("media", ticket.media),

@@ -24,24 +24,30 @@ export async function buildLogo(file: Buffer): Promise<Logo | Refusal> {
     const scale = 0.85 ** Math.max(0, attempt - 1);
     const width = Math.max(1, Math.round(fitted.width * scale));
     const height = Math.max(1, Math.round(fitted.height * scale));
-    const png = Buffer.from(encodePng(shrink(pixels, width, height, attempt === 0 ? 1 : 5), width, height));
+    const png = Buffer.from(
+      encodePng(shrink(pixels, width, height, attempt === 0 ? 1 : 5), width, height, 3),
+    );
     if (png.length > maxLogoBytes) continue;
     const hash = createHash("sha256").update(png).digest("hex").slice(0, 12);
     return { png: png.toString("base64"), hash, width, height };
   }
 }
 
-/** Averages the pixels into a smaller BGRx picture, whose values are multiples of `shadeStep`. */
+/** Averages the pixels into a smaller RGB picture, whose values are multiples of `shadeStep`. */
 function shrink(source: Pixels, width: number, height: number, shadeStep: number): Uint8Array {
   const sums = new Uint32Array(width * height * 4);
   for (let y = 0, from = 0; y < source.height; y++) {
     const row = Math.floor((y * height) / source.height) * width;
     for (let x = 0; x < source.width; x++, from += 3) {
       const to = (row + Math.floor((x * width) / source.width)) * 4;
-      for (let i = 0; i < 3; i++) sums[to + i] = (sums[to + i] ?? 0) + (source.rgb[from + 2 - i] ?? 0);
-      // The unused fourth value counts the pixels.
+      for (let i = 0; i < 3; i++) sums[to + i] = (sums[to + i] ?? 0) + (source.rgb[from + i] ?? 0);
+      // The fourth value counts the pixels.
       sums[to + 3] = (sums[to + 3] ?? 0) + 1;
     }
   }
-  return Uint8Array.from(sums, (sum, i) => Math.round(sum / (sums[i | 3] ?? 1) / shadeStep) * shadeStep);
+  const means = Uint8Array.from(
+    sums,
+    (sum, i) => Math.round(sum / (sums[i | 3] ?? 1) / shadeStep) * shadeStep,
+  );
+  return means.filter((_, i) => i % 4 < 3);
 }

@@ -8,8 +8,10 @@ import { isLargeNeed, type Need } from "#runtime/memory-queue.ts";
 import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;
-const ghostscriptBytes = 40 * mebibyte;
-const a4SquareInches = 97;
+/** A band of a side, and what waits for the printer. */
+const bandBytes = 48 * mebibyte;
+/** Ghostscript with A4 in colour at 600 dpi. */
+const ghostscriptBytes = 140 * mebibyte;
 
 /** Their programs hold a whole document or picture unpacked, however small its file is. */
 const unpackedFormats: readonly DocumentFormat[] = [...officeFormats, xpsFormat, "image/heic", "image/tiff"];
@@ -99,15 +101,13 @@ export async function isLongOfficeWork(
 const minPhotoBytes = mebibyte;
 
 export async function estimateConversion(
-  { dpi, gray }: ConversionSpec,
+  { target }: ConversionSpec,
   fileBytes: number,
   open: Open,
 ): Promise<number> {
   const photoBytes = fileBytes < minPhotoBytes ? 0 : await estimateFirstJpeg(open);
-  // Ghostscript renders finer pages in bands.
-  const pageBytes = a4SquareInches * Math.min(dpi, 600) ** 2 * (gray ? 1 : 3);
-  // An inspector may add a watermark between two runs of Ghostscript.
-  return Math.max(ghostscriptBytes + pageBytes + photoBytes, inspectorBytes) + estimateContent(fileBytes);
+  const pageBytes = target.startsWith("application/vnd.hp-PCL") ? ghostscriptBytes : bandBytes;
+  return inspectorBytes + pageBytes + photoBytes + estimateContent(fileBytes);
 }
 
 /** For recognising a scan's text, and for joining its files. */

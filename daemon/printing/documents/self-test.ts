@@ -44,7 +44,7 @@ export async function runDocumentSelfTest(
   await expectPage("application/pdf", document, pdf.length);
   const converted = await conversion.make(testConversion, { document }, new AbortController().signal);
   try {
-    await expectPage(testConversion.target, () => converted.read(), converted.bytes);
+    await expectPage(testConversion.target, () => converted.read(), await converted.measure());
   } finally {
     await converted.close();
   }

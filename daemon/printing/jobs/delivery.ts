@@ -132,6 +132,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
     const { firstBatch } = order;
     const { pinned } = observer;
     const file = firstPartOf(job.id);
+    await order.prepare?.();
     if (!firstBatch) await deps.cover?.print(job.id, device, printer, observer.signal);
     const recordSending = (): Promise<void> =>
       record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch, pinned }) });

@@ -51,9 +51,7 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
       await stored.close();
     }
   };
-  return async (released, job, reservation, controls) => {
-    // A tint too faint to count, or colour that the box cannot see in PCL, must not come out for the price of black.
-    const order = { ...released, prefersBlack: reservation.quote.impressionsColor === 0 };
+  return async (order, job, reservation, controls) => {
     const { original, facts } = reservation;
     if (original === undefined)
       return order.format === "application/pdf" && facts.driver?.hasHeader && !job.document?.pdf

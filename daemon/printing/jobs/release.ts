@@ -96,7 +96,7 @@ export interface RunningRelease {
  * of what was printed.
  */
 export type Deliver = (
-  order: PrintOrder & { readonly format: DocumentFormat },
+  order: PrintOrder & { readonly format: DocumentFormat; readonly bytes: number },
   job: Job,
   reservation: Reservation,
   controls: DeliveryObserver & { readonly left: AbortSignal },

@@ -13,7 +13,7 @@ import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { printerFault } from "#runtime/faults.ts";
 import { copierCodeOf } from "./copier-codes.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
-import type { PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
+import { measureDocument, type PrinterDevice, type PrintOrder } from "./drivers/driver-interface.ts";
 
 export interface AccountingCodeDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -135,5 +135,5 @@ function withPostScriptLine(order: PrintOrder, line: string): PrintOrder {
     // The declared length includes the line, so append it even if no `%!` line was found.
     if (state !== "done") yield inserted;
   }
-  return { ...order, bytes: order.bytes + inserted.length, document };
+  return { ...order, bytes: async () => (await measureDocument(order)) + inserted.length, document };
 }

@@ -120,7 +120,6 @@ export const settings = {
     label: "Hold what is sent twice",
     what: "A document sent twice within 30 seconds waits to be confirmed.",
   },
-  "inspect.engine": { label: "PDF engine", what: "auto: PDFium for small PDFs, Poppler for large ones." },
   "inspect.dpi": { label: "Resolution of the analysis", what: "In dots per inch." },
   "inspect.colorThreshold": {
     label: "Colour threshold",

@@ -173,10 +173,6 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Retenir ce qui est envoyé deux fois",
     what: "Un même document envoyé deux fois en 30 secondes attend une confirmation.",
   },
-  "inspect.engine": {
-    label: "Moteur PDF",
-    what: "auto : PDFium pour les petits PDF, poppler pour les grands.",
-  },
   "inspect.dpi": { label: "Résolution de l'examen", what: "En points par pouce." },
   "inspect.colorThreshold": {
     label: "Seuil de couleur",

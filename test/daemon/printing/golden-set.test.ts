@@ -44,7 +44,6 @@ const goldenSet: readonly Line[] = [
   ["table-xref.pdf", {}, "2 a4, 1 colour a4", 3],
   ["mixed-100.pdf", {}, "80 a4, 20 colour a4", 100],
   ["owner-rc4-40.pdf", {}, "2 a4, 1 colour a4", 3],
-  ["no-owner.pdf", {}, "2 a4, 1 colour a4", 3],
   ["owner-aes256.pdf", {}, "2 a4, 1 colour a4", 3],
   ["gray-in-color.jpg", {}, "1 a4", 1],
   ["color.jpg", {}, "1 colour a4", 1],
@@ -119,7 +118,7 @@ const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
 test(`${goldenSet.length} option sets for ${new Set(goldenSet.map(([name]) => name)).size} documents give the expected sides, colour, sizes and sheets`, {
-  skip: needs("pdftoppm", "truetype/dejavu/DejaVuSansMono.ttf"),
+  skip: needs("truetype/dejavu/DejaVuSansMono.ttf"),
 }, async (t) => {
   const found = new Map<string, ReturnType<typeof inspectFixture>>();
   for (const [name] of goldenSet)

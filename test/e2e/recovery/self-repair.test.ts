@@ -257,7 +257,7 @@ test("a row that is damaged in both files is not served, and the box takes no mo
     await assert.rejects(statement("amelie"));
     await statement("bruno");
     assert.equal((await fetchUser(box)).balance, 257_000);
-    await assert.rejects(pay(box, "bruno", "refused"), /takes no money/);
+    await assert.rejects(pay(box, "bruno", "refused"), /Payments and reports are suspended/);
     assert.deepEqual(await listFindings(box), ["books-unsound"]);
     const month = { params: { month: "2020-01" } };
     for (const request of [

@@ -72,7 +72,7 @@ function connectToMachine(machine: Machine, crashed: AbortSignal) {
     accounting: partial<Accounting>({
       execute: (command) => write(() => accounting.execute(command)),
       query: ((query: Parameters<Accounting["query"]>[0]) =>
-        query.name === "engines" ? ["ghostscript"] : accounting.query(query)) as Accounting["query"],
+        query.name === "engines" ? ["rasters"] : accounting.query(query)) as Accounting["query"],
     }),
     spool: {
       read: async function* (id: JobId) {
@@ -121,7 +121,10 @@ export async function startBox(machine: Machine, crashed: AbortSignal): Promise<
   const { habits } = monitor;
   const { deliver, recall } = buildDelivery(parts, monitor);
   const conversion = partial<Conversion>({ make: drawForPrinter });
-  const converting = withConversion({ ...parts, conversion, toPdf: () => never }, deliver);
+  const converting = withConversion(
+    { ...parts, conversion, toPdf: () => never, site: { language: "en" }, zone: "UTC" },
+    deliver,
+  );
   const unconfirmed = await UnconfirmedPrints.open({ ...parts, recall, file: machine.unconfirmedFile });
   crashed.addEventListener("abort", () => void unconfirmed.close());
   const releases = new Releases({

@@ -51,7 +51,7 @@ export const drawForPrinter: Conversion["make"] = async ({ target, copies }, { d
     throw new Error(`cannot write ${target}`);
   const made = target === "application/pdf" ? repeatInPdf(pdf, copies) : await drawRaster(pdf, copies);
   return {
-    bytes: made.length,
+    measure: async () => made.length,
     read: async function* () {
       yield made;
     },

@@ -1,5 +1,6 @@
 // Adapts a ticket to a printer's colour, sides and paper, and lists the options that are lost.
 import { defined } from "#domain/defined.ts";
+import { isStreamed } from "#domain/printers/format-support.ts";
 import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import { ignoresFeature } from "#domain/printers/printer-habits.ts";
 import {
@@ -191,4 +192,19 @@ function chooseMediaToSend(
     pages.every((page) => page.size === size)
     ? undefined
     : requestedMedia;
+}
+
+/**
+ * Returns the ticket for the printer, in black if no selected page is priced as colour. The noise of a scan, or colour
+ * that the box cannot see in PCL, would otherwise come out for the price of black.
+ */
+export function withPricedInk(
+  { ticket, printerTicket, format }: Record<"ticket" | "printerTicket", Ticket> & { readonly format: string },
+  facts: PackedFacts,
+  capabilities: Capabilities = defaultCapabilities,
+): Ticket {
+  const { colorModes, grayCommands } = capabilities;
+  // A raster's colour mode must agree with the type of its pixels.
+  const mayAsk = (colorModes?.includes("monochrome") || grayCommands?.length) && !isStreamed(format);
+  return mayAsk && !hasColorPages(facts, ticket) ? { ...printerTicket, color: "monochrome" } : printerTicket;
 }

@@ -77,7 +77,7 @@ async function checkClock(now: number, language: Language): Promise<FindingFacts
 
 async function checkTools(): Promise<FindingFacts[]> {
   const findings = await checkOfficePackages();
-  if ((await findProgram("pdftoppm")) === undefined) findings.push({ level: "advice", code: "no-poppler" });
+  if ((await findProgram("pdftops")) === undefined) findings.push({ level: "advice", code: "no-poppler" });
   const level = rateSandbox(await findSandbox());
   if (level !== "full") findings.push({ level: "advice", code: `sandbox-${level}` });
   return findings;

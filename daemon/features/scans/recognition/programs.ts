@@ -42,8 +42,7 @@ async function run(
 ): Promise<Buffer> {
   const output = await runConverter(tools.sandbox, tools[program], args, document, limits);
   if (isRefusal(output)) throw new Error(`${program}: ${output.refused}`);
-  const bytes = Buffer.allocUnsafe(output.length);
-  output.copyTo(bytes);
+  const bytes = Buffer.from(output.slice(0, output.length));
   output.close();
   return bytes;
 }

@@ -8,14 +8,14 @@ import type { Deliver } from "#printing/jobs/release.ts";
 import { Fault, isFault } from "#runtime/faults.ts";
 import { type HeldDocument, streamHeldDocument } from "../inspect/held-document.ts";
 import type { Inspection } from "../inspect/inspector-pool.ts";
-import type { Conversion, ConvertedDocument } from "./conversion.ts";
+import type { Conversion, StoredDocument } from "./conversion.ts";
 
 type Order = Parameters<Deliver>[0];
 type ReservedFacts = Pick<Reservation, "facts">;
 
 export type ToPdf = (
   ...request: Parameters<Inspection["toPdf"]>
-) => Promise<{ readonly facts: DocumentFacts; readonly pdf: HeldDocument | ConvertedDocument } | Refusal>;
+) => Promise<{ readonly facts: DocumentFacts; readonly pdf: HeldDocument | StoredDocument } | Refusal>;
 
 const maxWaitingBytes = 1024 * 1024;
 
@@ -42,13 +42,13 @@ export const keepLargePdfsOnDisk =
  * from those that were priced, throws Fault data-damaged instead of calling `action`.
  */
 export async function withPdf<T>(
-  order: Order,
+  { title, ...order }: Order & { readonly title?: string },
   { facts: paid }: ReservedFacts,
   toPdf: ToPdf,
   signal: AbortSignal,
   action: (order: Order) => Promise<T>,
 ): Promise<T> {
-  const converted = await toPdf(order.format, order.document, order.bytes, signal);
+  const converted = await toPdf(order.format, order.document, order.bytes, signal, title);
   if (isRefusal(converted))
     throw new Fault("engine-failed", `no PDF was made of the document: ${converted.refused}`, {
       retry: "later",
@@ -82,6 +82,6 @@ export const deliverAsPdf =
   (order, job, reservation, following) =>
     toPrintFormat(order.format) === order.format
       ? deliver(order, job, reservation, following)
-      : withPdf(order, reservation, toPdf, following.signal, (converted) =>
+      : withPdf({ ...order, title: job.title }, reservation, toPdf, following.signal, (converted) =>
           deliver(converted, job, reservation, following),
         );

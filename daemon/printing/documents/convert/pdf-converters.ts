@@ -19,6 +19,8 @@ export const crosextraFolder = "/usr/share/fonts/truetype/crosextra";
 export interface PdfConverters {
   readonly sandbox: Sandbox;
   readonly found: Readonly<Partial<Record<DocumentFormat, string>>>;
+  /** Full path of poppler's converter from PDF to PostScript, if installed. */
+  readonly pdftops?: string | undefined;
   /** Set if LibreOffice lacks its part for equations. */
   readonly lacksMath?: boolean;
 }
@@ -97,6 +99,7 @@ export async function findPdfConverters(sandbox: Sandbox): Promise<PdfConverters
   return {
     sandbox,
     found: Object.fromEntries(found.filter(([, path]) => path !== undefined)),
+    pdftops: await findProgram("pdftops"),
     lacksMath: (await listMissingOfficePackages()).includes("libreoffice-math"),
   };
 }

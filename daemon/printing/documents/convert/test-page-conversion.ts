@@ -66,11 +66,11 @@ export function withPdfSupport(
     following: JobWatcher,
   ): Promise<Evidence> => {
     if (!plan?.making) return device.print(order, following);
-    const converted = await conversion.make(plan.making, order, following.signal);
+    const converted = await conversion.make(plan.making, { document: order.document }, following.signal);
     const { printerTicket: ticket, format } = plan;
     try {
       return await device.print(
-        { ...order, ticket, format, bytes: converted.bytes, document: () => converted.read() },
+        { ...order, ticket, format, bytes: converted.measure, document: () => converted.read() },
         following,
       );
     } finally {

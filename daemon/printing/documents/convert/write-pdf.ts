@@ -14,6 +14,7 @@ export interface PdfStream {
 export function* writePdf(
   objects: Iterable<string | PdfStream>,
   catalog: "first" | "last" = "first",
+  comment = "\xe2\xe3\xcf\xd3", // bytes above 127 mark the file as binary
 ): Generator<Uint8Array> {
   let at = 0;
   const offsets: number[] = [];
@@ -22,14 +23,14 @@ export function* writePdf(
     at += bytes.length;
     return bytes;
   };
-  yield emit("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"); // bytes above 127 mark the file as binary
+  yield emit(`%PDF-1.7\n%${comment}\n`);
   for (const object of objects) {
     offsets.push(at);
     if (typeof object === "string") {
-      yield emit(`${offsets.length} 0 obj ${object}\nendobj\n`);
+      yield emit(`${offsets.length} 0 obj\n${object}\nendobj\n`);
       continue;
     }
-    yield emit(`${offsets.length} 0 obj <<${object.about}/Length ${object.bytes.length}>>stream\n`);
+    yield emit(`${offsets.length} 0 obj\n<<${object.about}/Length ${object.bytes.length}\n>>\nstream\n`);
     yield object.bytes;
     at += object.bytes.length;
     yield emit("\nendstream\nendobj\n");
@@ -47,3 +48,7 @@ export const compressStream = (bytes: Uint8Array, dictionary = ""): PdfStream =>
   about: `${dictionary}/Filter/FlateDecode`,
   bytes: deflateSync(bytes),
 });
+
+/** PDF has no exponents. */
+export const formatNumbers = (...values: readonly number[]): string =>
+  values.map((value) => Number(value.toFixed(6))).join(" ");

@@ -5,16 +5,16 @@
 export const frameKinds = {
   /** To the inspector, once at the start: its settings (JSON). */
   hello: 1,
-  /** To the inspector: a document starts (JSON: format, engine to avoid, page to render). */
+  /** To the inspector: a document starts (JSON: its format, and what to do with it). */
   begin: 2,
-  /** To the inspector: bytes of the document. From the inspector: bytes of the converted PDF. */
+  /** To the inspector: bytes of the document. From the inspector: bytes of the converted PDF, or of the sides. */
   bytes: 3,
   /** To the inspector process: all bytes of the document have been sent. */
   end: 4,
   /** The document will not be completed, so the inspector should discard it. */
   abort: 5,
-  /** From the inspector: the name of the PDF engine that it is about to run. */
-  trying: 6,
+  /** From the inspector: it has finished a printed side. */
+  side: 6,
   /**
    * From the inspector: the result as JSON. One for each `begin`, after all the document's bytes were read.
    */

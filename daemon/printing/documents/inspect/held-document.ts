@@ -4,10 +4,11 @@ import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } fr
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { ByteSource } from "./pdf/pdf-syntax.ts";
 
-export interface HeldDocument extends ByteSource {
+export interface HeldDocument extends ByteSource, Disposable {
+  /** See `HoldingLimits`. */
+  readonly directory: string | undefined;
   readonly length: number;
   slice(start: number, end: number): Uint8Array;
-  copyTo(target: Uint8Array): void;
   append(bytes: Uint8Array): void;
   /** Discards everything beyond this length. */
   truncate(length: number): void;
@@ -81,13 +82,13 @@ export async function* streamHeldDocument(document: HeldDocument): AsyncGenerato
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);
 
 class BufferedHeldDocument implements HeldDocument {
-  readonly #directory: string | undefined;
+  readonly directory: string | undefined;
   #memory: Uint8Array = new Uint8Array(64 * 1024);
   #length = 0;
   #fd: number | undefined;
 
   constructor(directory: string | undefined) {
-    this.#directory = directory;
+    this.directory = directory;
   }
 
   get length(): number {
@@ -98,7 +99,7 @@ class BufferedHeldDocument implements HeldDocument {
     if (
       this.#fd === undefined &&
       this.#length + bytes.length > maxInProcessBytes &&
-      this.#directory !== undefined
+      this.directory !== undefined
     )
       this.file();
     if (this.#fd !== undefined) writeAll(this.#fd, bytes, this.#length);
@@ -126,15 +127,10 @@ class BufferedHeldDocument implements HeldDocument {
     return bytes;
   }
 
-  copyTo(target: Uint8Array): void {
-    if (this.#fd === undefined) target.set(this.#memory.subarray(0, this.#length));
-    else readAll(this.#fd, target.subarray(0, this.#length), 0);
-  }
-
   file(): number {
     if (this.#fd !== undefined) return this.#fd;
-    if (this.#directory === undefined) throw new Error("no memory file system");
-    const fd = openUnnamed(this.#directory);
+    if (this.directory === undefined) throw new Error("no memory file system");
+    const fd = openUnnamed(this.directory);
     try {
       writeAll(fd, this.#memory.subarray(0, this.#length), 0);
     } catch (error) {
@@ -151,6 +147,10 @@ class BufferedHeldDocument implements HeldDocument {
     this.#fd = undefined;
     this.#memory = new Uint8Array(0);
     this.#length = 0;
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 }
 

@@ -3,16 +3,11 @@ import { maxDocumentPages } from "#domain/jobs/document.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 
 export interface InspectSettings {
-  /**
-   * The PDF rendering engine. `auto` uses PDFium for small documents and poppler (if installed) for large
-   * ones. If the chosen engine fails, `auto` tries the other.
-   */
-  readonly engine: "auto" | "poppler" | "pdfium";
   /** The resolution at which pages are rendered for inspection. */
   readonly dpi: number;
   /** More than this many coloured pixels make a page a colour page. */
   readonly colorPixels: number;
-  /** A pixel is coloured when its largest and smallest RGB channels differ by more than this. */
+  /** A pixel is coloured when its largest and smallest RGB channels differ by more than this. `color-survey.ts` has the rule for tints. */
   readonly colorThreshold: number;
   /** Maximum pages per document, which is as many as a stored inspection result can hold. */
   readonly maxPages: number;
@@ -26,10 +21,7 @@ export interface InspectSettings {
    * such limit.
    */
   readonly maxBytes: number;
-  /**
-   * Wall-clock timeout for one attempt to inspect a document. There are two attempts, and the second uses the
-   * other PDF rendering engine (PDFium or poppler).
-   */
+  /** Wall-clock timeout for one of the two attempts to inspect a document, and for drawing one printed side. */
   readonly timeoutMs: number;
   /** How many everyday documents are inspected at once, memory permitting. Large ones may join them, one for each core unless this is 1. */
   readonly inspectors: number;
@@ -58,7 +50,6 @@ export const refuseLargePage = (maxPixels: number, dpi: number): Refusal =>
   refuse("document-too-large", { squareMetres: Math.floor(maxPixels * (0.0254 / dpi) ** 2) });
 
 export const inspectDefaults: InspectSettings = {
-  engine: "auto",
   dpi: 50,
   colorPixels: 2,
   colorThreshold: 24,

@@ -20,8 +20,14 @@ import { type OfficePaper, setPlaceUsage } from "#words/place-usage.ts";
 import type { OfficeLayout, OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { buildThumbnailPdf } from "../convert/pictures/jpeg-pdf.ts";
+import {
+  drawPreview,
+  type PreviewOrder,
+  type SidesOrder,
+  type SidesOutput,
+  writeSides,
+} from "../convert/sides/write-sides.ts";
 import { toPdf } from "../convert/to-pdf.ts";
-import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { peek } from "../document-stream.ts";
 import { DriverFileReader, isDriverFile, streamForCounting } from "../driver-files/file-reader.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
@@ -36,7 +42,6 @@ import {
   maxFramePayloadBytes,
 } from "./frames.ts";
 import {
-  createHeldDocument,
   type HeldDocument,
   holdDocument,
   streamHeldDocument,
@@ -45,10 +50,11 @@ import {
 } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
 import { createPclDecoder } from "./pcl/pcl.ts";
-import { inspectPdf, type PdfTools } from "./pdf/pdf.ts";
-import type { PdfEngineName } from "./pdf/pdf-engine.ts";
-import { loadPdfium, type Pdfium } from "./pdf/pdf-pdfium.ts";
-import type { Poppler } from "./pdf/pdf-poppler.ts";
+import { inspectPdf } from "./pdf/pdf.ts";
+import { PdfDamage } from "./pdf/pdf-syntax.ts";
+import { PdfRefused } from "./pdf/pdfium-document.ts";
+import { loadPdfium, type Pdfium } from "./pdf/pdfium-library.ts";
+import { type PreparedPdf, preparePdf, rewritePdf } from "./pdf/prepare-pdf.ts";
 import { decodeJpegSmall } from "./pictures/jpeg.ts";
 import { createPwgDecoder } from "./raster/pwg.ts";
 import type { RasterDecoder } from "./raster/raster.ts";
@@ -58,39 +64,43 @@ import type { InspectorResult } from "./result-validation.ts";
 /** The payload of the first frame, which configures the inspector. */
 export interface InspectorSetup {
   readonly settings: InspectSettings;
-  readonly poppler?: Poppler;
   readonly makers: PdfConverters;
 }
 
 /** The payload of the frame that starts a document. */
 export interface InspectionRequest {
   readonly format: DocumentFormat;
-  readonly avoid?: PdfEngineName;
   /** The paper of a text or a picture, which states none. */
   readonly paper?: OfficePaper;
   readonly place?: OfficePlace;
   readonly title?: string;
-  /** If set, the PDF is not inspected; only this page (numbered from 1) is rendered. */
-  readonly picture?: number;
+  /** If set, the PDF is not inspected; only this side (numbered from 1) is rendered. */
+  readonly picture?: { readonly side: number; readonly order: PreviewOrder };
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
   readonly firstPage?: true;
   /** Also send back the PDF that the document was converted to. */
   readonly pdf?: true;
   /** The password that opens the document. The PDF sent back is decrypted. */
   readonly password?: string;
-  /** If set, the PDF is not inspected; it is sent back with this watermark. */
-  readonly stamp?: StampOrder;
+  /** If set, the PDF is not inspected; its printed sides are sent back. */
+  readonly sides?: SidesOrder;
   /** The commands of the driver that the document's queue is tied to. */
   readonly commands?: readonly DriverCommand[];
 }
 
-/** Thumbnail resolution: a sheet comes out about a thumb's width on a phone. */
-const thumbnailDpi = 30;
-/**
- * Documents larger than this get no thumbnail. They are inspected with poppler, so PDFium would have to copy
- * them into its memory just for the thumbnail.
- */
-const maxThumbnailSourceBytes = 32 * 1024 * 1024;
+/** The result of a request that inspects nothing. */
+const withoutFacts: DocumentFacts = {
+  pages: [{ color: false, size: "other" }],
+  copiesInside: 1,
+  engine: "none",
+};
+
+/** At this resolution a sheet comes out about a thumb's width on a phone. */
+const thumbnail = { side: 1, order: { spec: {} } as PreviewOrder, dpi: 30 };
+/** Keeps the PNG of a poster within one frame. */
+const maxPreviewPixels = 600_000;
+/** The bytes of the sides are sent in blocks, because a frame for each line would cost more than coding it. */
+const blockBytes = 256 * 1024;
 
 /** Results go to this file descriptor, because the engines print their warnings to stdout. */
 export const answerDescriptor = 3;
@@ -131,9 +141,11 @@ class InspectorProcess {
       found = await this.#inspect(request, setup, bytes);
       await bytes.drain();
     } catch (error) {
-      if (!(error instanceof InspectionAborted)) throw error;
-      // The daemon ignores this result, because it aborted the inspection itself and knows why.
-      found = refuse("document-damaged");
+      // The daemon ignores the result of an inspection that it has aborted itself.
+      if (error instanceof InspectionAborted || error instanceof PdfDamage)
+        found = refuse("document-damaged");
+      else if (error instanceof PdfRefused) found = error.refusal;
+      else throw error;
     }
     const result: InspectorResult = { found, spent: this.#isSpent, resident: memoryBytes() };
     send(encodeJsonFrame(frameKinds.answer, result));
@@ -162,7 +174,7 @@ class InspectorProcess {
 
   async #inspectBuffered(
     request: InspectionRequest,
-    { settings, poppler, makers }: InspectorSetup,
+    setup: InspectorSetup,
     bytes: FramedDocument,
   ): Promise<DocumentFacts | Refusal> {
     const directory = supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined;
@@ -171,37 +183,36 @@ class InspectorProcess {
       ? new DriverFileReader(request.format, request.commands)
       : undefined;
     const counted = driver ? streamForCounting(request.format, file, driver) : file;
-    const document = await holdDocument(counted, { maxBytes: settings.maxBytes, directory });
+    const document = await holdDocument(counted, { maxBytes: setup.settings.maxBytes, directory });
     if (isRefusal(document)) return document;
-    try {
-      if (request.stamp) return await this.#stamp(document, request.stamp, makers);
-      if (request.picture !== undefined) return await this.#sendPicture(document, settings, request.picture);
-      if (request.format === "image/jpeg" && !request.pdf)
-        return await this.#inspectJpeg(request, document, settings);
-      const tools: PdfTools = {
-        settings,
-        poppler: directory === undefined ? undefined : poppler,
-        pdfium: () => this.#getPdfium(),
-        avoid: request.avoid,
-        trying: (engine) => send(encodeJsonFrame(frameKinds.trying, engine)),
-        onProgress: () => send(encodeFrameHeader(frameKinds.progress, 0)),
-      };
-      if (toPrintFormat(request.format) !== request.format || request.pdf)
-        return await this.#convertAndInspect(request, document, makers, tools, driver);
-      const { found } = await inspectWithDriver(document, tools, driver, {});
-      if (request.firstPage && !isRefusal(found)) await this.#sendThumbnail(document, tools);
-      return found;
-    } finally {
-      document.close();
+    using _ = document;
+    if (request.sides) return await this.#sendSides(document, request.sides, setup);
+    if (request.picture) {
+      const { side, order } = request.picture;
+      await this.#sendPicture(await this.#prepare(document, setup), setup, {
+        side,
+        order,
+        dpi: setup.settings.dpi,
+      });
+      return withoutFacts;
     }
+    if (request.format === "image/jpeg" && !request.pdf)
+      return await this.#inspectJpeg(request, document, setup);
+    if (toPrintFormat(request.format) !== request.format || request.pdf)
+      return await this.#convertAndInspect(request, document, setup, driver);
+    return await this.#inspectPdf(
+      request,
+      document,
+      setup,
+      (facts, blank) => driver?.describe(facts, {}, blank) ?? facts,
+    );
   }
 
   /** Converts the document to PDF and inspects that, because the PDF is what will be printed. */
   async #convertAndInspect(
     request: InspectionRequest,
     document: HeldDocument,
-    makers: PdfConverters,
-    tools: PdfTools,
+    setup: InspectorSetup,
     driver: DriverFileReader | undefined,
   ): Promise<DocumentFacts | Refusal> {
     // PostScript that names no paper is rendered on the paper from the driver's header.
@@ -209,7 +220,7 @@ class InspectorProcess {
     let requests: FileSettings = {};
     const onRequests = (requested: FileSettings): void => void (requests = requested);
     let layout: OfficeLayout = {};
-    const { maxBytes, maxPages, timeoutMs } = tools.settings;
+    const { maxBytes, maxPages, timeoutMs } = setup.settings;
     const limits = {
       maxBytes,
       maxPages,
@@ -222,50 +233,56 @@ class InspectorProcess {
     };
     const pdf =
       request.password === undefined
-        ? await toPdf(request.format, document, makers, limits)
+        ? await toPdf(request.format, document, setup.makers, limits)
         : await this.#unlock(document, request.password);
-    document.close(); // its memory is needed for rendering
+    if (pdf !== document) document.close(); // its memory is needed for rendering
     // If a converter or document left files behind, retire this inspector so that they are deleted with it.
     if (readdirSync(scratchFolder).length > 0) this.#isSpent = true;
     if (isRefusal(pdf)) return pdf;
-    try {
-      const { found, white } = await inspectWithDriver(pdf, tools, driver, requests);
+    using _ = pdf;
+    const found = await this.#inspectPdf(request, pdf, setup, (facts, blank) =>
       // Refuse an image that would print blank, so that nobody pays for an empty page.
-      if (
-        request.format.startsWith("image/") &&
-        !isRefusal(found) &&
-        hasUnrenderedPicture(pdf, white, tools.settings)
-      )
-        return refuse("document-unreadable");
-      if (request.firstPage && !isRefusal(found)) await this.#sendThumbnail(pdf, tools);
-      if (request.pdf && !isRefusal(found)) await this.#sendPdf(pdf);
-      return isRefusal(found) ? found : addReflow(found, layout);
-    } finally {
-      pdf.close();
-    }
+      request.format.startsWith("image/") && hasUnrenderedPicture(pdf, blank, setup.settings)
+        ? refuse("document-unreadable")
+        : (driver?.describe(facts, requests, blank) ?? facts),
+    );
+    if (isRefusal(found)) return found;
+    if (request.pdf) await this.#sendPdf(pdf);
+    return addReflow(found, layout);
   }
 
-  /** Stamps a PDF and sends it back. The pages are not rendered, so the result gives only their number. */
-  async #stamp(
+  /** `complete` gets the numbers of the blank pages too, and may add to the facts or refuse the document. */
+  async #inspectPdf(
+    { firstPage }: InspectionRequest,
     pdf: HeldDocument,
-    order: StampOrder,
-    { sandbox }: PdfConverters,
+    setup: InspectorSetup,
+    complete: (facts: DocumentFacts, blankPages: readonly number[]) => DocumentFacts | Refusal,
   ): Promise<DocumentFacts | Refusal> {
-    // The shaping engine takes megabytes, so it is loaded only when needed.
-    const { stampPdf } = await import("../convert/watermarks/watermark-pdf.ts");
-    const count = stampPdf(pdf, order, sandbox);
-    if (isRefusal(count)) return count;
-    await this.#sendPdf(pdf);
-    return { pages: Array(count).fill({ color: false, size: "other" }), copiesInside: 1, engine: "none" };
+    const prepared = await this.#prepare(pdf, setup);
+    const onProgress = (): void => send(encodeFrameHeader(frameKinds.progress, 0));
+    const tools = { settings: setup.settings, pdfium: await this.#getPdfium(), onProgress };
+    const { facts, blankPages } = inspectPdf(prepared, tools);
+    const found = complete(facts, blankPages);
+    if (firstPage && !isRefusal(found)) await this.#sendPicture(prepared, setup, thumbnail);
+    return found;
   }
 
-  async #unlock(document: HeldDocument, password: string): Promise<HeldDocument | Refusal> {
-    const engine = await this.#getPdfium();
-    const pdf = createHeldDocument(supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined);
-    const refusal = engine.unlock(document, password, (piece) => pdf.append(piece));
+  async #prepare(pdf: HeldDocument, { settings }: InspectorSetup, mustDecrypt = false): Promise<PreparedPdf> {
+    return preparePdf(pdf, settings, await this.#getPdfium(), { mustDecrypt });
+  }
+
+  async #sendSides(pdf: HeldDocument, order: SidesOrder, setup: InspectorSetup): Promise<DocumentFacts> {
+    const tools = { pdfium: await this.#getPdfium(), converters: setup.makers };
+    const output = createSidesOutput();
+    await writeSides(await this.#prepare(pdf, setup, true), order, tools, output);
+    output.flush();
+    return withoutFacts;
+  }
+
+  async #unlock(document: HeldDocument, password: string): Promise<HeldDocument> {
     this.#isSpent = true; // retire this process, so that the password does not stay in memory
-    if (refusal) pdf.close();
-    return refusal ?? pdf;
+    rewritePdf(await this.#getPdfium(), document, { password });
+    return document;
   }
 
   async #sendPdf(pdf: HeldDocument): Promise<void> {
@@ -275,80 +292,63 @@ class InspectorProcess {
     }
   }
 
-  /**
-   * Sends the thumbnail, before the result. Skipped when this is the retry of a document that crashed PDFium.
-   */
-  async #sendThumbnail(
-    pdf: HeldDocument,
-    { settings, avoid, trying }: Pick<PdfTools, "settings" | "avoid" | "trying">,
-  ): Promise<void> {
-    if (avoid === "pdfium" || pdf.length > maxThumbnailSourceBytes) return;
-    trying("pdfium");
-    await this.#sendPicture(pdf, { ...settings, dpi: thumbnailDpi }, 1);
-  }
-
   async #inspectJpeg(
     { firstPage }: InspectionRequest,
     document: HeldDocument,
-    settings: InspectSettings,
+    setup: InspectorSetup,
   ): Promise<DocumentFacts | Refusal> {
     const bytes = document.slice(0, document.length);
     document.close();
-    const decoded = decodeJpegSmall(bytes, settings);
+    const decoded = decodeJpegSmall(bytes, setup.settings);
     if (isRefusal(decoded)) return decoded;
     const { facts, readPixels } = decoded;
     const pieces = firstPage && buildThumbnailPdf(bytes, facts, readPixels);
     if (!pieces || isRefusal(pieces)) return facts;
-    const pdf = await holdDocument(pieces, { maxBytes: maxThumbnailSourceBytes, directory: undefined });
-    if (!isRefusal(pdf))
-      await this.#sendThumbnail(pdf, { settings, avoid: undefined, trying: () => undefined });
+    const pdf = await holdDocument(pieces, { maxBytes: setup.settings.maxBytes, directory: undefined });
+    if (!isRefusal(pdf)) await this.#sendPicture(await this.#prepare(pdf, setup), setup, thumbnail);
     return facts;
   }
 
-  /**
-   * Renders a page as PNG and sends it to the daemon. Such a request has no inspection result, so the
-   * returned refusal is only a placeholder.
-   */
-  async #sendPicture(document: HeldDocument, settings: InspectSettings, page: number): Promise<Refusal> {
-    const png = (await this.#getPdfium()).picture(document, settings, page);
+  async #sendPicture(
+    pdf: PreparedPdf,
+    { makers }: InspectorSetup,
+    { side, order, dpi }: typeof thumbnail,
+  ): Promise<void> {
+    const tools = { pdfium: await this.#getPdfium(), converters: makers };
+    const png = await drawPreview(pdf, order, tools, { side, dpi, maxPixels: maxPreviewPixels });
     if (png && png.length <= maxFramePayloadBytes)
       send(Buffer.concat([encodeFrameHeader(frameKinds.picture, png.length), png]));
-    return refuse("document-unreadable");
   }
 
-  async #getPdfium(): Promise<Pdfium> {
-    this.#pdfium ??= loadPdfium();
-    const engine = await this.#pdfium;
-    return {
-      draw: (...args) => {
-        const drawing = engine.draw(...args);
-        this.#isSpent = engine.spent;
-        return drawing;
-      },
-      picture: (...args) => {
-        const png = engine.picture(...args);
-        this.#isSpent = engine.spent;
-        return png;
-      },
-      unlock: engine.unlock,
-      spent: engine.spent,
-    };
+  #getPdfium(): Promise<Pdfium> {
+    return (this.#pdfium ??= loadPdfium());
   }
 }
 
-/**
- * Inspects a PDF, and adds the print settings that the printer driver requested. `white` lists the numbers of
- * the blank pages.
- */
-async function inspectWithDriver(
-  pdf: HeldDocument,
-  tools: PdfTools,
-  driver: DriverFileReader | undefined,
-  requests: FileSettings,
-): Promise<{ found: DocumentFacts | Refusal; white: readonly number[] }> {
-  let white: readonly number[] = [];
-  const found = await inspectPdf(pdf, { ...tools, blank: (pages) => (white = pages) });
-  return { found: driver ? driver.describe(found, requests, white) : found, white };
+function createSidesOutput(): SidesOutput & { flush(): void } {
+  const block = new Uint8Array(blockBytes);
+  let filled = 0;
+  const sendBytes = (bytes: Uint8Array): void => {
+    send(encodeFrameHeader(frameKinds.bytes, bytes.length));
+    send(bytes);
+  };
+  const flush = (): void => {
+    if (filled > 0) sendBytes(block.subarray(0, filled));
+    filled = 0;
+  };
+  return {
+    flush,
+    write(bytes) {
+      if (filled + bytes.length > blockBytes) flush();
+      if (bytes.length > blockBytes) return sendBytes(bytes);
+      block.set(bytes, filled);
+      filled += bytes.length;
+    },
+    endSide() {
+      flush();
+      send(encodeFrameHeader(frameKinds.side, 0));
+    },
+  };
 }
 
 function addReflow(

@@ -10,10 +10,10 @@ import type { Clock } from "#runtime/clock.ts";
 import { Fault, isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { createMemoryFault, memoryQueue } from "#runtime/memory-queue.ts";
-import { findProgram, findSandbox, type Sandbox } from "#runtime/sandbox.ts";
+import { findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import { findPdfConverters } from "../convert/pdf-converters.ts";
-import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
+import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { createDocumentQueue } from "../document-queue.ts";
 import { estimateInspection, estimatePixels, growsInspector, isLongOfficeWork } from "../memory-needs.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
@@ -25,7 +25,6 @@ import {
   type InspectorOptions,
   startInspector,
 } from "./inspector-process.ts";
-import type { PdfEngineName } from "./pdf/pdf-engine.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -62,14 +61,18 @@ export interface Inspection {
     open: () => AsyncIterable<Uint8Array>,
     size: number,
     signal?: AbortSignal,
+    title?: string,
   ): Promise<ConvertedPdf | Refusal>;
-  /** Adds a watermark to each page of a PDF that Ghostscript has written, within that conversion's turn. The caller closes the result. */
-  stamp(
+  /**
+   * Writes the printed sides of a PDF to `take`, which is described at `InspectionTask`. The caller has a turn in the
+   * memory queue. Throws Fault out-of-memory, the signal's reason, or any error of the stream.
+   */
+  writeSides(
     open: () => AsyncIterable<Uint8Array>,
-    size: number,
-    order: StampOrder,
+    order: SidesOrder,
+    take: NonNullable<InspectionTask["sides"]>["take"],
     signal: AbortSignal,
-  ): Promise<Pick<ConvertedPdf, "pdf"> | Refusal>;
+  ): Promise<Refusal | undefined>;
   /** Decrypts a password-protected PDF. The caller closes the result. */
   unlock(
     open: () => AsyncIterable<Uint8Array>,
@@ -79,10 +82,15 @@ export interface Inspection {
   /** Formats that this machine can inspect. */
   formats(): Promise<readonly DocumentFormat[]>;
   /**
-   * Renders one page of a PDF (numbered from 1) as PNG; undefined if it cannot be rendered. Throws as
-   * `inspect` does.
+   * Renders one printed side of a PDF (numbered from 1) as PNG; undefined if it cannot be rendered. Without `order`,
+   * each page is a side. Throws as `inspect` does.
    */
-  picture(open: () => AsyncIterable<Uint8Array>, size: number, page: number): Promise<Uint8Array | undefined>;
+  picture(
+    open: () => AsyncIterable<Uint8Array>,
+    size: number,
+    side: number,
+    order?: PreviewOrder,
+  ): Promise<Uint8Array | undefined>;
   /** Pauses inspections, for example during an upload, until the returned function is called. */
   pause(): () => void;
   idle(): Promise<void>;
@@ -109,10 +117,10 @@ const builtInFormats: readonly DocumentFormat[] = [
   "image/urf",
 ];
 
-/** If an inspector dies, the document gets one more attempt, with the other PDF engine if there is one. */
+/** If an inspector dies, the document gets one more attempt. */
 const maxAttempts = 2;
 
-type InstalledTools = Pick<InspectorOptions, "sandbox" | "pdftoppm" | "makers">;
+type InstalledTools = Pick<InspectorOptions, "sandbox" | "makers">;
 
 /** Creates the inspection service, with its queues and its pool of inspectors. */
 export function createInspection(options: InspectionOptions): Inspection {
@@ -142,11 +150,8 @@ export function createInspection(options: InspectionOptions): Inspection {
   let closing = false;
 
   const findTools = async (): Promise<InstalledTools> => {
-    const [sandbox, pdftoppm] = await Promise.all([
-      options.sandbox ?? findSandbox(),
-      findProgram("pdftoppm"),
-    ]);
-    return { sandbox, pdftoppm, makers: await findPdfConverters(sandbox) };
+    const sandbox = options.sandbox ?? (await findSandbox());
+    return { sandbox, makers: await findPdfConverters(sandbox) };
   };
   const getTools = (): Promise<InstalledTools> => (tools ??= findTools());
 
@@ -183,30 +188,26 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   const inspect = async (task: SizedTask, signal: AbortSignal) => {
-    let avoid: PdfEngineName | undefined;
     let failure: Refusal = refuse("document-unreadable");
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       const inspector = await acquireInspector(task);
       try {
-        const found = await inspector.inspect({ ...task, avoid, place: options.place?.() }, signal);
-        if (isRefusal(found) && found.refused === "document-out-of-memory")
-          throw new InspectorLost(undefined, true);
+        const found = await inspector.inspect({ ...task, place: options.place?.() }, signal);
+        if (isRefusal(found) && found.refused === "document-out-of-memory") throw new InspectorLost(true);
         return isRefusal(found) && found.refused === "document-unreadable" ? failure : found;
       } catch (error) {
         if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later", cause: error });
         if (!(error instanceof InspectorLost)) throw error;
-        avoid = error.trying;
         log.warn("inspector lost amid a document", {
           format: task.format,
           attempt,
-          engine: error.trying,
           inspector: inspector.pid,
           lackedMemory: error.lackedMemory,
         });
         if (error.lackedMemory) throw createMemoryFault("an inspector or its program was killed");
         if (error.exceededMs)
           failure = refuse("document-too-large", { seconds: Math.ceil(error.exceededMs / 1000) });
-        if (task.picture) break; // only one engine draws pictures
+        if (task.picture || task.sides) break;
       } finally {
         await releaseInspector(inspector, task);
       }
@@ -243,10 +244,10 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   return {
-    async picture(open, size, page) {
+    async picture(open, size, side, order = { spec: {} }) {
       if (size > settings.maxBytes) return undefined;
       let png: Uint8Array | undefined;
-      const picture = { page, take: (image: Uint8Array) => void (png = image) };
+      const picture = { side, order, take: (image: Uint8Array) => void (png = image) };
       const task = { ...(await sizeTask("application/pdf", open, size)), picture };
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
@@ -265,13 +266,18 @@ export function createInspection(options: InspectionOptions): Inspection {
       };
       return queue.run({ bytes: task.bytes, isLong, signal }, work).catch(refuseForMemory);
     },
-    async toPdf(format, open, size, signal) {
+    async toPdf(format, open, size, signal, title) {
       if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
-      const task = await sizeTask(format, open, size);
+      const task = { ...(await sizeTask(format, open, size)), title };
       return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
     },
-    stamp: async (open, size, stamp, signal) =>
-      convert({ ...(await sizeTask("application/pdf", open, size)), stamp }, signal),
+    async writeSides(open, order, take, signal) {
+      const found = await inspect(
+        { format: "application/pdf", open, bytes: 0, sides: { order, take } },
+        signal,
+      );
+      return isRefusal(found) ? found : undefined;
+    },
     async unlock(open, size, password) {
       if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
       const task = { ...(await sizeTask("application/pdf", open, size)), password };
@@ -297,7 +303,7 @@ export function createInspection(options: InspectionOptions): Inspection {
 }
 
 /** A task with the memory that it is expected to need. */
-type SizedTask = Omit<InspectionTask, "avoid"> & { readonly bytes: number; readonly isLong?: boolean };
+type SizedTask = InspectionTask & { readonly bytes: number; readonly isLong?: boolean };
 
 const sizeTask = async (
   format: DocumentFormat,

@@ -3,7 +3,7 @@
 
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
-import type { Writable } from "node:stream";
+import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { defined } from "#domain/defined.ts";
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "#domain/jobs/document.ts";
@@ -22,26 +22,28 @@ import {
 import { usualPaper } from "#words/place-usage.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
+import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { fontFolders } from "../convert/text/system-fonts.ts";
-import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
 import { tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, maxTimeouts } from "./inspection-limits.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
-import type { PdfEngineName } from "./pdf/pdf-engine.ts";
 import { parseInspectorResult } from "./result-validation.ts";
 
 export interface InspectionTask {
   readonly format: DocumentFormat;
   readonly open: () => AsyncIterable<Uint8Array>;
-  readonly avoid: PdfEngineName | undefined;
   readonly place?: OfficePlace | undefined;
   readonly title?: string | undefined;
   /**
-   * Asks the inspector to render this page (numbered from 1), and to pass it to `take` as PNG if that
+   * Asks the inspector to render this side (numbered from 1), and to pass it to `take` as PNG if that
    * succeeds. When this option is set, the result of `inspect` is meaningless.
    */
-  readonly picture?: { readonly page: number; readonly take: (png: Uint8Array) => void };
+  readonly picture?: {
+    readonly side: number;
+    readonly order: PreviewOrder;
+    readonly take: (png: Uint8Array) => void;
+  };
   /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */
   readonly firstPage?: ((png: Uint8Array) => void) | undefined;
   /**
@@ -49,7 +51,14 @@ export interface InspectionTask {
    */
   readonly pdf?: () => (piece: Uint8Array) => void;
   readonly password?: string;
-  readonly stamp?: StampOrder;
+  /**
+   * Asks the inspector to write the printed sides instead. `take` gets an empty piece after each side, and may
+   * return a promise for which the inspector then waits.
+   */
+  readonly sides?: {
+    readonly order: SidesOrder;
+    readonly take: (piece: Uint8Array) => Promise<void> | undefined;
+  };
   readonly commands?: readonly DriverCommand[] | undefined;
 }
 
@@ -69,16 +78,13 @@ export interface Inspector {
 
 /** Thrown when an inspector exits or is killed before it sends a result. */
 export class InspectorLost extends Error {
-  /** The PDF engine that was running at the time. */
-  readonly trying: PdfEngineName | undefined;
   readonly lackedMemory: boolean;
   /** The timeout that it exceeded, if that is why it was killed. */
   readonly exceededMs: number | undefined;
-  constructor(trying: PdfEngineName | undefined, lackedMemory: boolean, exceededMs?: number) {
+  constructor(lackedMemory: boolean, exceededMs?: number) {
     super("inspector ended amid a document");
     this.exceededMs = exceededMs;
     this.lackedMemory = lackedMemory;
-    this.trying = trying;
   }
 }
 
@@ -86,8 +92,6 @@ export interface InspectorOptions {
   readonly clock: Clock;
   readonly sandbox: Sandbox;
   readonly settings: InspectSettings;
-  /** Full path of pdftoppm, if installed. */
-  readonly pdftoppm: string | undefined;
   readonly makers: PdfConverters;
 }
 
@@ -95,7 +99,7 @@ export interface InspectorOptions {
  * Limit of PDFium's WebAssembly memory, in units of 64 KiB (WebAssembly pages). For comparison, rendering a
  * document page of 8 million pixels takes 32 MB, and an A4 CMYK image at 600 dpi takes 140 MB.
  */
-const wasmPages = 6144;
+const wasmPages = 12_288;
 
 /**
  * Limit of the JavaScript heap: enough for the page tree and cross-references of the largest document
@@ -107,7 +111,7 @@ const heapMegabytes = 256;
  * Limit of the data segment: the WebAssembly memory, the JavaScript heap, and what Node reserves without
  * using (measured: it needs 800 MB to start).
  */
-const dataBytes = 1536 * 1024 * 1024;
+const dataBytes = 2048 * 1024 * 1024;
 
 /**
  * The CPU time limit over an inspector process's whole life, enough for a day's documents. A document that
@@ -135,7 +139,7 @@ const packages = join(packagesFolder, "node_modules");
 
 /** Starts an inspector in the sandbox, with limits on memory, processor time and files. */
 export function startInspector(options: InspectorOptions): Inspector {
-  const { settings, sandbox, pdftoppm, makers } = options;
+  const { settings, sandbox, makers } = options;
   const child = startConfined(sandbox, ownNode, [...nodeFlags, program], {
     limits: { dataBytes, cpuSeconds, fileBytes: settings.maxBytes * 2, openFiles },
     stdio: ["pipe", "ignore", "ignore", "pipe"],
@@ -143,7 +147,7 @@ export function startInspector(options: InspectorOptions): Inspector {
     scratchBytes: settings.maxBytes * 2,
     sees: [ownNode, join(productFolder, "daemon"), packages, join(productFolder, "package.json")],
   });
-  const setup: InspectorSetup = { settings, makers, ...(pdftoppm ? { poppler: { pdftoppm, sandbox } } : {}) };
+  const setup: InspectorSetup = { settings, makers };
   return new RunningInspector(child, setup, options.clock);
 }
 
@@ -167,6 +171,7 @@ class RunningInspector implements Inspector {
   readonly gone: Promise<void>;
   readonly #child: ChildProcess;
   readonly #input: Writable;
+  readonly #output: Readable | null;
   readonly #timeoutMs: number;
   readonly #maxPages: number;
   readonly #clock: Clock;
@@ -194,9 +199,9 @@ class RunningInspector implements Inspector {
       child.once("error", end);
     });
     const reader = createFrameReader();
-    const output = child.stdio[3] as NodeJS.ReadableStream | null;
-    output?.on("error", retire);
-    output?.on("data", (chunk: Uint8Array) => {
+    this.#output = child.stdio[3] as Readable | null;
+    this.#output?.on("error", retire);
+    this.#output?.on("data", (chunk: Uint8Array) => {
       try {
         for (const frame of reader.push(chunk)) this.#onFrame?.(frame);
       } catch {
@@ -221,7 +226,6 @@ class RunningInspector implements Inspector {
 
   async inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
     signal?.throwIfAborted();
-    let trying: PdfEngineName | undefined;
     const takePdf = task.pdf?.();
     const takePicture = task.picture?.take ?? task.firstPage;
     const resultReceived = Promise.withResolvers<void>();
@@ -235,18 +239,19 @@ class RunningInspector implements Inspector {
     let cancelTimeout = this.#clock.after(timeoutMs, expire);
     let timeouts = 1;
     const renewTimeout = (): void => {
-      if (++timeouts > maxTimeouts) return;
       cancelTimeout();
-      cancelTimeout = this.#clock.after(timeoutMs, expire);
+      if (this.#onFrame) cancelTimeout = this.#clock.after(timeoutMs, expire);
     };
     signal?.addEventListener("abort", stop, { once: true });
     const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
-      this.#onLost = (): void =>
-        reject(new InspectorLost(trying, wasKilledForMemory(this.#child), exceededMs));
+      this.#onLost = (): void => reject(new InspectorLost(wasKilledForMemory(this.#child), exceededMs));
       this.#onFrame = (frame): void => {
-        if (frame.kind === frameKinds.trying) trying = parseEngineName(frame);
-        else if (frame.kind === frameKinds.progress) renewTimeout();
-        else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);
+        if (task.sides && (frame.kind === frameKinds.bytes || frame.kind === frameKinds.side)) {
+          cancelTimeout(); // the time for which the printer takes nothing does not count
+          this.#waitFor(task.sides.take(frame.payload), renewTimeout);
+        } else if (frame.kind === frameKinds.progress) {
+          if (++timeouts <= maxTimeouts) renewTimeout();
+        } else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);
         else if (frame.kind === frameKinds.picture && takePicture) takePicture(frame.payload.slice());
         else if (frame.kind === frameKinds.answer) {
           resultReceived.resolve();
@@ -270,7 +275,20 @@ class RunningInspector implements Inspector {
       signal?.removeEventListener("abort", stop);
       this.#onFrame = undefined;
       this.#onLost = undefined;
+      this.#output?.resume();
     }
+  }
+
+  /** Stops reading from the inspector until `room` resolves, which blocks the inspector too. */
+  #waitFor(room: Promise<void> | undefined, then: () => void): void {
+    if (!room) return then();
+    const onFrame = this.#onFrame;
+    this.#output?.pause();
+    void room.then(() => {
+      if (onFrame !== this.#onFrame) return;
+      this.#output?.resume();
+      then();
+    });
   }
 
   #acceptResult(frame: Frame): DocumentFacts | Refusal | undefined {
@@ -288,15 +306,14 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, avoid, picture, firstPage, pdf, password, stamp, commands, place, title } = task;
+    const { format, picture, firstPage, pdf, password, sides, commands, place, title } = task;
     const begin: InspectionRequest = {
       format,
       paper: usualPaper(),
-      ...(avoid ? { avoid } : {}),
-      ...(picture ? { picture: picture.page } : {}),
+      ...(picture ? { picture: { side: picture.side, order: picture.order } } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, stamp, commands, place, title }),
+      ...defined({ password, sides: sides?.order, commands, place, title }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     // A race of each piece with one lasting promise would keep all pieces in memory until that settles.
@@ -332,9 +349,4 @@ class RunningInspector implements Inspector {
     }
     if (this.#fit) this.#input.write(encodeFrameHeader(frameKinds.end, 0));
   }
-}
-
-function parseEngineName(frame: Frame): PdfEngineName | undefined {
-  const name = new TextDecoder().decode(frame.payload);
-  return name === '"poppler"' ? "poppler" : name === '"pdfium"' ? "pdfium" : undefined;
 }

@@ -49,11 +49,12 @@ export interface PrintOrder {
   /** The document's MIME type, spelled as the printer lists it. */
   readonly format: string;
   readonly ticket: Ticket;
-  /** Requests black whatever the ticket says. A printer that has no such mode still prints the job. */
-  readonly prefersBlack?: boolean;
   /** The accounting code to send; absent if the printer requires none. */
   readonly accountingCode?: AccountingCode;
-  readonly bytes: number;
+  /** The document's length. Finding that of a converted one costs a copy on disk, so ask only if the printer demands it. */
+  readonly bytes: number | (() => Promise<number>);
+  /** Called when the job's turn at the printer has come, before anything is recorded or sent. */
+  readonly prepare?: () => Promise<unknown>;
   readonly expected: ExpectedPages;
   /** For the second batch of a job's rest: the printer's report of the first, for the delivery record. */
   readonly firstBatch?: Evidence;
@@ -85,6 +86,9 @@ export interface PrintOrder {
   readonly checkDevice?: (seen: SeenDevice) => void;
   readonly document: () => AsyncIterable<Uint8Array>;
 }
+
+export const measureDocument = async ({ bytes }: Pick<PrintOrder, "bytes">): Promise<number> =>
+  typeof bytes === "number" ? bytes : bytes();
 
 export interface Progress {
   /** `waiting` means that the printer has no job of this print yet, because it is in use or in trouble. */

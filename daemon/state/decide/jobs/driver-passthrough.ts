@@ -124,7 +124,7 @@ export function createPrintPlanner(
     facts.original?.driver !== undefined &&
     user !== undefined &&
     readTable(view, "overruns").get(user) !== undefined;
-  const canConvert = !passThroughFormats.includes(format) && engines.includes("ghostscript");
+  const canConvert = !passThroughFormats.includes(format) && engines.includes("rasters");
   return (ticket, printer) => {
     const original = isBarred ? undefined : planOriginal({ ticket, facts, queue, printer, canConvert });
     if (facts.original?.uncounted || (original && !queue.raw)) return original ?? unchangeableDocument;

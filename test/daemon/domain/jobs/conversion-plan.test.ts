@@ -24,12 +24,12 @@ const all: Capabilities = {
   askedAt: 0,
 };
 const pwgOnly: Capabilities = { ...all, formats: ["image/pwg-raster"] };
-const gs = ["ghostscript"] as const;
+const gs = ["rasters", "ghostscript"] as const;
 const ask = (
   ticket: Partial<Ticket>,
   capabilities: Capabilities,
   facts = pages("aAa"),
-  engines: readonly "ghostscript"[] = gs,
+  engines: readonly ConversionEngine[] = gs,
 ) => planPrint({ ...plainTicket, ...ticket }, facts, "application/pdf", capabilities, engines);
 
 function planConversion(...args: Parameters<typeof ask>): {
@@ -270,11 +270,11 @@ test("an image is converted to PDF without Ghostscript, keeping its copies and d
   );
   assert.partialDeepStrictEqual(
     way({ ...all, copies: 1 }, ["rasters"]),
-    { making: { copies: 1 }, printerTicket: { copies: 6 } },
-    "six jobs",
+    { making: { copies: 6 }, printerTicket: { copies: 1 } },
+    "the document holds the copies",
   );
-  assert.deepEqual(way({ ...all, pageRanges: false }, ["rasters"], { pageRanges: [[1, 1]] }), {
-    lacks: ["document-format", "page-ranges"],
+  assert.partialDeepStrictEqual(way({ ...all, pageRanges: false }, ["rasters"], { pageRanges: [[1, 1]] }), {
+    making: { target: "application/pdf", pageRanges: [[1, 1]] },
   });
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type ConversionEngine,
-  listRequiredEngines,
+  isRasterRewrite,
   type PrintPlan,
   planPrint,
 } from "#domain/jobs/conversion-plan.ts";
@@ -109,7 +109,7 @@ test("uncollated copies are made sheet by sheet, or refused if each copy needs i
   assert.equal(plan({ copies: 3, uncollated: true }, document(2), pdf).making?.uncollated, true);
   const ticket: Ticket = { ...plainTicket, copies: 3, uncollated: true, sides: longEdge };
   const printer: Capabilities = { ...inkjet, collations: ["collated", "uncollated"] };
-  assert.deepEqual(planPrint(ticket, document(3), pdf, printer, ["ghostscript"]), {
+  assert.deepEqual(planPrint(ticket, document(3), pdf, printer, ["rasters", "ghostscript"]), {
     lacks: ["multiple-document-handling"],
   });
 });
@@ -117,7 +117,7 @@ test("uncollated copies are made sheet by sheet, or refused if each copy needs i
 test("a phone's raster is passed through if the printer supports it, else rewritten without Ghostscript", () => {
   const rewritten = (ticket: Partial<Ticket>, facts: PackedFacts, printer: Partial<Capabilities> = {}) => {
     const { making } = plan(ticket, facts, urf, printer, ["rasters"]);
-    if (making) assert.deepEqual(listRequiredEngines(making, urf), ["rasters"]);
+    if (making) assert.ok(isRasterRewrite(making, urf));
     return making;
   };
   const twoSided = rasterFacts({ sides: longEdge });

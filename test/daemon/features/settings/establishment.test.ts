@@ -17,7 +17,7 @@ import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 const path = "/api/v1/establishment";
 const school = { kind: "school", vocabulary: "school", ...schoolCalendar, holidays: "none", hours: [] };
 const drawPlain = (width: number, height: number, shade = 80): Buffer =>
-  Buffer.from(encodePng(new Uint8Array(width * height * 4).fill(shade), width, height));
+  Buffer.from(encodePng(new Uint8Array(width * height * 3).fill(shade), width, height, 3));
 
 test("the establishment's name and logo are public, and the logo can be kept, replaced or removed", async () => {
   await using it = await startTestApi();
@@ -54,7 +54,7 @@ test("the establishment's name and logo are public, and the logo can be kept, re
 });
 
 test("a logo is scaled down to fit, and an invalid PNG is refused", async () => {
-  const photo = await buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 4), 640, 480)));
+  const photo = await buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 3), 640, 480, 3)));
   assert.ok(!isRefusal(photo));
   const png = Buffer.from(photo.png, "base64");
   assert.ok(png.length <= maxLogoBytes && photo.height >= 100, `${png.length} bytes, ${photo.height} rows`);

@@ -5,11 +5,11 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { startTrialSelfTest } from "#features/updates/trial-self-test.ts";
 import type { UpdateState } from "#features/updates/updater-requests.ts";
-import { findConversionTools } from "#printing/documents/convert/installed-converters.ts";
 import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "#printing/documents/self-test.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
+import { findSandbox } from "#runtime/sandbox.ts";
 import { createTestConversion } from "#test/daemon/printing/documents/convert/conversion-fixture.ts";
 import { until } from "#test/e2e/support/box-process.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
@@ -40,18 +40,13 @@ test("the self-test passes on a full disk, but fails with a broken document conv
 }, async (t) => {
   const inspection = inspectionFor(t);
   const conversion = await createTestConversion(t);
-  const machine = await findConversionTools();
   assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, conversion)), "passed");
   const full = await createTestConversion(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
   assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, full)), "passed");
-  for (const gs of [undefined, "/usr/bin/false", "/usr/bin/true"])
-    await assert.rejects(
-      runDocumentSelfTest(inspection, await createTestConversion(t, { machine: { ...machine, gs } })),
-      Error,
-      String(gs),
-    );
-  const unconfinable = inspectionFor(t, { sandbox: { ...machine.sandbox, prlimit: "/usr/bin/false" } });
+  const unconfinable = inspectionFor(t, { sandbox: { ...(await findSandbox()), prlimit: "/usr/bin/false" } });
   await assert.rejects(runDocumentSelfTest(unconfinable, conversion), /application\/pdf was refused/);
+  const broken = await createTestConversion(t, { inspection: unconfinable });
+  await assert.rejects(runDocumentSelfTest(inspection, broken), /the sides were not made/);
 });
 
 test("the box runs its self-test by itself only during a software update's trial period, and repeats it until it passes", async () => {

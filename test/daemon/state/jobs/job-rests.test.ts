@@ -199,7 +199,7 @@ test("a printer without page ranges gets the unprinted part of a jammed job only
   const world = createHall({ pageRanges: false });
   printNew(world, {}, jamAfter(2));
   assert.match(JSON.stringify(world.execute(reserve(restId))), /printer-not-compatible.*page-ranges/);
-  assert.equal(world.must({ ...reserve(restId), engines: ["ghostscript"] }).quote.impressions, 3);
+  assert.equal(world.must({ ...reserve(restId), engines: ["rasters", "ghostscript"] }).quote.impressions, 3);
 });
 
 test("the unprinted part of a jammed job on a one-printer direct queue is held in the default queue", () => {

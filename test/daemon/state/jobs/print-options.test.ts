@@ -92,7 +92,7 @@ test("a changed finishing price also applies to scheduled future price lists tha
 });
 
 test("a job that names only a tray is printed and priced as the paper in it", () => {
-  const way = planPrint(ticket({ tray: "tray-2" }), fourPages, pdf, printer, ["ghostscript"]);
+  const way = planPrint(ticket({ tray: "tray-2" }), fourPages, pdf, printer, ["rasters", "ghostscript"]);
   assert.ok("ticket" in way);
   assert.equal(quoteDocument(fourPages, way.ticket, prices).total, 4 * (2 * 500 + 1000));
   assert.deepEqual(listOmittedOptions(ticket({ tray: "tray-2" }), fourPages, printer), ["on-a3"]);
@@ -102,11 +102,12 @@ test("uncollated copies of a multi-page PDF are refused at a printer that cannot
   const uncollated = ticket({ copies: 3, uncollated: true });
   const singleCopies = { ...printer, copies: 1 };
   assert.ok("ticket" in planPrint(uncollated, fourPages, pdf, printer));
-  assert.deepEqual(planPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), {
+  assert.deepEqual(planPrint(uncollated, fourPages, pdf, singleCopies, ["rasters", "ghostscript"]), {
     lacks: ["multiple-document-handling"],
   });
   assert.ok(
-    "ticket" in planPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]),
+    "ticket" in
+      planPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["rasters", "ghostscript"]),
   );
 });
 
@@ -130,7 +131,10 @@ test("the user is warned before printing if the printer ignores orientation, sca
 
 test("the box does not scale pages requested at actual size", () => {
   const actualSize = ticket({ media: a3, scaling: "none" });
-  const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
+  const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, [
+    "rasters",
+    "ghostscript",
+  ]);
   assert.deepEqual(way, { ticket: actualSize, printerTicket: actualSize, format: pdf });
 });
 

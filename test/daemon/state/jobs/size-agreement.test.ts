@@ -99,7 +99,7 @@ test("fitted slides end a quarter of an inch before the edges of A4", () => {
   const reserved = release({ by: byBox });
   assert.ok(!isRefusal(reserved));
   const { ticket, facts } = world.reader.get(keys.reservation(reserved.id)) ?? assert.fail();
-  const plan = planPrint(ticket, facts, "application/pdf", capabilities, ["ghostscript"]);
+  const plan = planPrint(ticket, facts, "application/pdf", capabilities, ["rasters", "ghostscript"]);
   assert.ok(!("lacks" in plan));
   assert.equal(Math.round(297 * (plan.making?.zoom ?? 1)), 284);
 });

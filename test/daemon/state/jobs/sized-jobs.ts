@@ -33,7 +33,7 @@ export function sendSizedJob({
   printer,
   ticket,
   mode = "direct",
-  engines = ["ghostscript"],
+  engines = ["rasters", "ghostscript"],
 }: SizedJob) {
   const world = createSchool(money(5_000_000), mode);
   const capabilities = { ...colorCapabilities, media: ["iso_a4_210x297mm"], ...printer };

@@ -96,7 +96,7 @@ function printAndCheck(job: SizedJob): readonly string[] {
   assert.ok(!isRefusal(reserved));
   const { ticket, facts } = world.reader.get(keys.reservation(reserved.id)) ?? assert.fail("no reservation");
   // Delivery plans again, from the reservation.
-  const plan = planPrint(ticket, facts, "application/pdf", capabilities, ["ghostscript"]);
+  const plan = planPrint(ticket, facts, "application/pdf", capabilities, ["rasters", "ghostscript"]);
   assert.ok(!("lacks" in plan), "what was sold can be delivered");
   const {
     making,

@@ -143,7 +143,7 @@ test("a waiting plan is priced at the plotter, not at the cheaper printer that w
   const job = "j1" as JobId;
   const plotter = { ...capabilities, media: ["iso_a1_594x841mm"] };
   addPrinters(world, job, [{ capabilities }, { capabilities: plotter }]);
-  const state: StateReader = { ...toReader(world), engines: ["ghostscript"] };
+  const state: StateReader = { ...toReader(world), engines: ["rasters", "ghostscript"] };
   const [shrunk, plotted] = [0, 1].map((n) => answerQuery({ name: "quote", job, printer: nameOf(n) }, state));
   assert.partialDeepStrictEqual([shrunk, plotted], [{ total: 500, asksSize: true }, { total: 1000 }]);
   assert.deepEqual(answerQuery({ name: "quote", job }, state), plotted);

@@ -10,6 +10,7 @@ import { createUrfDecoder } from "#printing/documents/inspect/raster/urf.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { waitForNextTurn } from "#runtime/event-loop.ts";
 import { Fault } from "#runtime/faults.ts";
+import { endOfPage } from "./raster-copies.ts";
 import { createLineScaler, createPixelReader, createRowScaler, LineAssembler } from "./raster-lines.ts";
 import { type CodedLineSink, RunCopier, RunMirror } from "./raster-runs.ts";
 import { createLineEncoder, writePageHeader } from "./write-raster.ts";
@@ -17,18 +18,13 @@ import { createLineEncoder, writePageHeader } from "./write-raster.ts";
 export interface RewriteParts {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Called after each page with the number of bytes so far. */
-  readonly pageEnded: (offset: number) => void;
-  /** Set if Ghostscript made the raster for this order, so that no page is scaled. */
-  readonly isRendered?: boolean;
 }
 
 /**
- * The raster decoder is fed pieces of these sizes, so that the event loop can run between them. Those of a
- * client's raster are small, because a few of its bytes can be scaled to a whole page.
+ * The raster decoder is fed pieces of this size, so that the event loop can run between them. They are small,
+ * because a few bytes can be scaled to a whole page.
  */
-const sentPieceBytes = 512;
-const renderedPieceBytes = 8 * 1024;
+const pieceBytes = 512;
 const maxBusyMs = 10;
 /** Lines are passed on in blocks of this size, because encrypting each by itself costs more than coding it. */
 const blockBytes = 64 * 1024;
@@ -49,19 +45,18 @@ const isTooLarge = (width: number, height: number): boolean =>
 const engineFault = (message: string): Fault => new Fault("engine-failed", message, { retry: "never" });
 
 /**
- * Yields the pages of one copy, without the file header. Throws Fault engine-failed if the raster is damaged,
+ * Yields the pages of one copy, without the file header, and `endOfPage` after each. Throws Fault engine-failed if the raster is damaged,
  * too large or has a different page count than was paid for. Throws the signal's reason on abort.
  */
 export async function* rewriteRaster(
   document: AsyncIterable<Uint8Array>,
   format: RasterFormat,
   order: ConversionSpec,
-  { clock, signal, pageEnded, isRendered }: RewriteParts,
+  { clock, signal }: RewriteParts,
 ): AsyncGenerator<Uint8Array> {
-  const writer = new PageWriter(order, format === order.target, pageEnded);
+  const writer = new PageWriter(order, format === order.target);
   const createDecoder = format === "image/urf" ? createUrfDecoder : createPwgDecoder;
   const decoder = createDecoder(inspectDefaults, (page, header) => writer.open(page, header));
-  const pieceBytes = isRendered ? renderedPieceBytes : sentPieceBytes;
   let yieldedAt = clock.monotonic();
   for await (const chunk of document) {
     for (let at = 0; at < chunk.length; at += pieceBytes) {
@@ -87,16 +82,13 @@ class PageWriter {
   pages = 0;
   readonly #order: ConversionSpec;
   readonly #keepsHeaders: boolean;
-  readonly #pageEnded: RewriteParts["pageEnded"];
   #pageNumber = 0;
-  #bytes = 0;
   #block = new Uint8Array(0);
   #blockFilled = 0;
 
-  constructor(order: ConversionSpec, keepsHeaders: boolean, pageEnded: RewriteParts["pageEnded"]) {
+  constructor(order: ConversionSpec, keepsHeaders: boolean) {
     this.#order = order;
     this.#keepsHeaders = keepsHeaders;
-    this.#pageEnded = pageEnded;
   }
 
   /** Starts the next source page. Returns undefined to skip a page outside the requested ranges. */
@@ -154,8 +146,7 @@ class PageWriter {
         this.#passBlockOn();
         // These lines are not copied into blocks, which would hold the page in memory twice.
         for (const encoded of waiting.reverse()) this.output.push(encoded);
-        this.#bytes += waitingBytes;
-        this.#pageEnded(this.#bytes);
+        this.output.push(endOfPage);
       },
     };
   }
@@ -167,7 +158,6 @@ class PageWriter {
     }
     this.#block.set(bytes, this.#blockFilled);
     this.#blockFilled += bytes.length;
-    this.#bytes += bytes.length;
   }
 
   #passBlockOn(): void {

@@ -146,25 +146,40 @@ function dither(line: Uint8Array, row: number, bits: Uint8Array): Uint8Array {
 /** Run-length encodes a line into `encoded`, starting at its second byte, and returns the end offset. */
 function packLine(line: Uint8Array, unitBytes: number, encoded: Uint8Array): number {
   const { length } = line;
+  const words = new DataView(line.buffer, line.byteOffset, length);
   let to = 1;
   for (let start = 0; start < length;) {
     const limit = Math.min(length, start + maxRun * unitBytes);
+    // In a run, each byte equals the one a pixel before it. Four are compared at a time.
     let end = start + unitBytes;
+    while (end + 4 <= limit && words.getInt32(end, true) === words.getInt32(end - unitBytes, true)) end += 4;
     while (end < limit && line[end] === line[end - unitBytes]) end += 1;
-    end -= (end - start) % unitBytes;
+    if (unitBytes > 1) end -= (end - start) % unitBytes;
     const isRun = end > start + unitBytes;
-    if (!isRun) while (end < limit && !startsRun(line, end, unitBytes)) end += unitBytes;
-    const count = (end - start) / unitBytes;
+    if (!isRun) end = findRun(line, end, limit, unitBytes);
+    const count = unitBytes > 1 ? (end - start) / unitBytes : end - start;
     encoded[to++] = isRun || count === 1 ? count - 1 : 257 - count;
-    for (let i = start, stop = isRun ? start + unitBytes : end; i < stop; i++)
-      encoded[to++] = line[i] as number;
+    const stop = isRun ? start + unitBytes : end;
+    if (stop - start > maxLoopBytes) {
+      encoded.set(line.subarray(start, stop), to);
+      to += stop - start;
+    } else for (let i = start; i < stop; i++) encoded[to++] = line[i] as number;
     start = end;
   }
   return to;
 }
 
-function startsRun(line: Uint8Array, at: number, unitBytes: number): boolean {
-  if (at + unitBytes >= line.length) return false;
-  for (let i = at; i < at + unitBytes; i++) if (line[i] !== line[i + unitBytes]) return false;
-  return true;
+/** Fewer bytes are copied faster by a loop than by a call. */
+const maxLoopBytes = 48;
+
+/** Returns the first pixel from `at` on that equals the next one, or else `limit`. */
+function findRun(line: Uint8Array, from: number, limit: number, unitBytes: number): number {
+  const last = Math.min(limit, line.length - unitBytes);
+  if (unitBytes === 1) {
+    for (let at = from; at < last; at++) if (line[at] === line[at + 1]) return at;
+  } else
+    for (let at = from; at < last; at += 3)
+      if (line[at] === line[at + 3] && line[at + 1] === line[at + 4] && line[at + 2] === line[at + 5])
+        return at;
+  return limit;
 }

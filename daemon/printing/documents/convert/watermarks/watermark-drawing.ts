@@ -3,6 +3,7 @@
 import type { Font } from "harfbuzzjs";
 import { buildGlyphPath, GlyphFonts } from "../text/glyph-fonts.ts";
 import type { ShapedLine, TextShaper } from "../text/text-shaping.ts";
+import { formatNumbers } from "../write-pdf.ts";
 
 export interface WatermarkText {
   /** The parts of the line at the foot of each side. A line that is too long breaks between two parts. */
@@ -20,9 +21,6 @@ const lineHeight = 1.5;
 const descent = 0.42;
 const gap = 1.5;
 const outlinePoints = 0.25;
-
-export const formatNumbers = (...values: readonly number[]): string =>
-  values.map((value) => Number(value.toFixed(5))).join(" ");
 
 const widthOf = (parts: readonly ShapedLine[]): number =>
   parts.reduce((sum, { width }) => sum + width + gap, 0);

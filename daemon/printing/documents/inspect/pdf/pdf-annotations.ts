@@ -1,8 +1,4 @@
-// Decides which annotations and form fields of a PDF page are printed (ISO 32000-1 §12.5). PDFium and poppler
-// are given only the annotations that have an appearance stream, because both draw those alike. For any other
-// annotation each PDF reader invents its own look, so the colour is read from the annotation's dictionary
-// instead.
-import { measureAnnotationShade, readFieldEntry } from "./pdf-annotation-shade.ts";
+// Decides which annotations and form fields of a PDF page are printed (ISO 32000-1 §12.5).
 import type { PdfFile } from "./pdf-file.ts";
 import type { PdfLayers } from "./pdf-layers.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
@@ -17,58 +13,44 @@ export interface PageBox {
 export interface PageAnnotations {
   /** The annotations that are to be printed. */
   readonly printed: readonly PdfValue[];
-  /** `printed` differs from the original annotations in a way that changes what Ghostscript prints. */
-  readonly isRepaired: boolean;
-  /** The printed annotations that have an appearance stream, each rewritten as a plain stamp. */
-  readonly stamps: readonly PdfDict[];
-  /**
-   * How colourful the page's printed annotations without an appearance stream are, from 0 (grey) to 255. The
-   * most colourful one counts. Undefined if there are no such annotations.
-   */
-  readonly shade: number | undefined;
+  /** True if the page has an annotation that some reader would print. */
+  readonly needsCorrection: boolean;
 }
 
 /** Annotation flags (§12.5.3, table 165). */
 const hiddenFlag = 2;
 const printFlag = 4;
 
-/** The keys of an annotation's dictionary that position it regardless of its `Rect`. */
-const ownCoordinates = ["L", "Vertices", "InkList", "QuadPoints"];
-
 /** Classifies the annotations of a page for printing; undefined if it has none. */
 export function readAnnotations(
   file: PdfFile,
   page: PdfDict,
-  box: PageBox,
   layers: PdfLayers,
 ): PageAnnotations | undefined {
   const annotations = file.lookUp(page, "Annots");
   if (!isArray(annotations) || annotations.length === 0) return undefined;
   const printed: PdfValue[] = [];
-  const stamps: PdfDict[] = [];
-  let isRepaired = false;
-  let shade: number | undefined;
+  let needsCorrection = false;
   for (const annotation of annotations) {
     const dict = file.lookUp(annotation);
     if (!isDict(dict) || !hasPrintFlag(file, dict)) continue;
     const appearance = findAppearance(file, dict);
-    if (!layers.isPrinted(dict.get("OC")) || (appearance === undefined && isTransparent(file, dict))) {
-      isRepaired = true;
+    if (appearance === undefined && isBorderlessLink(file, dict)) continue;
+    needsCorrection = true;
+    if (!layers.isPrinted(dict.get("OC")) || (appearance === undefined && isTransparent(file, dict)))
       continue;
-    }
-    const stamp = appearance ? makeStamp(dict, appearance) : undefined;
-    const replacement = stamp && lacksRequiredEntry(file, dict) ? stamp : undefined;
-    isRepaired ||= replacement !== undefined;
-    printed.push(replacement ?? annotation);
-    if (stamp) stamps.push(stamp);
-    // PDF readers draw a link's border in addition to its appearance.
-    const isDrawnByReader =
-      appearance === undefined || (!replacement && isName(file.lookUp(dict, "Subtype"), "Link"));
-    if (isDrawnByReader && isOnPage(file, dict, box))
-      shade = Math.max(shade ?? 0, measureAnnotationShade(file, annotation, dict));
+    if (!lacksState(file, dict)) printed.push(annotation);
+    else if (appearance) printed.push(makeStamp(dict, appearance));
   }
-  return { printed, isRepaired, stamps, shade };
+  return { printed, needsCorrection };
 }
+
+/** The border style (`BS`) overrides the older `Border` array, and the default width is one point (§12.5.4). */
+const isBorderlessLink = (file: PdfFile, annotation: PdfDict): boolean => {
+  const border = file.lookUp(annotation, "Border");
+  const width = file.lookUp(annotation, "BS", "W") ?? (isArray(border) ? file.lookUp(border[2]) : 1);
+  return isName(file.lookUp(annotation, "Subtype"), "Link") && width === 0;
+};
 
 function hasPrintFlag(file: PdfFile, annotation: PdfDict): boolean {
   const flags = file.lookUp(annotation, "F");
@@ -99,16 +81,10 @@ function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | und
   return isRef(chosen) ? chosen : null;
 }
 
-/**
- * Says whether an annotation lacks a dictionary entry without which Ghostscript skips it: its subtype, its
- * appearance state or, for a form field, its type. Other PDF readers still draw such annotations.
- */
-function lacksRequiredEntry(file: PdfFile, annotation: PdfDict): boolean {
-  const kind = file.lookUp(annotation, "Subtype");
+/** Of several appearances of which none is chosen, PDFium would draw the first, and so tick an empty checkbox. */
+function lacksState(file: PdfFile, annotation: PdfDict): boolean {
   const normal = file.lookUp(annotation, "AP", "N");
-  if (!isName(kind) || (isDict(normal) && !isStream(normal) && !isName(file.lookUp(annotation, "AS"))))
-    return true;
-  return kind.name === "Widget" && readFieldEntry(file, annotation, "FT") === null;
+  return isDict(normal) && !isStream(normal) && !isName(file.lookUp(annotation, "AS"));
 }
 
 function makeStamp(annotation: PdfDict, appearance: PdfRef): PdfDict {
@@ -119,18 +95,6 @@ function makeStamp(annotation: PdfDict, appearance: PdfRef): PdfDict {
     ["Rect", annotation.get("Rect") ?? null],
     ["AP", new Map([["N", appearance]])],
   ]);
-}
-
-function isOnPage(file: PdfFile, annotation: PdfDict, page: PageBox): boolean {
-  if (ownCoordinates.some((key) => annotation.has(key))) return true;
-  const box = readBox(file, file.lookUp(annotation, "Rect"));
-  return (
-    box !== undefined &&
-    box.left < page.right &&
-    box.right > page.left &&
-    box.bottom < page.top &&
-    box.top > page.bottom
-  );
 }
 
 /** Reads a rectangle (§7.9.5); undefined if it is invalid or has no area. */

@@ -195,7 +195,8 @@ export class PdfFile implements ObjectReader {
     const names = (isArray(filter) ? filter.map((each) => this.resolve(each)) : [filter]).flatMap((each) =>
       isName(each) ? [each.name] : [],
     );
-    return decodeStreamFilters(bytes, names, maxBytes);
+    const parameters = [this.resolve(value.get("DecodeParms"))].flat().at(-1);
+    return unpredict(decodeStreamFilters(bytes, names, maxBytes), this.resolve(parameters));
   }
 
   /** Returns the bytes of a stream, decrypted but with its filters still applied. */
@@ -203,15 +204,35 @@ export class PdfFile implements ObjectReader {
     return this.#stream(ref).bytes;
   }
 
+  isStream(ref: number): boolean {
+    const entry = this.xref.entries.get(ref);
+    return (
+      entry !== undefined &&
+      entry.pack === undefined &&
+      isDict(this.lookUp({ ref, gen: 0 })) &&
+      this.objectAt(entry.at, ref).streamAt !== undefined
+    );
+  }
+
+  /** Many files state a wrong length. Like PDFium, this then reads up to the next `endstream`. */
+  #findStreamEnd(start: number, length: PdfValue): number {
+    const read = (at: number, bytes: number): string =>
+      Buffer.from(this.source.slice(at, at + bytes)).toString("latin1");
+    if (typeof length === "number" && length >= 0 && /^\s*endstream/.test(read(start + length, keywordBytes)))
+      return start + length;
+    for (let at = start; at < this.source.length; at += firstWindowBytes) {
+      const found = read(at, firstWindowBytes + keywordBytes).search(/\r?\n?endstream/);
+      if (found >= 0) return at + found;
+    }
+    throw new PdfDamage("stream length");
+  }
+
   #stream(ref: number): { readonly value: PdfDict; readonly bytes: Uint8Array } {
     const entry = this.xref.entries.get(ref);
     if (entry === undefined || entry.pack !== undefined) throw new PdfDamage("no stream");
     const { value, streamAt } = this.objectAt(entry.at, ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("no stream");
-    const length = this.resolve(value.get("Length"));
-    if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
-      throw new PdfDamage("stream length");
-    const bytes = this.source.slice(streamAt, streamAt + length);
+    const bytes = this.source.slice(streamAt, this.#findStreamEnd(streamAt, this.lookUp(value, "Length")));
     return { value, bytes: this.#decrypt ? this.#decrypt(ref, entry.gen, bytes) : bytes };
   }
 

@@ -1,5 +1,5 @@
 // Decodes the filters used on PDF content streams (ISO 32000-1 §7.4).
-import { inflateSync } from "node:zlib";
+import { inflateRawSync } from "node:zlib";
 import { PdfDamage, PdfTooLarge } from "./pdf-syntax.ts";
 
 type Filter = (bytes: Uint8Array, maxBytes: number) => Uint8Array;
@@ -39,7 +39,11 @@ const syncFlush = 2;
 
 function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array {
   try {
-    return inflateSync(bytes, { maxOutputLength: Math.max(1, maxBytes), finishFlush: syncFlush });
+    // Like PDF readers, this ignores the checksum, and so skips the two bytes of the header too.
+    return inflateRawSync(bytes.subarray(2), {
+      maxOutputLength: Math.max(1, maxBytes),
+      finishFlush: syncFlush,
+    });
   } catch (error) {
     if (error instanceof RangeError) throw new PdfTooLarge("unpacks without end");
     throw new PdfDamage("stream does not unpack");

@@ -1,9 +1,8 @@
 // Detects PDF drawings that contain themselves or multiply without bound: nested forms (ISO 32000-1 §8.10),
 // pattern cells, Type 3 glyphs, soft masks and annotation appearances. A rendering engine would follow them
 // for minutes; this check reads each only once.
-import type { PdfEngineName } from "./pdf-engine.ts";
 import type { PdfFile } from "./pdf-file.ts";
-import { listUnfitEngines } from "./pdf-pictures.ts";
+import { isPictureTooLarge } from "./pdf-pictures.ts";
 import {
   isArray,
   isDict,
@@ -58,13 +57,13 @@ const categories: Readonly<Record<string, string>> = {
 const drawingCategories = new Set(Object.values(categories));
 
 /**
- * Follows the nested drawings of all pages. Reports whether any belongs to a layer, and which engines cannot unpack
- * one of the pictures. Throws PdfEndless if a drawing draws itself or expands to more than an engine could finish.
+ * Follows the nested drawings of all pages. Reports whether any belongs to a layer, and whether a picture is
+ * too large to unpack. Throws PdfEndless if a drawing draws itself or expands to more than an engine could finish.
  */
 export function checkNesting(
   file: PdfFile,
   pages: Iterable<readonly [resources: PdfValue, annotations: PdfValue | undefined]>,
-): { readonly usesLayers: boolean; readonly unfitEngines: readonly PdfEngineName[] } {
+): { readonly usesLayers: boolean; readonly hasHugePicture: boolean } {
   const nesting = new Nesting(file);
   try {
     for (const page of pages) nesting.check(...page);
@@ -73,12 +72,12 @@ export function checkNesting(
     // render anyway.
     if (!(error instanceof PdfTooLarge)) throw error;
   }
-  return { usesLayers: nesting.usesLayers, unfitEngines: [...nesting.unfitEngines] };
+  return { usesLayers: nesting.usesLayers, hasHugePicture: nesting.hasHugePicture };
 }
 
 class Nesting {
   usesLayers = false;
-  readonly unfitEngines = new Set<PdfEngineName>();
+  hasHugePicture = false;
   readonly #file: PdfFile;
   /**
    * Maps the object number of each PDF stream to how many drawings the stream expands to, itself included.
@@ -227,7 +226,7 @@ class Nesting {
     const dict = this.#dict({ ref, gen: 0 });
     if (!dict || !isName(dict.get("Subtype"), "Image")) return false;
     this.#checkedPictures.add(ref);
-    for (const engine of listUnfitEngines(this.#file, ref, dict)) this.unfitEngines.add(engine);
+    this.hasHugePicture ||= isPictureTooLarge(this.#file, ref, dict);
     return true;
   }
 

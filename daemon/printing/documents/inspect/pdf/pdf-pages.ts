@@ -1,18 +1,18 @@
 // Walks the page tree of a PDF to find the real number and size of its pages. /Count is not trusted, because
 // a document can say 1 and print 100. Any leaf that some reader would print counts as a page, even one with
 // an empty /Kids.
-import { defined } from "#domain/defined.ts";
+import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { type PageAnnotations, type PageBox, readAnnotations, readBox } from "./pdf-annotations.ts";
-import type { PdfEngineName } from "./pdf-engine.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { PdfLayers } from "./pdf-layers.ts";
 import { checkNesting } from "./pdf-nesting.ts";
+import { maxPictureBytes } from "./pdf-pictures.ts";
 import type { Correction } from "./pdf-repair.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
 export interface PdfPage {
-  /** Width of the crop box, which is what engines render, in points before rotation and user unit. */
+  /** Width of the crop box, which is what is drawn, in points before rotation and user unit. */
   readonly width: number;
   readonly height: number;
   /**
@@ -20,36 +20,36 @@ export interface PdfPage {
    * (§7.7.3.3).
    */
   readonly userUnit: number;
-  /**
-   * The strongest colour, from 0 to 255, among the page's annotations that the engines do not render; absent
-   * if there are none.
-   */
-  readonly annotationShade?: number;
+  /** Quarter turns to the right with which the page is shown. */
+  readonly turns: 0 | 1 | 2 | 3;
+  readonly box: PageBox;
+  readonly dict: PdfDict;
+  /** The page's own or inherited resources, unresolved. */
+  readonly resources: PdfValue;
 }
+
+/** A page's width and height in points, as a reader shows it. */
+export const shownSizeOf = ({ width, height, userUnit, turns }: PdfPage): PaperSize =>
+  turns % 2 === 0 ? [width * userUnit, height * userUnit] : [height * userUnit, width * userUnit];
 
 export interface PdfPageTree {
   readonly pages: readonly PdfPage[];
-  /** The engines that would leave out one of the pictures. */
-  readonly unfitEngines: readonly PdfEngineName[];
+  /** The numbers, from 1, of the pages with fields or annotations to draw into them. */
+  readonly annotatedPages: readonly number[];
   /**
    * Replacement PDF objects to append to the document. They replace page tree nodes with a wrong /Count,
    * pages with annotations that are not printed, and layer definitions.
    */
   readonly corrections: readonly Correction[];
-  /**
-   * Extra replacement objects used only for colour detection. They replace pages with versions whose
-   * annotations are reduced to their appearance streams.
-   */
-  readonly colorCorrections: readonly Correction[];
-  /**
-   * True if Ghostscript would print something other than what was priced unless `corrections` are appended to
-   * the PDF.
-   */
+  /** True if PDF readers may differ on what the pages show. */
   readonly needsCorrection: boolean;
 }
 
 /** A page with annotations. */
-interface AnnotatedPage extends Correction {
+interface AnnotatedPage {
+  readonly number: number;
+  readonly ref: PdfValue;
+  readonly page: PdfPage;
   readonly annotations: PageAnnotations;
 }
 
@@ -63,6 +63,7 @@ const minNodeLimit = 10_000;
 interface InheritedBoxes {
   readonly media: PdfValue;
   readonly crop: PdfValue;
+  readonly rotate: PdfValue;
   /** The resources, left unresolved so that a shared reference is followed only once for all pages. */
   readonly resources: PdfValue;
 }
@@ -87,7 +88,6 @@ interface CountedNode {
  * rendering.
  */
 export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusal {
-  const pageContents: (readonly [resources: PdfValue, annotations: PdfValue | undefined])[] = [];
   const root = file.resolve(file.xref.trailer.get("Root"));
   const catalog: PdfDict = isDict(root) ? root : new Map();
   const pages: PdfPage[] = [];
@@ -97,7 +97,7 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
   const steps: Step[] = [
     {
       value: catalog.get("Pages") ?? null,
-      inherited: { media: null, crop: null, resources: null },
+      inherited: { media: null, crop: null, rotate: null, resources: null },
       path: new Set(),
       above: undefined,
     },
@@ -109,17 +109,17 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
     const inherited = {
       media: resolveOwnEntry(file, dict, "MediaBox") ?? step.inherited.media,
       crop: resolveOwnEntry(file, dict, "CropBox") ?? step.inherited.crop,
+      rotate: resolveOwnEntry(file, dict, "Rotate") ?? step.inherited.rotate,
       resources: dict.get("Resources") ?? step.inherited.resources,
     };
     const kids = kidsOf(file, dict, step.above === undefined);
     if (kids === "contradictory") return refuse("document-damaged");
     if (kids === undefined) {
       if (pages.length >= maxPages) return refuse("document-too-large", { maxPages });
-      const box = findVisibleBox(file, inherited);
-      const annotations = readAnnotations(file, dict, box, layers);
-      pages.push({ ...measurePage(file, dict, box), ...defined({ annotationShade: annotations?.shade }) });
-      pageContents.push([inherited.resources, dict.get("Annots")]);
-      if (annotations && isRef(step.value)) annotated.push({ ref: step.value, dict, annotations });
+      const page = describePage(file, dict, inherited);
+      const number = pages.push(page);
+      const annotations = readAnnotations(file, dict, layers);
+      if (annotations) annotated.push({ number, ref: step.value, page, annotations });
       for (let node: CountedNode | undefined = step.above; node; node = node.above) node.pages += 1;
       continue;
     }
@@ -137,12 +137,10 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
       steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }
   if (pages.length === 0) return refuse("document-empty");
-  const { usesLayers, unfitEngines } = checkNesting(file, pageContents);
-  return {
-    pages,
-    unfitEngines,
-    ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)),
-  };
+  const contents = pages.map(({ resources, dict }) => [resources, dict.get("Annots")] as const);
+  const { usesLayers, hasHugePicture } = checkNesting(file, contents);
+  if (hasHugePicture) return refuse("document-too-large", { unpacked: maxPictureBytes });
+  return { pages, ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)) };
 }
 
 function listCorrections(
@@ -150,22 +148,25 @@ function listCorrections(
   nodes: readonly CountedNode[],
   annotated: readonly AnnotatedPage[],
   layerCorrections: readonly Correction[],
-): Omit<PdfPageTree, "pages" | "unfitEngines"> {
+): Omit<PdfPageTree, "pages"> {
   const counts = nodes.flatMap(({ ref, dict, pages }): Correction[] =>
     ref && file.resolve(dict.get("Count")) !== pages
       ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }]
       : [],
   );
-  const withAnnotations = (kind: "printed" | "stamps"): Correction[] =>
-    annotated.map(({ ref, dict, annotations }) => ({
-      ref,
-      dict: new Map([...dict, ["Annots", annotations[kind]]]),
-    }));
+  const changed = annotated.filter(({ annotations }) => annotations.needsCorrection);
+  const annotations = changed.flatMap(({ ref, page, annotations: { printed } }): Correction[] => {
+    const box = [page.box.left, page.box.bottom, page.box.right, page.box.top];
+    // When PDFium draws annotations into a page, it overlooks what the page inherits.
+    const own = { Annots: printed, MediaBox: box, CropBox: box, Resources: page.resources };
+    return isRef(ref)
+      ? [{ ref, dict: new Map<string, PdfValue>([...page.dict, ...Object.entries(own)]) }]
+      : [];
+  });
   return {
-    corrections: [...counts, ...withAnnotations("printed"), ...layerCorrections],
-    colorCorrections: withAnnotations("stamps"),
-    needsCorrection:
-      layerCorrections.length > 0 || annotated.some(({ annotations }) => annotations.isRepaired),
+    corrections: [...counts, ...annotations, ...layerCorrections],
+    annotatedPages: changed.map(({ number }) => number),
+    needsCorrection: layerCorrections.length > 0 || changed.length > 0,
   };
 }
 
@@ -196,7 +197,7 @@ const resolveOwnEntry = (file: PdfFile, dict: PdfDict, key: string): PdfValue | 
   dict.has(key) ? file.resolve(dict.get(key)) : undefined;
 
 export function findVisibleBox(file: PdfFile, inherited: Pick<InheritedBoxes, "media" | "crop">): PageBox {
-  // For a page without a media box, the rendering engines assume US Letter.
+  // For a page without a media box, PDF readers assume US Letter.
   const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 };
   const crop = readBox(file, inherited.crop) ?? media;
   const box = {
@@ -209,8 +210,11 @@ export function findVisibleBox(file: PdfFile, inherited: Pick<InheritedBoxes, "m
   return box.right > box.left && box.top > box.bottom ? box : media;
 }
 
-function measurePage(file: PdfFile, dict: PdfDict, box: PageBox): PdfPage {
+function describePage(file: PdfFile, dict: PdfDict, inherited: InheritedBoxes): PdfPage {
+  const { rotate, resources } = inherited;
+  const box = findVisibleBox(file, inherited);
   const unit = file.resolve(dict.get("UserUnit"));
   const userUnit = typeof unit === "number" && unit > 0 && unit <= 1_000 ? unit : 1;
-  return { width: box.right - box.left, height: box.top - box.bottom, userUnit };
+  const turns = ((typeof rotate === "number" ? rotate / 90 : 0) & 3) as PdfPage["turns"];
+  return { width: box.right - box.left, height: box.top - box.bottom, userUnit, turns, box, dict, resources };
 }

@@ -1,33 +1,23 @@
-// Says which engine can unpack the pictures of a PDF. An engine leaves out a picture for which its memory limit is too
-// low, and reports nothing, so a colour page would be priced as black.
+// Finds pictures of a PDF that PDFium cannot unpack. It leaves out a picture for which its memory is too small, and
+// reports nothing, so the page would be priced and printed without it.
 
 import { measureJpegCoefficients } from "#runtime/formats/picture-size.ts";
 import { mebibyte } from "#runtime/free-memory.ts";
-import type { PdfEngineName } from "./pdf-engine.ts";
 import type { PdfFile } from "./pdf-file.ts";
-import { isArray, isName, PdfDamage, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
+import { isArray, isName, PdfDamage, type PdfDict } from "./pdf-syntax.ts";
 
-/** The largest unpacked picture that fits into each engine's memory limit. */
-export const maxPictureBytes = { poppler: 672 * mebibyte, pdfium: 288 * mebibyte };
-/** Poppler keeps up to four numbers for each pixel of a JPEG 2000 picture. PDFium decodes it small. */
-const jpxPixelBytes = 16;
+/** The largest unpacked picture that fits into PDFium's memory limit. */
+export const maxPictureBytes = 672 * mebibyte;
 
-/** Lists the engines that would leave out the picture in object `ref`. */
-export function listUnfitEngines(file: PdfFile, ref: number, picture: PdfDict): PdfEngineName[] {
-  const read = (key: string): PdfValue => file.resolve(picture.get(key));
+/** Only a progressive JPEG is unpacked whole. */
+export function isPictureTooLarge(file: PdfFile, ref: number, picture: PdfDict): boolean {
   try {
-    const filters = read("Filter");
-    const filter = isArray(filters) ? file.resolve(filters.at(-1)) : filters;
-    if (isName(filter, "JPXDecode")) {
-      const bytes = Number(read("Width")) * Number(read("Height")) * jpxPixelBytes;
-      return bytes > maxPictureBytes.poppler ? ["poppler"] : [];
-    }
-    if (!isName(filter, "DCTDecode")) return [];
+    const filters = file.resolve(picture.get("Filter"));
+    if (!isName(isArray(filters) ? file.resolve(filters.at(-1)) : filters, "DCTDecode")) return false;
     const jpeg = file.readEncodedStream(ref);
-    const bytes = measureJpegCoefficients(Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length));
-    return (["poppler", "pdfium"] as const).filter((engine) => bytes > maxPictureBytes[engine]);
+    return measureJpegCoefficients(Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length)) > maxPictureBytes;
   } catch (error) {
-    if (error instanceof PdfDamage) return []; // an engine may still read it
+    if (error instanceof PdfDamage) return false; // PDFium may still read it
     throw error;
   }
 }

@@ -1,6 +1,6 @@
-// Repairs a PDF for the rendering engines and Ghostscript by appending an incremental update (ISO 32000-1
-// §7.5.6). The spool keeps the original. Without the repair these programs would stop at a wrong /Count, and
-// some would not search for objects whose cross-reference is broken.
+// Repairs a PDF for PDFium by appending an incremental update (ISO 32000-1
+// §7.5.6). The spool keeps the original. Without the repair PDFium would stop at a wrong /Count, and might
+// find other objects than our parser where the cross-reference is broken.
 import type { PdfStream } from "#printing/documents/convert/write-pdf.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { type PdfDict, type PdfRef, type PdfValue, serializePdfValue } from "./pdf-syntax.ts";

@@ -263,7 +263,8 @@ export class PdfScanner {
 export function serializePdfValue(value: PdfValue): string {
   if (value === null) return "null";
   if (typeof value === "boolean") return String(value);
-  if (typeof value === "number") return Number.isInteger(value) ? String(value) : value.toFixed(5);
+  if (typeof value === "number")
+    return Number.isInteger(value) ? String(value) : value.toFixed(10).replace(/0+$/, "0");
   if (value instanceof Uint8Array) return `<${Buffer.from(value).toString("hex")}>`;
   if (isArray(value)) return `[${value.map(serializePdfValue).join(" ")}]`;
   if (isRef(value)) return `${value.ref} ${value.gen} R`;

@@ -6,6 +6,7 @@ import { sizeClass } from "#domain/jobs/paper/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Pixels } from "#printing/documents/convert/pictures/read-png.ts";
 import { usualPaper } from "#words/place-usage.ts";
+import { ColorSurvey } from "../color-survey.ts";
 import type { ColorRule } from "../inspection-limits.ts";
 import { clampToByte, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";
 import { buildHuffmanTable, createScanDecoder, type HuffmanTable, JpegDamage } from "./jpeg-scan.ts";
@@ -254,13 +255,8 @@ class JpegReader {
 
   #hasColor(frame: Frame): boolean {
     if (frame.components.length < 3) return false;
-    const { length, at } = this.#pixels(frame);
-    let coloured = 0;
-    for (let i = 0; i < length && coloured <= this.#rule.colorPixels; i++) {
-      const rgb = at(i);
-      if (Math.max(...rgb) - Math.min(...rgb) > this.#rule.colorThreshold) coloured += 1;
-    }
-    return coloured > this.#rule.colorPixels;
+    const { rgb, width } = this.readPixels();
+    return new ColorSurvey(this.#rule, width).addPixels(rgb, width).hasColor();
   }
 
   /** Gives access to the picture's pixels as RGB, at the inspection resolution. */

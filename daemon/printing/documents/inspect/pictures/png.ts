@@ -1,27 +1,20 @@
-// Encodes pixels as PNG (ISO/IEC 15948): 8-bit RGB, with unfiltered rows. Pure except for zlib.
+// Encodes pixels as PNG (ISO/IEC 15948): 8-bit grey or RGB, with unfiltered rows. Pure except for zlib.
 import { crc32, deflateSync } from "node:zlib";
 
 const signature = Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a);
-const trueColour = 2;
+const colorTypes = { 1: 0, 3: 2 } as const;
 
-/**
- * Encodes a picture as PNG. `pixels` holds rows of BGRx (blue, green, red, unused), as PDFium renders them.
- */
-export function encodePng(pixels: Uint8Array, columns: number, rows: number): Uint8Array {
+/** `pixels` holds the rows from the top, with `channels` bytes for each pixel. */
+export function encodePng(pixels: Uint8Array, columns: number, rows: number, channels: 1 | 3): Uint8Array {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(columns, 0);
   header.writeUInt32BE(rows, 4);
-  header.set([8, trueColour, 0, 0, 0], 8);
-  const lines = Buffer.alloc(rows * (1 + columns * 3));
-  let to = 0;
-  for (let row = 0, from = 0; row < rows; row++) {
-    to++; // the row's filter: none
-    for (let column = 0; column < columns; column++, from += 4) {
-      lines[to++] = pixels[from + 2] as number;
-      lines[to++] = pixels[from + 1] as number;
-      lines[to++] = pixels[from] as number;
-    }
-  }
+  header.set([8, colorTypes[channels], 0, 0, 0], 8);
+  const rowBytes = columns * channels;
+  // Each row begins with a 0, which says that it is not filtered.
+  const lines = Buffer.alloc(rows * (1 + rowBytes));
+  for (let row = 0; row < rows; row++)
+    lines.set(pixels.subarray(row * rowBytes, (row + 1) * rowBytes), row * (1 + rowBytes) + 1);
   return Buffer.concat([
     signature,
     buildChunk("IHDR", header),

@@ -7,6 +7,7 @@ import { OddSizes } from "#domain/jobs/paper/odd-sizes.ts";
 import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
 import type { Transform } from "#domain/printers/raster.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { ColorSurvey } from "../color-survey.ts";
 import { type ColorRule, minBannerDpi, refuseLargePage } from "../inspection-limits.ts";
 import { RasterSurvey } from "./raster-survey.ts";
 
@@ -291,7 +292,7 @@ function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
   let lineDirty = false;
   let bandDirty = false;
   let bandLines = 0;
-  let coloured = 0;
+  const survey = new ColorSurvey(rule, columns);
 
   const add = (bytes: Uint8Array, at: number, x: number, count: number): void => {
     let r = bytes[at] ?? 0;
@@ -315,25 +316,26 @@ function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
   const endBand = (): void => {
     if (bandDirty) {
       for (let cell = 0; cell < columns; cell++) {
-        const rg = bandSums[cell * 2] ?? 0;
-        const gb = bandSums[cell * 2 + 1] ?? 0;
-        const spread = Math.max(Math.abs(rg), Math.abs(gb), Math.abs(rg + gb));
-        if (spread > rule.colorThreshold * (cellWidth[cell] ?? 1) * bandLines) coloured += 1;
+        const area = (cellWidth[cell] ?? 1) * bandLines;
+        survey.add(
+          cell,
+          Math.round((bandSums[cell * 2] ?? 0) / area),
+          Math.round((bandSums[cell * 2 + 1] ?? 0) / area),
+        );
       }
       bandSums.fill(0);
       bandDirty = false;
     }
+    survey.endRow();
     bandLines = 0;
   };
 
-  const hasEnoughColor = (): boolean => coloured > rule.colorPixels;
-
   return {
     run(bytes, at, x, count) {
-      if (!hasEnoughColor()) add(bytes, at, x, count);
+      if (!survey.isDecided) add(bytes, at, x, count);
     },
     literal(bytes, at, x, count) {
-      if (hasEnoughColor()) return;
+      if (survey.isDecided) return;
       for (let i = 0; i < count; i++) add(bytes, at + i * unitBytes, x + i, 1);
     },
     endLine(line, repeat) {
@@ -357,6 +359,6 @@ function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
       if (lineDirty) lineSums.fill(0);
       lineDirty = false;
     },
-    color: hasEnoughColor,
+    color: () => survey.hasColor(),
   };
 }

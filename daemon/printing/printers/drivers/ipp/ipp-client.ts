@@ -26,7 +26,7 @@ export interface IppDeps {
   readonly format?: string;
 }
 
-type CallOptions = Pick<IppCallOptions, "document" | "documentBytes" | "taken" | "answerTimeoutMs">;
+type CallOptions = Pick<IppCallOptions, "document" | "measureDocument" | "taken" | "answerTimeoutMs">;
 
 /** The printer has just answered, and a search waits 4 s for it in all. */
 const tlsTrialMs = 3_000;

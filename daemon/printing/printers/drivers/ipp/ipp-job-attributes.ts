@@ -8,7 +8,6 @@ import { finishesAt } from "#domain/jobs/options/print-options.ts";
 import { nameCustomSize } from "#domain/jobs/paper/custom-sizes.ts";
 import { findPrinterMedia } from "#domain/jobs/paper/paper-choice.ts";
 import { millimetresInName } from "#domain/jobs/paper/paper-size.ts";
-import { isStreamed } from "#domain/printers/format-support.ts";
 import {
   type Capabilities,
   type Feature,
@@ -34,14 +33,11 @@ export const missingFeatures = (
  * is) gets at most the greyscale attribute, because other attributes would override the driver's settings.
  */
 export function orderAttributes(
-  { original, ticket, format, prefersBlack }: PrintOrder,
+  { original, ticket }: PrintOrder,
   capabilities: Capabilities,
 ): readonly Attribute[] {
+  if (!original) return ticketAttributes(ticket, capabilities);
   const hasBlackMode = capabilities.colorModes?.includes("monochrome");
-  // A raster's colour mode must agree with the type of its pixels.
-  const asksBlack = prefersBlack && hasBlackMode && !isStreamed(format);
-  if (!original)
-    return ticketAttributes(asksBlack ? { ...ticket, color: "monochrome" } : ticket, capabilities);
   return original.gray && hasBlackMode ? [keyword("print-color-mode", "monochrome")] : [];
 }
 

@@ -4,7 +4,7 @@ import { HttpRefusal } from "#ipp-protocol/client.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { Message } from "#ipp-protocol/message.ts";
 import { type Fault, isFault } from "#runtime/faults.ts";
-import type { JobWatcher, PrintOrder } from "../driver-interface.ts";
+import { type JobWatcher, measureDocument, type PrintOrder } from "../driver-interface.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
 import { cancelJobAndConfirm, readFinalCounts } from "./ipp-ending.ts";
 import { buildIppEvidence, emptyReadingSummary, hasCounted, type ReadingSummary } from "./ipp-evidence.ts";
@@ -102,7 +102,7 @@ async function sendDocument(
   try {
     const response = await client.send(message, upload.dropped.signal, {
       document: document(),
-      documentBytes: order.bytes,
+      measureDocument: () => measureDocument(order),
       taken: () => (job.byteAt = client.clock.monotonic()),
       answerTimeoutMs: documentResponseTimeoutMs,
     });

@@ -7,7 +7,13 @@ import { maxTicketCopies } from "#domain/jobs/document.ts";
 import type { Capabilities, Feature } from "#domain/printers/printer-capabilities.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../driver-interface.ts";
+import {
+  type JobWatcher,
+  measureDocument,
+  type PrinterDevice,
+  type PrinterStatus,
+  type PrintOrder,
+} from "../driver-interface.ts";
 import { jobTokenOf } from "../ipp/ipp-messages.ts";
 import { buildPjlEvidence } from "../pjl/pjl-evidence.ts";
 import { buildDocumentFrame, type DocumentFrame } from "../pjl/pjl-frame.ts";
@@ -122,6 +128,7 @@ async function fetchQueueState(
 
 async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
   const { line, address, clock } = server;
+  const bytes = await measureDocument(order);
   const client = await LpdClient.open(address, clock, watcher.signal);
   const token = jobTokenOf(order.reference);
   const job = new RawJob(line, token, watcher.progress);
@@ -145,7 +152,7 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
     job.original = order.original;
     const copies = pjl ? 1 : order.ticket.copies;
     const number = String(Number.parseInt(token.slice(1, 9), 16) % 1_000).padStart(3, "0");
-    const fault = await transfer(client, job, order, { token, number, copies }, frame, {
+    const fault = await transfer(client, job, bytes, { token, number, copies }, frame, {
       ...watcher,
       clock,
     });
@@ -182,7 +189,7 @@ const throwEmbeddedCommands = (): never => {
 async function transfer(
   client: LpdClient,
   job: RawJob,
-  { bytes }: PrintOrder,
+  bytes: number,
   lpd: LpdJob,
   { before, document, after = emptyTrailer }: DocumentFrame,
   { clock, progress }: Pick<JobWatcher, "progress"> & { readonly clock: Clock },

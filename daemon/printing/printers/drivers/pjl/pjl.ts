@@ -39,7 +39,7 @@ const statusCommands = [
 /** Builds the commands that turn on unsolicited status, job and page messages. */
 export const buildStatusSubscription = (): string => `${wrapCommands(...statusCommands)}${uel}`;
 
-export interface PjlJob extends Pick<PrintOrder, "ticket" | "prefersBlack" | "format" | "accountingCode"> {
+export interface PjlJob extends Pick<PrintOrder, "ticket" | "format" | "accountingCode"> {
   /** The job's name, which identifies the messages about this job. */
   readonly token: string;
 }
@@ -49,7 +49,7 @@ export interface PjlJob extends Pick<PrintOrder, "ticket" | "prefersBlack" | "fo
  * the printer's defaults.
  */
 export function buildJobHeader(
-  { token, ticket, format, accountingCode, prefersBlack }: PjlJob,
+  { token, ticket, format, accountingCode }: PjlJob,
   abilities: PjlAbilities,
 ): string {
   const { capabilities, languages, binding, options } = abilities;
@@ -67,7 +67,7 @@ export function buildJobHeader(
       twoSided &&
       binding &&
       `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
-    ...colorCommands(prefersBlack || ticket.color === "monochrome", abilities),
+    ...colorCommands(ticket.color === "monochrome", abilities),
     paper && `SET PAPER=${paper}`,
     ...(options ? buildOptionCommands(ticket, options) : []),
     // Without ENTER LANGUAGE the printer auto-detects, which is the only option if it listed no languages.

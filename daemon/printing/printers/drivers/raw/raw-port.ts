@@ -148,7 +148,11 @@ export class RawPrinterPort {
 
   /** Lists what an order needs and a printer with these capabilities lacks. The operator's format is taken. */
   listLacks(order: PrintOrder, capabilities: Capabilities): readonly Feature[] {
-    return missingFeatures(order, applyHabits(capabilities, { format: this.#format }));
+    // A job without colour pages asks for black with whatever command the printer has, proven or not.
+    const asked = capabilities.grayCommands?.length
+      ? { ...capabilities, color: order.ticket.color === "color" && capabilities.color }
+      : capabilities;
+    return missingFeatures(order, applyHabits(asked, { format: this.#format }));
   }
 
   /** True while the first job after a restart has to wait, because an earlier job's pages would count as its own. */

@@ -75,7 +75,10 @@ const table: readonly (readonly [
 ];
 for (const [what, facts, has, media, expectedPaper, price, own] of table) {
   test(`the right paper is chosen and priced for ${what}`, () => {
-    const way = planPrint(plainTicket, facts, "application/pdf", withMedia(...has), ["ghostscript"]);
+    const way = planPrint(plainTicket, facts, "application/pdf", withMedia(...has), [
+      "rasters",
+      "ghostscript",
+    ]);
     assert.ok(!("lacks" in way), JSON.stringify(way));
     assert.deepEqual([way.printerTicket.media, way.ticket.media], [media ?? own, media]);
     assert.deepEqual(listOmittedOptions(plainTicket, facts, withMedia(...has)), expectedPaper);

@@ -11,18 +11,22 @@ import {
   type ConvertedDocument,
   createConversion,
 } from "#printing/documents/convert/conversion.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { pwgOffsets } from "#printing/documents/inspect/raster/pwg.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { systemRandom } from "#runtime/random.ts";
 import type { Pixels } from "#test/fixtures/blocks.ts";
 import { fixture } from "#test/fixtures/make.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
 
 export async function createTestConversion(
   t: TestContext,
   more: Partial<ConversionOptions> = {},
 ): Promise<Conversion & { directory: string }> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-convert-"));
+  const inspection = createInspection({ clock: systemClock, log: quietLog });
   const conversion = createConversion({
+    inspection,
     directory,
     keepFreeBytes: 0,
     clock: systemClock,
@@ -30,7 +34,7 @@ export async function createTestConversion(
     ...more,
   });
   t.after(async () => {
-    await conversion.close();
+    await inspection.close();
     await rm(directory, { recursive: true });
   });
   return { ...conversion, directory };
@@ -61,7 +65,7 @@ export async function convertFixture(
   );
 }
 
-export async function readConverted(made: ConvertedDocument): Promise<Buffer> {
+export async function readConverted(made: Pick<ConvertedDocument, "read" | "close">): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   for await (const part of made.read()) parts.push(part);
   await made.close();
@@ -75,7 +79,7 @@ export function whiteLinesAtTop(bytes: Buffer, page: number): number {
   return Math.floor((mark < 0 ? rgb.length : mark) / (width * 3));
 }
 
-/** Decodes a page (numbered from 0) of a 24-bit PWG or Apple raster. */
+/** Decodes a page (numbered from 0) of a PWG or Apple raster in grey or RGB. */
 export function decodeRasterPage(bytes: Buffer, page: number): Pixels {
   const isPwg = bytes.toString("latin1", 0, 4) === "RaS2";
   const [start, header, sizeAt] = isPwg ? [4, 1796, pwgOffsets.width] : [12, 32, 12];
@@ -83,6 +87,7 @@ export function decodeRasterPage(bytes: Buffer, page: number): Pixels {
   for (let index = 0; ; index++) {
     const width = bytes.readUInt32BE(at + sizeAt);
     const height = bytes.readUInt32BE(at + sizeAt + 4);
+    const unit = (isPwg ? bytes.readUInt32BE(at + pwgOffsets.bitsPerPixel) : bytes.readUInt8(at)) / 8;
     const rgb = new Uint8Array(width * height * 3).fill(255);
     at += header;
     for (let line = 0; line < height;) {
@@ -92,8 +97,9 @@ export function decodeRasterPage(bytes: Buffer, page: number): Pixels {
         const code = bytes[at++] ?? 0;
         if (code === 128) break; // the rest of the line is white
         const [count, isRun] = code < 128 ? [code + 1, true] : [257 - code, false];
-        for (let i = 0; i < count * 3; i++) rgb[from + x * 3 + i] = bytes[at + (isRun ? i % 3 : i)] ?? 0;
-        at += (isRun ? 1 : count) * 3;
+        for (let i = 0; i < count * 3; i++)
+          rgb[from + x * 3 + i] = bytes[at + (isRun ? 0 : Math.floor(i / 3)) * unit + (i % unit)] ?? 0;
+        at += (isRun ? 1 : count) * unit;
         x += count;
       }
       for (let i = 1; i < repeat; i++) rgb.copyWithin(from + i * width * 3, from, from + width * 3);

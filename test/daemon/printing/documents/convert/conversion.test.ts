@@ -59,7 +59,9 @@ test("a PDF converts to each printer format with the right side count and colour
   );
   assert.equal(colorPattern(await look("image/urf", { target: "image/urf", gray: true })), "mmmm");
   assert.equal(
-    colorPattern(await look("application/pdf", { target: "application/pdf", gray: true })),
+    colorPattern(
+      await look("application/pdf", { target: "application/pdf", gray: true, isStrictlyGray: true }),
+    ),
     "mmmm",
   );
   assert.equal(
@@ -133,7 +135,10 @@ test("conversion does not rotate a page to match its text direction", { skip }, 
   const original = await pdf.save();
   const rasters = [
     await convert(original, { layout: { numberUp: 4, pages: 1 } }),
-    await convert(await convert(original, { target: "application/pdf", gray: true }), {}),
+    await convert(
+      await convert(original, { target: "application/pdf", gray: true, isStrictlyGray: true }),
+      {},
+    ),
   ];
   assert.deepEqual(
     rasters.map((raster) => whiteLinesAtTop(raster, 0) < 40),
@@ -258,16 +263,18 @@ test("a page of another size is scaled to the paper, keeping its proportions", {
 });
 
 test("a failed conversion reports an error and leaves no file", { skip }, async (t) => {
-  const hurried: Clock = { ...systemClock, after: (_, act) => systemClock.after(300, act) };
+  const hurried: Clock = { ...systemClock, after: (_, act) => systemClock.after(30, act) };
   const failed = (error: unknown): boolean => isFault(error, "engine-failed");
   const conversion = await createTestConversion(t);
   await assert.rejects(
     convertFixture(conversion, "document-a4.pdf", { impressions: 3 }),
-    /made 4 sides of 3/,
+    /were not made: document-damaged/,
   );
   await assert.rejects(convertFixture(conversion, "not-a.pdf", {}), failed);
   await assert.rejects(convertFixture(conversion, "self-referring.pdf", {}), failed);
-  const slow = await createTestConversion(t, { clock: hurried });
+  const inspection = createInspection({ clock: hurried, log: quietLog });
+  t.after(() => inspection.close());
+  const slow = await createTestConversion(t, { inspection });
   await assert.rejects(convertFixture(slow, "mixed-100.pdf", { impressions: 100, dpi: 600 }), failed);
   const stop = new AbortController();
   const stopped = convertFixture(conversion, "mixed-100.pdf", { impressions: 100, dpi: 600 }, stop.signal);

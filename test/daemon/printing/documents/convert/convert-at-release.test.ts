@@ -38,7 +38,7 @@ async function deliverFixture(
   const printer: Deliver = async (order) => {
     const parts: Uint8Array[] = [];
     for await (const part of order.document()) parts.push(part);
-    got.push({ format: order.format, bytes: order.bytes, document: Buffer.concat(parts) });
+    got.push({ format: order.format, bytes: Number(order.bytes), document: Buffer.concat(parts) });
     return completed;
   };
   const order = {

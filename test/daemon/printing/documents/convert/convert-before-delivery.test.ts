@@ -5,6 +5,7 @@ import { createReadStream, statSync } from "node:fs";
 import { test } from "node:test";
 import type { CommandId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import { packFacts, plainTicket } from "#domain/jobs/document.ts";
 import { money } from "#domain/money/money.ts";
@@ -54,7 +55,13 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
       printer: () => partial({ evidence: undefined, capabilities: { ...able, formats } }),
     });
     const deliver = withConversion(
-      { accounting: { query: ask }, conversion, toPdf: inspection.toPdf, log: quietLog },
+      {
+        accounting: { query: ask },
+        conversion,
+        toPdf: inspection.toPdf,
+        site: { language: "en" },
+        zone: "UTC",
+      },
       async (order) => {
         for await (const piece of order.document()) {
           received.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
@@ -72,6 +79,7 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
     const reservation = {
       ticket: { ...plainTicket, color },
       facts: packFacts(facts),
+      quote: partial<Reservation["quote"]>({ ruled: undefined }),
       printer: "hall" as PrinterName,
     };
     return deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
@@ -95,7 +103,13 @@ test("a Legal PDF that needs no conversion reaches the printer with its paper na
   });
   const received: PrintOrder[] = [];
   const deliver = withConversion(
-    { accounting: { query }, conversion: partial({}), toPdf: () => assert.fail(), log: quietLog },
+    {
+      accounting: { query },
+      conversion: partial({}),
+      toPdf: () => assert.fail(),
+      site: { language: "en" },
+      zone: "UTC",
+    },
     async (order) => {
       received.push(order);
       return sent;
@@ -105,7 +119,12 @@ test("a Legal PDF that needs no conversion reaches the printer with its paper na
   await deliver(
     { ...buildPrintOrder(2), ticket: plainTicket, format: "application/pdf" },
     partial({ id: "j" as JobId }),
-    partial({ ticket: plainTicket, facts, printer: "hall" as PrinterName }),
+    partial({
+      quote: partial({ ruled: undefined }),
+      ticket: plainTicket,
+      facts,
+      printer: "hall" as PrinterName,
+    }),
     { ...createRecordingWatcher(), left: new AbortController().signal },
   );
   assert.deepEqual(received[0]?.ticket, { ...plainTicket, media: "na_legal_8.5x14in" });
@@ -145,18 +164,20 @@ test("a failed conversion leaves the job held and uncharged, with a translated r
 
   const accounting: typeof deps.accounting = {
     ...deps.accounting,
-    query: answerQueries({ engines: () => ["ghostscript"] }, deps.accounting),
+    query: answerQueries({ engines: () => ["rasters"] }, deps.accounting),
     execute: deps.accounting.execute,
   };
   const conversion: Conversion = {
     make: () => Promise.reject(new Fault("engine-failed", "it broke", { retry: "later" })),
     order: () => assert.fail("it is no document in a printer's own language"),
     keep: () => assert.fail("it is no driver's file"),
-    close: async () => {},
   };
   const deliver = withConversion(
-    { accounting, conversion, toPdf: () => assert.fail(), log: discardingLog },
-    () => assert.fail("nothing is sent"),
+    { accounting, conversion, toPdf: () => assert.fail(), site: { language: "en" }, zone: "UTC" },
+    async ({ prepare }) => {
+      await prepare?.();
+      assert.fail("nothing is sent");
+    },
   );
   const spool = partial<Spool>({
     read: () => assert.fail("nothing is read"),

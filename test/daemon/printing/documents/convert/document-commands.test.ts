@@ -201,7 +201,13 @@ async function atPrinter(
   let delivered: unknown[] = [];
   let papers = "";
   const deliver = withConversion(
-    { accounting: { query: ask }, conversion, toPdf: () => assert.fail(), log: quietLog },
+    {
+      accounting: { query: ask },
+      conversion,
+      toPdf: () => assert.fail(),
+      site: { language: "en" },
+      zone: "UTC",
+    },
     async (order) => {
       const parts: Uint8Array[] = [];
       for await (const part of order.document()) parts.push(part);
@@ -224,10 +230,15 @@ async function atPrinter(
     facts: requested.facts,
     printer: "hall" as PrinterName,
   };
-  await deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
-    ...createRecordingWatcher(),
-    left: new AbortController().signal,
-  });
+  await deliver(
+    order,
+    partial({ id: "j" as JobId }),
+    partial({ ...reservation, quote: partial({ ruled: undefined }) }),
+    {
+      ...createRecordingWatcher(),
+      left: new AbortController().signal,
+    },
+  );
   return { printerTicket: delivered, papers };
 }
 

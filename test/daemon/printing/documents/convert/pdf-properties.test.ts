@@ -1,19 +1,16 @@
 // Tests that the files which the box makes for a printer carry no title and no author.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import { type ConversionSpec, producibleFormats } from "#domain/jobs/conversion-plan.ts";
+import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { planGhostscriptRuns } from "#printing/documents/convert/ghostscript.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
-import { partial } from "#test/fakes/partial.ts";
 import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
+import { createTestConversion, plainConversion, readConverted } from "./conversion-fixture.ts";
 
 const postScript =
   "%!PS\n%%Title: Secret appeal\n%%For: Secret pupil\n%%EndComments\n[ /Title (Secret appeal) /Author (Secret pupil) /DOCINFO pdfmark 9 9 50 50 rectfill showpage\n";
@@ -49,22 +46,12 @@ test(
 );
 
 test("no format that is made of a PDF has its title or its author", { skip: needs("gs") }, async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), "quoin-properties-"));
-  t.after(() => rm(folder, { recursive: true }));
+  const conversion = await createTestConversion(t);
   const source = execFileSync("gs", ["-q", "-sDEVICE=pdfwrite", "-o", "-", "-"], { input: postScript });
   assert.notDeepEqual(findSecrets(source), []);
-  await writeFile(join(folder, "source.pdf"), source);
   for (const target of producibleFormats) {
-    const spec = partial<ConversionSpec>({
-      target,
-      gray: true,
-      dpi: 72,
-      sides: "one-sided",
-      back: "normal",
-      copies: 1,
-      impressions: 1,
-    });
-    const [run] = planGhostscriptRuns({ ...spec }, join(folder, "source.pdf"));
-    assert.deepEqual(findSecrets(execFileSync("gs", run?.args ?? [], { stdio: "pipe" })), [], target);
+    const spec = { ...plainConversion, target, dpi: 72, impressions: 1 };
+    const converted = await conversion.make(spec, { document: () => Readable.from([source]) }, t.signal);
+    assert.deepEqual(findSecrets(await readConverted(converted)), [], target);
   }
 });

@@ -27,7 +27,7 @@ test("a printer without PDF support is calibrated with a test document converted
   assert.deepEqual(await printTestPages({ ...parts, device }, request, following), {
     failed: ["calibration-no-pdf"],
   });
-  const taking = withPdfSupport(device, await createTestConversion(t), ["ghostscript"]);
+  const taking = withPdfSupport(device, await createTestConversion(t), ["rasters", "ghostscript"]);
   const outcome = await printTestPages({ ...parts, device: taking }, request, following);
   assert.partialDeepStrictEqual(outcome, { printed: { copies: 2, counts: { impressions: 3, sheets: 4 } } });
   assert.deepEqual([...new Set(printer.documents.map(sniffFormat))], ["image/urf"]);

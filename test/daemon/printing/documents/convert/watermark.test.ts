@@ -15,7 +15,7 @@ import { isRefusal } from "#domain/refusal.ts";
 import { group, integer } from "#ipp-protocol/build.ts";
 import { type Message, tags } from "#ipp-protocol/message.ts";
 import { deliverAsPdf } from "#printing/documents/convert/convert-at-release.ts";
-import { withWatermarks } from "#printing/documents/convert/watermarks/watermark-delivery.ts";
+import { withConversion } from "#printing/documents/convert/convert-before-delivery.ts";
 import { writePdf } from "#printing/documents/convert/write-pdf.ts";
 import { sniffFormat } from "#printing/documents/format-detection.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
@@ -76,19 +76,18 @@ async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Pr
       }),
   });
   let received: Buffer = Buffer.alloc(0);
-  const deliver = withWatermarks(
+  const deliver = withConversion(
     {
       accounting: { query },
       conversion: await createTestConversion(t),
-      inspection,
+      toPdf: inspection.toPdf,
       site: { language: "en" },
       zone: "UTC",
-      send: async (order) => {
-        received = await buffer(order.document());
-        return { source: "ipp", final: "completed", sent: true };
-      },
     },
-    () => assert.fail("the job was delivered without its watermark"),
+    async (order) => {
+      received = await buffer(order.document());
+      return { source: "ipp", final: "completed", sent: true };
+    },
   );
   const reservation = partial<Reservation>({
     printer: "hall" as PrinterName,

@@ -1,16 +1,17 @@
-// Tests PDF annotations, form fields and layers. Both rendering engines that are used for pricing must treat
-// each of them the same way as Ghostscript does when it prints.
+// Tests PDF annotations, form fields and layers. What is priced must be what another reader finds in the PDF that a
+// printer gets.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { after, test } from "node:test";
+import { after, type TestContext, test } from "node:test";
 import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
 import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { type DocumentFacts, type DocumentFormat, packFacts, plainTicket } from "#domain/jobs/document.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { withConversion } from "#printing/documents/convert/convert-before-delivery.ts";
+import { ColorSurvey } from "#printing/documents/inspect/color-survey.ts";
 import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
 import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
-import { createPpmReader } from "#printing/documents/inspect/pictures/ppm.ts";
 import { systemClock } from "#runtime/clock.ts";
 import {
   buildPrintOrder,
@@ -19,13 +20,12 @@ import {
 import { answerQueries, partial } from "#test/fakes/partial.ts";
 import { markupDocuments, markupPdf } from "#test/fixtures/pdf-markup.ts";
 import { needs } from "#test/setup/tools.ts";
-import { createTestConversion } from "../convert/conversion-fixture.ts";
+import { createTestConversion, plainConversion, readConverted } from "../convert/conversion-fixture.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
-const skip = needs("pdftoppm", "gs");
-const pdfium = createInspection({ clock: systemClock, log: quietLog, settings: { engine: "pdfium" } });
-const poppler = createInspection({ clock: systemClock, log: quietLog, settings: { engine: "poppler" } });
-after(() => Promise.all([pdfium.close(), poppler.close()]));
+const skip = needs("pdftoppm");
+const pdfium = createInspection({ clock: systemClock, log: quietLog });
+after(() => pdfium.close());
 
 const streamOf = (bytes: Uint8Array) =>
   async function* (): AsyncGenerator<Uint8Array> {
@@ -42,38 +42,25 @@ async function inspect(
   return facts;
 }
 
-/**
- * Returns, for each page, whether Ghostscript renders it with colour. A document that needs correcting is
- * corrected first, as a box does.
- */
-async function printColors(original: Uint8Array, { needsCorrection }: DocumentFacts): Promise<boolean[]> {
-  let input = original;
-  if (needsCorrection) {
-    const corrected = await pdfium.toPdf("application/pdf", streamOf(original), original.length);
-    assert.ok(!isRefusal(corrected));
-    input = Buffer.from(corrected.pdf.slice(0, corrected.pdf.length));
-    corrected.pdf.close();
-  }
-  const args = [
-    "-q",
-    "-dSAFER",
-    "-sstdout=%stderr",
-    "-sDEVICE=ppmraw",
-    `-r${inspectDefaults.dpi}`,
-    "-o",
-    "-",
-    "-",
-  ];
-  const pictures = execFileSync("gs", args, { input, encoding: "latin1", maxBuffer: 1e8, stdio: "pipe" });
-  const reader = createPpmReader(inspectDefaults, { pictures: 1_000, pixels: 1e6 });
-  reader.push(Buffer.from(pictures.replaceAll(/# Image generated.*\n/g, ""), "latin1"));
-  return reader.pictures.map(({ color }) => color);
+/** Returns, for each page, whether poppler finds colour in what a printer of PDF gets. */
+async function printColors(t: TestContext, original: Uint8Array, pages: number): Promise<boolean[]> {
+  const { sheet: _, ...ownSizes } = plainConversion;
+  const spec = { ...ownSizes, target: "application/pdf", impressions: pages } as const;
+  const conversion = await createTestConversion(t);
+  const input = await readConverted(await conversion.make(spec, { document: streamOf(original) }, t.signal));
+  const pictures = execFileSync("pdftoppm", ["-q", "-r", "50"], { input, maxBuffer: 1e8 });
+  return Array.from({ length: pages }, (_, i) => {
+    const picture = pictures.subarray((i * pictures.length) / pages, ((i + 1) * pictures.length) / pages);
+    const [header = "", width] = /^P6\s(\d+) \d+\s255\s/.exec(picture.toString("latin1", 0, 32)) ?? [];
+    const survey = new ColorSurvey(inspectDefaults, Number(width));
+    return survey.addPixels(picture.subarray(header.length), Number(width)).hasColor();
+  });
 }
 
 /** Pages whose colour follows from the PDF standard, independently of the engines. */
 const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
   annotations: {
-    "flags 4, link": true,
+    "flags 4, link": false, // a browser draws no border around a link,
     "flags 0, link": false,
     "flags 6, link": false,
     "flags 36, stamp": true,
@@ -99,17 +86,15 @@ const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
 };
 
 for (const [name, document] of Object.entries(markupDocuments))
-  test(`PDFium and poppler find colour on exactly the pages that print in colour: ${name}`, {
+  test(`exactly the pages that print in colour are priced so: ${name}`, {
     skip,
-  }, async () => {
+  }, async (t) => {
     const bytes = markupPdf(document);
     const titles = Object.keys(document.pages);
-    const [small, large] = await Promise.all([inspect(pdfium, bytes), inspect(poppler, bytes)]);
-    const printed = await printColors(bytes, small);
-    assert.deepEqual([small.engine, large.engine, printed.length], ["pdfium", "poppler", titles.length]);
-    const differing = titles.filter(
-      (_, i) => small.pages[i]?.color !== printed[i] || large.pages[i]?.color !== printed[i],
-    );
+    const { pages, needsCorrection } = await inspect(pdfium, bytes);
+    assert.equal(needsCorrection, true);
+    const printed = await printColors(t, bytes, titles.length);
+    const differing = titles.filter((_, i) => pages[i]?.color !== printed[i]);
     assert.deepEqual(differing, []);
     for (const [title, color] of Object.entries(expected[name] ?? {}))
       assert.equal(printed[titles.indexOf(title)], color, title);
@@ -159,7 +144,7 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     formats: ["image/pwg-raster"],
   };
   const ask = answerQueries({
-    engines: () => ["ghostscript"],
+    engines: () => ["rasters"],
     printer: () => partial({ evidence: undefined, capabilities }),
   });
   const raster: Uint8Array[] = [];
@@ -167,8 +152,9 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     accounting: { query: ask },
     conversion: await createTestConversion(t),
     toPdf: pdfium.toPdf,
-    log: quietLog,
-  };
+    site: { language: "en" },
+    zone: "UTC",
+  } as const;
   const deliver = withConversion(parts, async (order) => {
     for await (const piece of order.document()) raster.push(piece);
     return { source: "ipp", final: "completed", impressions: 2, sent: true };
@@ -179,7 +165,12 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     bytes: bytes.length,
     document: streamOf(bytes),
   };
-  const reservation = { ticket: plainTicket, facts, printer: "hall" as PrinterName };
+  const reservation = {
+    quote: partial<Reservation["quote"]>({ ruled: undefined }),
+    ticket: plainTicket,
+    facts,
+    printer: "hall" as PrinterName,
+  };
   await deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
     ...createRecordingWatcher(),
     left: new AbortController().signal,

@@ -33,13 +33,6 @@ function createImpatientInspection(settings: Partial<InspectSettings>) {
 
 const names = fixtureNames();
 const honest = names.filter((name) => !name.includes("bomb"));
-/**
- * Matches the long documents, and those that the PDF page tree parser refuses before anything is rendered.
- * Only the extended test run (`npm run sweeps`) tests these documents with each rendering engine.
- */
-const isLongOrUndrawn = (name: string): boolean =>
-  /^(scan-48mb|mixed-100|pages-100000|wide-tree|long-xref)\.pdf$/.test(name) || name.startsWith("endless-");
-const pdfs = honest.filter((name) => name.endsWith(".pdf") && (isSweep || !isLongOrUndrawn(name)));
 const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
 /**
  * The PostScript programs that never end. Testing one takes two timeouts, so loop-bomb.ps is tested only in
@@ -63,62 +56,52 @@ const makers: Readonly<Record<string, string | false>> = {
 };
 const skipReasonFor = (name: string): string | false => makers[name.slice(name.lastIndexOf("."))] ?? false;
 
-for (const engine of ["auto", "pdfium", "poppler"] as const) {
-  describe(`inspection with the engine ${engine}`, {
-    skip: engine === "poppler" && needs("pdftoppm"),
-  }, () => {
-    let inspection: Inspection;
-    before(() => {
-      inspection = createInspection({ clock: systemClock, log: quietLog, settings: { engine } });
-    });
-    after(() => inspection.close());
-
-    for (const name of engine === "auto" ? honest : pdfs) {
-      test(`inspecting ${name} gives the expected pages or refusal`, {
-        skip: skipReasonFor(name),
-      }, async () => {
-        const made = await fixture(name);
-        let found = await inspectFixture(inspection, made);
-        // Retry once after a converter crash, as accepted-jobs.ts does.
-        if (made.facts && isRefusal(found) && found.refused === "document-unreadable")
-          found = await inspectFixture(inspection, made);
-        if (isRefusal(found)) {
-          assert.equal(found.refused, made.refused);
-          return;
-        }
-        const { raster, ...facts } = found;
-        assert.deepEqual({ ...facts, engine: "any" }, made.facts);
-        assert.equal(
-          raster?.dpi,
-          made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined,
-        );
-        if (made.format === "application/pdf" && engine !== "auto") assert.equal(found.engine, engine);
-      });
-    }
+describe("inspection", () => {
+  let inspection: Inspection;
+  before(() => {
+    inspection = createInspection({ clock: systemClock, log: quietLog });
   });
+  after(() => inspection.close());
 
-  // Except in the extended test run (`npm run sweeps`), test only the "auto" engine setting. That setting
-  // covers both rendering engines, because it makes one attempt with each.
-  if (engine !== "auto" && !isSweep) continue;
-  test(`a decompression bomb is refused by ${engine}`, {
-    skip: engine === "poppler" && needs("pdftoppm"),
-  }, async () => {
-    const { inspection, inspectHonest } = createImpatientInspection({ engine, timeoutMs: bombTimeoutMs });
-    try {
-      for (const name of pdfBombs) {
-        const made = await fixture(name);
-        const found = await inspectFixture(inspection, made);
-        assert.ok(isRefusal(found), `${name} was taken`);
-        // On a fast machine the engines fill their memory and give up before the time is over.
-        assert.equal(found.refused, found.with?.["seconds"] ? made.refused : "document-unreadable");
+  for (const name of honest) {
+    test(`inspecting ${name} gives the expected pages or refusal`, {
+      skip: skipReasonFor(name),
+    }, async () => {
+      const made = await fixture(name);
+      let found = await inspectFixture(inspection, made);
+      // Retry once after a converter crash, as accepted-jobs.ts does.
+      if (made.facts && isRefusal(found) && found.refused === "document-unreadable")
+        found = await inspectFixture(inspection, made);
+      if (isRefusal(found)) {
+        assert.equal(found.refused, made.refused);
+        return;
       }
-      const next = await inspectHonest("zero-pages.pdf");
-      assert.ok(isRefusal(next) && next.refused === "document-empty", "the next document is looked at");
-    } finally {
-      await inspection.close();
+      const { raster, ...facts } = found;
+      assert.deepEqual({ ...facts, engine: "any" }, made.facts);
+      assert.equal(
+        raster?.dpi,
+        made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined,
+      );
+    });
+  }
+});
+
+test("a decompression bomb is refused", async () => {
+  const { inspection, inspectHonest } = createImpatientInspection({ timeoutMs: bombTimeoutMs });
+  try {
+    for (const name of pdfBombs) {
+      const made = await fixture(name);
+      const found = await inspectFixture(inspection, made);
+      assert.ok(isRefusal(found), `${name} was taken`);
+      // On a fast machine PDFium fills its memory and gives up before the time is over.
+      assert.equal(found.refused, found.with?.["seconds"] ? made.refused : "document-unreadable");
     }
-  });
-}
+    const next = await inspectHonest("zero-pages.pdf");
+    assert.ok(isRefusal(next) && next.refused === "document-empty", "the next document is looked at");
+  } finally {
+    await inspection.close();
+  }
+});
 
 test("a 16-bit TIFF scan of four pages is accepted under a size limit of 2 MiB", {
   skip: skipReasonFor("deep.tiff"),

@@ -14,7 +14,6 @@ import { findSandbox } from "#runtime/sandbox.ts";
 import { fixture } from "#test/fixtures/make.ts";
 import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
-import { machineSandbox } from "#test/setup/sandbox.ts";
 import { scratchFiles } from "#test/setup/scratch.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
@@ -45,8 +44,6 @@ afterEach(async () => {
 const single = createInspection({ clock: systemClock, log: quietLog, settings: { inspectors: 1 } });
 const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { maxBytes: 1_000 } });
 after(() => Promise.all([single.close(), narrow.close()]));
-
-const hasSetpriv = (await machineSandbox()).setpriv !== undefined;
 
 /** Sends half of a document and then waits for ever. */
 async function* stallHalfway(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
@@ -115,13 +112,11 @@ test("an unresponsive document analysis process is killed after a timeout", asyn
   assert.deepEqual(found, { refused: "document-too-large", with: { seconds: 1 } });
 });
 
-test("a book gets its time anew as its pages are counted, but ten times at most", {
-  skip: needs("pdftoppm"),
-}, async () => {
+test("a book gets its time anew as its pages are counted, but ten times at most", async () => {
   const timeoutMs = 123_456;
   let timeouts = 0;
   const inspection = inspectionWith(
-    { engine: "poppler", dpi: 2, timeoutMs },
+    { dpi: 2, timeoutMs },
     {
       ...systemClock,
       after(ms, callback) {
@@ -140,22 +135,6 @@ test("a book gets its time anew as its pages are counted, but ten times at most"
     const found = await inspection.inspect("application/pdf", () => Readable.from([book]), book.length);
     assert.deepEqual([isRefusal(found) ? found : found.pages.length, timeouts], [pages, expected]);
   }
-});
-
-test("poppler exits with the document analysis process that started it", {
-  skip: needs("pdftoppm") || !hasSetpriv,
-}, async () => {
-  const inspection = inspectionWith({ engine: "poppler", inspectors: 1 });
-  const looking = inspectFixture(inspection, await fixture("mixed-100.pdf"));
-  const poppler = await eventually(() => {
-    const [inspector] = inspection.inspectors();
-    return inspector === undefined
-      ? undefined
-      : listProcessTree(inspector).find(({ command }) => /^\S*pdftoppm -q/.test(command));
-  });
-  process.kill(inspection.inspectors()[0] as number, "SIGKILL");
-  await eventually(() => !isRunning(poppler.pid));
-  assert.ok(!isRefusal(await looking));
 });
 
 test("inspecting a large document leaves no plaintext file behind, even after SIGKILL", async () => {

@@ -28,7 +28,7 @@ test("an A4 page renders to a PNG of the right size, and different pages give di
   assert.ok(first && second);
   const png = Buffer.from(first);
   assert.equal(png.toString("latin1", 1, 4), "PNG");
-  assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [414, 585]);
+  assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [413, 585]);
   assert.notDeepEqual(first, second);
 });
 

@@ -60,7 +60,7 @@ test("messages from the document analysis process are reassembled however they a
     encodeFrameHeader(frameKinds.bytes, document.length),
     document,
     encodeFrameHeader(frameKinds.end, 0),
-    encodeJsonFrame(frameKinds.trying, "poppler"),
+    encodeJsonFrame(frameKinds.answer, "poppler"),
   ]);
   await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: stream.length }), { maxLength: 60 }), (cuts) => {
@@ -77,7 +77,7 @@ test("messages from the document analysis process are reassembled however they a
       assert.ok(Buffer.concat(bytes).equals(document));
       assert.deepEqual(
         frames.filter(({ kind }) => kind !== frameKinds.bytes).map(({ kind }) => kind),
-        [frameKinds.begin, frameKinds.end, frameKinds.trying],
+        [frameKinds.begin, frameKinds.end, frameKinds.answer],
       );
     }),
   );

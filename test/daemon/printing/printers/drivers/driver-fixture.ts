@@ -6,6 +6,7 @@ import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
 import type { JobWatcher, PrintOrder, Progress } from "#printing/printers/drivers/driver-interface.ts";
 
 export interface TestOrder extends PrintOrder {
+  readonly bytes: number;
   /** Number of document bytes that the driver has read so far. */
   pulled: number;
 }

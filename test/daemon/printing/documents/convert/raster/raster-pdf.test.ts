@@ -40,7 +40,7 @@ test("rasters and images become PDFs with the same page count, size and colours"
 
 /** Returns the pixels of the first picture; throws if its zlib checksum is wrong. */
 function pixelsOf(pdf: Buffer): Buffer {
-  const [, length = "0"] = /\/FlateDecode\/Length (\d+)>>stream\n/.exec(pdf.toString("latin1")) ?? [];
+  const [, length = "0"] = /\/FlateDecode\/Length (\d+)\s*>>\s*stream\n/.exec(pdf.toString("latin1")) ?? [];
   const start = pdf.indexOf("stream\n") + 7;
   return inflateSync(pdf.subarray(start, start + Number(length)));
 }

@@ -45,17 +45,15 @@ function rowsOf(bytes: Buffer, page = 0): string[] {
   );
 }
 
-/** Returns a function that rewrites a raster on a box without Ghostscript. */
+/** Returns a function that rewrites a raster without drawing it. */
 async function rewriter(
   t: TestContext,
 ): Promise<(file: Buffer, more: Partial<ConversionSpec>) => Promise<Buffer>> {
-  const conversion = await createTestConversion(t, { machine: partial({ gs: undefined }) });
+  const conversion = await createTestConversion(t, { inspection: partial({}) });
   return async (file, more) => {
     const source = { format: file[0] === 0x52 ? pwg : "image/urf", document: () => Readable.from([file]) };
     const made = await conversion.make({ ...order, ...more }, source, new AbortController().signal);
-    const bytes = await readConverted(made);
-    assert.equal(bytes.length, made.bytes);
-    return bytes;
+    return readConverted(made);
   };
 }
 

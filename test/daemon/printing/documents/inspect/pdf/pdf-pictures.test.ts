@@ -7,7 +7,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
-import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspection-fixture.ts";
 
 // The long timeout also tests that poppler still starts: its CPU limit follows from the timeout, and a child
@@ -39,15 +38,8 @@ async function inspectPicture(picture: Buffer, place: "page" | "form" = "page"):
   return isRefusal(found) ? found.refused : found.engine;
 }
 
-test("a PDF with a progressive JPEG that no engine can unpack is refused", async () => {
+test("a PDF with a progressive JPEG that PDFium cannot unpack is refused", async () => {
   for (const place of ["page", "form"] as const)
     assert.equal(await inspectPicture(claimJpeg("progressive", 12_000), place), "document-too-large");
   assert.equal(await inspectPicture(claimJpeg("baseline", 12_000)), "pdfium");
-});
-
-test("a large picture is left to the engine that can unpack it", { skip: needs("pdftoppm") }, async () => {
-  assert.equal(await inspectPicture(claimJpeg("progressive", 9_000)), "poppler");
-  const jpx = (side: number): Buffer => stream(Buffer.alloc(300_000), describePicture(side, "/JPXDecode"));
-  assert.equal(await inspectPicture(jpx(5_000)), "poppler");
-  assert.equal(await inspectPicture(jpx(9_000)), "pdfium");
 });

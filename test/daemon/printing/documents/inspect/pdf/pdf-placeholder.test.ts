@@ -3,12 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { PDFDocument } from "@cantoo/pdf-lib";
-import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
 import { detectOfficeProtection } from "#printing/documents/convert/office/office-flaw.ts";
 import { createHeldDocument, type HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
-import { inspectPdf } from "#printing/documents/inspect/pdf/pdf.ts";
-import { loadPdfium } from "#printing/documents/inspect/pdf/pdf-pdfium.ts";
+import { PdfRefused } from "#printing/documents/inspect/pdf/pdfium-document.ts";
+import { loadPdfium } from "#printing/documents/inspect/pdf/pdfium-library.ts";
+import { preparePdf } from "#printing/documents/inspect/pdf/prepare-pdf.ts";
 import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
 
 const pdfium = loadPdfium();
@@ -19,19 +20,14 @@ function hold(bytes: Uint8Array): HeldDocument {
   return document;
 }
 
-/** Returns the number of pages, or the refusal, which must come before any engine is chosen. */
+/** Returns the number of pages, or the refusal. */
 async function inspect(bytes: Uint8Array): Promise<RefusalCode | number> {
-  const engines: string[] = [];
-  const found = await inspectPdf(hold(bytes), {
-    settings: inspectDefaults,
-    poppler: undefined,
-    pdfium: () => pdfium,
-    avoid: undefined,
-    trying: (engine) => engines.push(engine),
-  });
-  if (!isRefusal(found)) return found.pages.length;
-  assert.deepEqual(engines, []);
-  return found.refused;
+  try {
+    return preparePdf(hold(bytes), inspectDefaults, await pdfium).pages.length;
+  } catch (error) {
+    assert.ok(error instanceof PdfRefused);
+    return error.refusal.refused;
+  }
 }
 
 const formSettings = (value: string): Buffer =>

@@ -30,7 +30,7 @@ for (const [name, options, expected, command] of printers)
     const kind = colorModes ? "colour or grey" : color ? "colour" : "black";
     assert.equal(colorUnknown ? "unknown" : kind, expected);
     const header = buildJobHeader(
-      { token: "q", format: "", ticket: plainTicket, prefersBlack: true },
+      { token: "q", format: "", ticket: { ...plainTicket, color: "monochrome" } },
       abilities,
     );
     assert.equal(/SET (?!USERNAME)(\S+)/.exec(header)?.[1], command);

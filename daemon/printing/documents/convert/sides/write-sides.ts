@@ -1,0 +1,166 @@
+// Makes a job's printed sides from its PDF, in an inspector process: for a printer, or one of them as a preview.
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { isRaster } from "#domain/printers/raster.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import {
+  createHeldDocument,
+  type HeldDocument,
+  tmpfsDirectory,
+} from "#printing/documents/inspect/held-document.ts";
+import { shownSizeOf } from "#printing/documents/inspect/pdf/pdf-pages.ts";
+import { PdfRefused } from "#printing/documents/inspect/pdf/pdfium-document.ts";
+import type { Pdfium } from "#printing/documents/inspect/pdf/pdfium-library.ts";
+import type { PreparedPdf } from "#printing/documents/inspect/pdf/prepare-pdf.ts";
+import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
+import type { PdfConverters } from "../pdf-converters.ts";
+import type { StampOrder, Watermarks } from "../watermarks/watermarks.ts";
+import { type Imposition, listSides, type NumberedSide, uprightSizeOf } from "./imposition.ts";
+import { multiply } from "./matrix.ts";
+import { translateSides } from "./printer-languages.ts";
+import { SidePainter, toDots } from "./side-painter.ts";
+import { writeSidesPdf } from "./sides-pdf.ts";
+import { drawGrayPicture, writePclm, writeRasterPage } from "./sides-raster.ts";
+
+/** What the sides of a job show. */
+export interface SidesOrder<Spec = ConversionSpec> {
+  readonly spec: Spec;
+  /** For each page, whether it was priced as colour. Absent if the document was not priced. */
+  readonly colorPages?: readonly boolean[];
+  readonly stamp?: StampOrder;
+  /** If several processes draw a raster, this one draws every `of`-th side, beginning at `first`, from 0. */
+  readonly share?: { readonly first: number; readonly of: number };
+}
+
+export type PreviewOrder = SidesOrder<Imposition & Partial<Pick<ConversionSpec, "gray">>>;
+
+export interface SidesOutput {
+  /** The bytes are valid only during the call. */
+  write(bytes: Uint8Array): void;
+  endSide(): void;
+}
+
+export interface SidesTools {
+  readonly pdfium: Pdfium;
+  readonly converters: PdfConverters;
+}
+
+/** Writes one copy of a raster without its file header, or the whole of any other format. Throws PdfRefused. */
+export async function writeSides(
+  source: PreparedPdf,
+  order: SidesOrder,
+  { pdfium, converters }: SidesTools,
+  output: SidesOutput,
+): Promise<void> {
+  const { spec, share = { first: 0, of: 1 } } = order;
+  const { sides, watermarks } = await planSides(source, order, converters);
+  if (sides.length * spec.copies !== spec.impressions) throw new PdfRefused(refuse("document-damaged"));
+  const isDrawn = isRaster(spec.target) || spec.target === "application/PCLm";
+  using painter = openPainter(pdfium, source, sides, isDrawn ? watermarks : undefined);
+  if (isRaster(spec.target)) {
+    for (const side of sides.filter(({ index }) => index % share.of === share.first)) {
+      writeRasterPage(painter, side, spec, output.write);
+      output.endSide();
+    }
+    return;
+  }
+  // A printer that would print any colour gets the sides that have some as grey pictures.
+  const pictureOf = (side: NumberedSide) =>
+    spec.isStrictlyGray && hasColor(side, order)
+      ? () => drawGrayPicture(painter, side, side.index, spec.dpi)
+      : undefined;
+  const pdf = isDrawn
+    ? writePclm(painter, sides, spec)
+    : writeSidesPdf({ source, sides, copies: spec.copies, watermarks, pictureOf });
+  if (isDrawn || spec.target === "application/pdf") {
+    for (const piece of pdf) output.write(piece);
+    return;
+  }
+  using held = holdPieces(pdf, tmpfsDirectory);
+  source.document.close(); // the translating program needs its memory
+  for await (const piece of translateSides(held, spec, converters, output.endSide)) output.write(piece);
+}
+
+/** Draws a side, numbered from 1, as a PNG and upright. Undefined if the job has no such side. */
+export async function drawPreview(
+  source: PreparedPdf,
+  order: PreviewOrder,
+  { pdfium, converters }: SidesTools,
+  { side: number, dpi, maxPixels }: Record<"side" | "dpi" | "maxPixels", number>,
+): Promise<Uint8Array | undefined> {
+  const { sides, watermarks } = await planSides(source, order, converters);
+  const side = sides[number - 1];
+  if (!side) return undefined;
+  const upright = turnUpright(side);
+  using painter = openPainter(pdfium, source, [upright], watermarks && selectWatermark(watermarks, side));
+  const fitting = Math.min(dpi, 72 * Math.sqrt(maxPixels / (side.size[0] * side.size[1])));
+  const channels = side.isBlack ? 1 : 3;
+  const bands = Array.from(painter.paint(upright, 0, { dpi: fitting, channels }), ({ pixels }) =>
+    Buffer.from(pixels),
+  );
+  return encodePng(Buffer.concat(bands), ...toDots(upright.size, fitting), channels);
+}
+
+const sheetToUpright = ({ isTurned, size }: NumberedSide) =>
+  isTurned ? ([0, -1, 1, 0, 0, size[0]] as const) : ([1, 0, 0, 1, 0, 0] as const);
+
+const turnUpright = (side: NumberedSide): NumberedSide => ({
+  ...side,
+  size: uprightSizeOf(side),
+  isTurned: false,
+  placements: side.placements.map(({ page, matrix }) => ({
+    page,
+    matrix: multiply(matrix, sheetToUpright(side)),
+  })),
+});
+
+/** Keeps the watermark of one side, turned upright. */
+const selectWatermark = (watermarks: Watermarks, side: NumberedSide): Watermarks => ({
+  ...watermarks,
+  place(_, first) {
+    const placed = watermarks.place(side.index, first);
+    return placed && { ...placed, matrix: multiply(placed.matrix, sheetToUpright(side)) };
+  },
+});
+
+const hasColor = ({ placements }: Pick<NumberedSide, "placements">, { colorPages }: PreviewOrder): boolean =>
+  placements.some(({ page }) => colorPages?.[page - 1] ?? true);
+
+async function planSides(
+  { pages }: PreparedPdf,
+  order: PreviewOrder,
+  { sandbox }: PdfConverters,
+): Promise<{ readonly sides: readonly NumberedSide[]; readonly watermarks: Watermarks | undefined }> {
+  const { spec, stamp } = order;
+  if (spec.pageRanges?.some(([, to]) => to > pages.length)) throw new PdfRefused(refuse("document-damaged"));
+  const sides = listSides(spec, pages.map(shownSizeOf)).map((side, index) => ({
+    ...side,
+    // A blank back is emptied, because PostScript may draw on it only after it has been priced.
+    ...(stamp?.blankEvery && (index + 1) % stamp.blankEvery === 0 ? { placements: [] } : {}),
+    index,
+    isBlack: spec.gray === true || !hasColor(side, order),
+  }));
+  if (!stamp) return { sides, watermarks: undefined };
+  // The shaping engine takes megabytes, so it is loaded only when needed.
+  const { drawWatermarks } = await import("../watermarks/watermarks.ts");
+  const watermarks = drawWatermarks(sides, stamp, sandbox);
+  if (isRefusal(watermarks)) throw new PdfRefused(watermarks);
+  return { sides, watermarks };
+}
+
+function openPainter(
+  pdfium: Pdfium,
+  source: PreparedPdf,
+  sides: readonly NumberedSide[],
+  watermarks: Watermarks | undefined,
+): SidePainter {
+  const bare = sides.map((side) => ({ ...side, placements: [] }));
+  const overlay =
+    watermarks && holdPieces(writeSidesPdf({ source, sides: bare, copies: 1, watermarks }), undefined);
+  return new SidePainter(pdfium, source.document, overlay);
+}
+
+function holdPieces(pieces: Iterable<Uint8Array>, directory: string | undefined): HeldDocument {
+  const held = createHeldDocument(directory);
+  for (const piece of pieces) held.append(piece);
+  return held;
+}

@@ -1,0 +1,108 @@
+// Brings a PDF into the one form in which it is priced, shown and printed. Our own parser decides which pages,
+// layers and annotations count. PDFium repairs a damaged file, and draws fields and annotations into their pages.
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { createHeldDocument, type HeldDocument } from "../held-document.ts";
+import { type InspectSettings, minBannerDpi, refuseLargePage } from "../inspection-limits.ts";
+import { PdfFile } from "./pdf-file.ts";
+import { type PdfPage, type PdfPageTree, walkPages } from "./pdf-pages.ts";
+import { detectPlaceholder } from "./pdf-placeholder.ts";
+import { buildPdfUpdate } from "./pdf-repair.ts";
+import {
+  PdfContradiction,
+  PdfDamage,
+  PdfEndless,
+  PdfLocked,
+  PdfOvergrown,
+  PdfProtected,
+  PdfTooLarge,
+} from "./pdf-syntax.ts";
+import { PdfiumDocument, PdfRefused } from "./pdfium-document.ts";
+import type { Pdfium } from "./pdfium-library.ts";
+
+export interface PreparedPdf {
+  readonly document: HeldDocument;
+  readonly file: PdfFile;
+  readonly pages: readonly PdfPage[];
+  /** True if a printer might print the file as it came otherwise than this one. */
+  readonly needsCorrection: boolean;
+}
+
+/** Changes `document` in its place. Throws PdfRefused. */
+export function preparePdf(
+  document: HeldDocument,
+  settings: InspectSettings,
+  pdfium: Pdfium,
+  { mustDecrypt = false } = {},
+): PreparedPdf {
+  const rewrite = (flattened: readonly number[]): ParsedPdf => {
+    rewritePdf(pdfium, document, { flattened });
+    return parsePdf(document, settings) ?? throwRefusal(refuse("document-damaged"));
+  };
+  const asSent = parsePdf(document, settings);
+  const { tree, file } = asSent ?? rewrite([]);
+  const isRewritten = tree.annotatedPages.length > 0 || (mustDecrypt && file.xref.trailer.has("Encrypt"));
+  const final = isRewritten ? rewrite(tree.annotatedPages) : { tree, file };
+  return {
+    document,
+    file: final.file,
+    pages: final.tree.pages,
+    needsCorrection: !asSent || tree.needsCorrection,
+  };
+}
+
+/** Replaces the document by PDFium's decrypted copy. Throws PdfRefused. */
+export function rewritePdf(
+  pdfium: Pdfium,
+  document: HeldDocument,
+  { flattened = [], password }: { readonly flattened?: readonly number[]; readonly password?: string },
+): void {
+  using copy = createHeldDocument(document.directory);
+  {
+    using opened = new PdfiumDocument(pdfium, document, password);
+    if (opened.pageCount === 0) throwRefusal(refuse("document-empty"));
+    opened.writeCopy(flattened, (piece) => copy.append(piece));
+  }
+  document.truncate(0);
+  for (let at = 0; at < copy.length; at += pieceBytes) document.append(copy.slice(at, at + pieceBytes));
+}
+
+const pieceBytes = 1024 * 1024;
+
+function throwRefusal(refusal: Refusal): never {
+  throw new PdfRefused(refusal);
+}
+
+/** The resolution at which a page has as many pixels as an inspection draws. */
+export const highestDpiOf = ({ width, height }: PdfPage, { maxPagePixels }: InspectSettings): number =>
+  Math.floor(72 * Math.sqrt(maxPagePixels / Math.max(1, width * height)));
+
+interface ParsedPdf {
+  readonly tree: PdfPageTree;
+  readonly file: PdfFile;
+}
+
+/** Reads the page tree and appends its corrections. Returns undefined if it is damaged, because PDFium may cope. */
+function parsePdf(document: HeldDocument, settings: InspectSettings): ParsedPdf | undefined {
+  try {
+    const file = new PdfFile(document);
+    const placeholder = detectPlaceholder(file);
+    if (placeholder) throwRefusal(refuse(placeholder));
+    const tree = walkPages(file, settings.maxPages);
+    if (isRefusal(tree)) throwRefusal(tree);
+    const dpi = Math.min(minBannerDpi, settings.dpi);
+    if (tree.pages.some((page) => highestDpiOf(page, settings) < dpi))
+      throwRefusal(refuseLargePage(settings.maxPagePixels, dpi));
+    if (tree.corrections.length === 0 && file.xref.kind !== "searched") return { tree, file };
+    document.append(buildPdfUpdate(file, tree.corrections));
+    return { tree, file: new PdfFile(document) };
+  } catch (error) {
+    if (error instanceof PdfProtected) throwRefusal(refuse("document-protected"));
+    if (error instanceof PdfLocked) throwRefusal(refuse("document-password-error"));
+    if (error instanceof PdfTooLarge || error instanceof PdfOvergrown)
+      throwRefusal(refuse("document-too-large"));
+    if (error instanceof PdfContradiction || error instanceof PdfEndless)
+      throwRefusal(refuse("document-damaged"));
+    if (error instanceof PdfDamage) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,86 @@
+// Tests that a PDF of one page prints one page at a PostScript printer, whatever code it carries.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { Readable } from "node:stream";
+import { type TestContext, test } from "node:test";
+import { inflateSync } from "node:zlib";
+import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
+import { needs } from "#test/setup/tools.ts";
+import { createTestConversion, plainConversion, readConverted } from "../conversion-fixture.ts";
+
+const skip = needs("gs", "pdftoppm");
+
+const runGhostscript = (device: string, input: string): Buffer =>
+  execFileSync("gs", ["-q", "-r10", "-o", "-", `-sDEVICE=${device}`, "-"], {
+    input,
+    stdio: "pipe",
+  });
+
+/** Counts the pages that come out, also before an error. */
+const countPages = (input: Uint8Array): number =>
+  String(spawnSync("gs", ["-q", "-r10", "-o", "-", "-sDEVICE=inkcov", "-"], { input }).stdout).split(
+    "CMYK OK",
+  ).length - 1;
+
+async function print(t: TestContext, pdf: Buffer): Promise<Buffer> {
+  const spec = { ...plainConversion, target: "application/postscript", impressions: 1 } as const;
+  const conversion = await createTestConversion(t);
+  return readConverted(await conversion.make(spec, { document: () => Readable.from([pdf]) }, t.signal));
+}
+
+function buildPdf(content: string, resources: string, object: Buffer): Buffer {
+  const objects = flatTree([content]);
+  objects.set(3, `<< /Type /Page /Parent 2 0 R /Contents 4 0 R /Resources << ${resources} >> >>`);
+  return pdfBytes({ objects: objects.set(5, object) });
+}
+
+const withFont = (key: string, font: Buffer): Buffer =>
+  buildPdf(
+    "BT /F 20 Tf 50 50 Td (A) Tj ET",
+    `/Font << /F << /Type /Font /Subtype /Type1 /BaseFont /Own /FontDescriptor << /FontName /Own /Flags 4 /${key} 5 0 R >> >> >>`,
+    font,
+  );
+
+/** Returns a CFF font whose letter A has the glyph name `name`. */
+function buildCompactFont(name: string): Buffer {
+  const placeholder = "x".repeat(name.length);
+  const program = `/Own << /FontType 1 /FontName /Own /FontMatrix [.001 0 0 .001 0 0] /FontBBox [0 0 0 0] /PaintType 0
+    /Encoding [256 {/${placeholder}} repeat] /Private << /lenIV -1 /BlueValues [] /password 5839 /MinFeature {16 16} >>
+    /CharStrings << /.notdef <8bef0d0e> /${placeholder} <8bef0d8b16ef06ef07090e> >> >> definefont 20 scalefont setfont
+    50 50 moveto (A) show showpage`;
+  const pdf = runGhostscript("pdfwrite", program);
+  const start = pdf.indexOf("stream\n", pdf.indexOf("/Type1C")) + "stream\n".length;
+  const font = inflateSync(pdf.subarray(start));
+  font.write(name, font.indexOf(placeholder), "latin1");
+  return font;
+}
+
+const cheats: Readonly<Record<string, () => Buffer>> = {
+  "a PostScript form": () =>
+    buildPdf(
+      "/A Do",
+      "/XObject << /A 5 0 R >>",
+      stream("gsave showpage showpage grestore", "/Type /XObject /Subtype /PS"),
+    ),
+  "a Type 1 font": () => {
+    const program = "%!PS-AdobeFont-1.0: Own\nshowpage showpage /Own /Courier findfont definefont pop\n";
+    return withFont("FontFile", stream(program, `/Length1 ${program.length} /Length2 0 /Length3 0`));
+  },
+  "the name of a glyph": () =>
+    withFont("FontFile3", stream(buildCompactFont("a showpage"), "/Subtype /Type1C")),
+};
+
+for (const [where, build] of Object.entries(cheats))
+  test(`code in ${where} prints no further page`, { skip }, async (t) => {
+    const pdf = build();
+    assert.ok(
+      countPages(execFileSync("pdftops", ["-q", "-", "-"], { input: pdf })) > 1,
+      "pdftops alone is fooled",
+    );
+    assert.equal(countPages(await print(t, pdf)), 1);
+  });
+
+test("a PDF with an ordinary font is translated by pdftops", { skip }, async (t) => {
+  const pdf = withFont("FontFile3", stream(buildCompactFont("letter"), "/Subtype /Type1C"));
+  assert.match((await print(t, pdf)).toString("latin1", 0, 100), /pdftops/);
+});
