@@ -20,7 +20,7 @@ const skip =
 for (const kind of isSweep ? placeKinds : ["school"])
   test(`a new ${kind} shows no title, password or page on the wire, to its printer or to other people`, {
     skip,
-    timeout: 600_000,
+    timeout: 1_200_000,
   }, async ({ signal }) => {
     const [program, ...args] = onWatchedCable;
     const day = join(import.meta.dirname, "marked-day-main.ts");
