@@ -30,6 +30,8 @@ type CallOptions = Pick<IppCallOptions, "document" | "measureDocument" | "taken"
 
 /** The printer has just answered, and a search waits 4 s for it in all. */
 const tlsTrialMs = 3_000;
+/** A printer that makes its key at the first handshake, or is waking up, takes longer. */
+const patientTlsTrialMs = 15_000;
 
 /** Makes calls encrypt, without storing that the printer demands it. */
 const withUnstoredTls = (habits: KnownHabits): KnownHabits => ({
@@ -48,8 +50,11 @@ export class IppPrinterClient {
   readonly #line: Omit<IppCallOptions, "signal">;
   readonly #offeredLine: Omit<IppCallOptions, "signal">;
   readonly #version: IppVersion;
-  /** `doubtful`: an encrypted call has failed, and a new trial must precede the next. */
-  #offeredTls: "unused" | "works" | "doubtful" = "unused";
+  /**
+   * `doubtful`: an encrypted call has failed, and a new trial must precede the next. `slow`: a trial got no answer in
+   * time, and a longer one must precede the next job.
+   */
+  #offeredTls: "unused" | "works" | "doubtful" | "slow" = "unused";
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -89,6 +94,8 @@ export class IppPrinterClient {
 
   async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
     if (this.#offeredTls === "doubtful") await this.tryEncryption(signal);
+    if (this.#offeredTls === "slow" && request.code !== operations.getPrinterAttributes)
+      await this.tryEncryption(signal, patientTlsTrialMs);
     const line = this.#chooseLine();
     try {
       return await this.#exchange(request, { ...line, signal, ...options });
@@ -104,7 +111,8 @@ export class IppPrinterClient {
   }
 
   #chooseLine(): Omit<IppCallOptions, "signal"> {
-    return this.#offeredTls === "unused" || this.habits.has("needs-tls") ? this.#line : this.#offeredLine;
+    const usesOffer = this.#offeredTls === "works" || this.#offeredTls === "doubtful";
+    return usesOffer && !this.habits.has("needs-tls") ? this.#offeredLine : this.#line;
   }
 
   async #exchange(request: Message, options: IppCallOptions): Promise<Message> {
@@ -128,17 +136,20 @@ export class IppPrinterClient {
    * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The outcome is
    * not stored, and the certificate is not pinned: such a printer would take the document in clear too.
    */
-  async tryEncryption(signal: AbortSignal): Promise<void> {
+  async tryEncryption(signal: AbortSignal, trialMs = tlsTrialMs): Promise<void> {
     if (this.#offeredTls === "works" || this.habits.has("needs-tls")) return;
     const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
-    const trial = { ...this.#offeredLine, signal: AbortSignal.any([signal, this.clock.timeout(tlsTrialMs)]) };
+    const timeout = this.clock.timeout(trialMs);
+    const trial = { ...this.#offeredLine, signal: AbortSignal.any([signal, timeout]) };
     try {
       this.#offeredTls = describesPrinter(await sendIppRequest(this.uri, request, trial))
         ? "works"
         : "unused";
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
-      if (!signal.aborted && this.#offeredTls === "doubtful") this.#offeredTls = "unused";
+      // Only the printer's own failure, or its silence for the longer time, allows a document to go in clear.
+      const isUndecided = signal.aborted || (timeout.aborted && trialMs === tlsTrialMs);
+      this.#offeredTls = isUndecided ? "slow" : "unused";
     }
   }
 

@@ -4,7 +4,9 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
 import { TLSSocket } from "node:tls";
+import { operations } from "#ipp-protocol/codes.ts";
 import { IppPrinterClient } from "#printing/printers/drivers/ipp/ipp-client.ts";
+import { buildStatusRequest } from "#printing/printers/drivers/ipp/ipp-messages.ts";
 import { createFastClock } from "#test/fakes/clock.ts";
 import { createTlsContext } from "#test/fakes/misbehaving-printer/credentials.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
@@ -70,4 +72,14 @@ test("a trial of TLS that was too slow is made again at the next probe", async (
   port.tls = 1;
   await client.tryEncryption(t.signal);
   assert.equal(await isEncrypted(), true);
+});
+
+test("after a trial that was too slow, no job goes in clear before the printer has had more time", async (t) => {
+  const { port, client } = await startOfferingPrinter(t);
+  port.tls = "hangs";
+  await client.tryEncryption(t.signal);
+  port.tls = 1;
+  const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
+  await client.send(request, t.signal);
+  assert.equal(port.wasEncrypted, true);
 });
