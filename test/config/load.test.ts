@@ -82,14 +82,14 @@ terminals:
 
 test("an invalid setting is reported with its file, line, expected value and an example", () => {
   const text =
-    "spool:\n  holdHours: tomorrow\n  maxBytes: -1\nlisten:\n  http: localhost\ncurrency: EURO\ninspect:\n  engine: best\n  dpi: 50.5\n";
+    "spool:\n  holdHours: tomorrow\n  maxBytes: -1\nlisten:\n  http: localhost\ncurrency: EURO\ninspect:\n  dpi: 50.5\nmail:\n  encryption: best\n";
   assert.deepEqual(loadProblems(text), [
     'quoin.yaml:2: spool.holdHours is "tomorrow"; it must be a time from 1 h to 365 d, with a unit, or in h. Write, for example, holdHours: 7 d',
     "quoin.yaml:3: spool.maxBytes is -1; it must be a size from 1 MiB to 16384 GiB, in bytes or with a unit. Write, for example, maxBytes: 20 GiB",
     'quoin.yaml:5: listen.http is "localhost"; it must be HOST:PORT, with port 0 for any free one. Write, for example, http: 127.0.0.1:8080',
     'quoin.yaml:6: currency is "EURO"; it must be three capital letters of ISO 4217. Write, for example, currency: EUR',
-    'quoin.yaml:8: inspect.engine is "best"; it must be one of auto, poppler, pdfium. Write, for example, engine: auto',
-    "quoin.yaml:9: inspect.dpi is 50.5; it must be a whole number from 20 to 300. Write, for example, dpi: 50",
+    "quoin.yaml:8: inspect.dpi is 50.5; it must be a whole number from 20 to 300. Write, for example, dpi: 50",
+    'quoin.yaml:10: mail.encryption is "best"; it must be one of starttls, tls, none. Write, for example, encryption: starttls',
   ]);
 });
 

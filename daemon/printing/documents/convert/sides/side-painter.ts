@@ -2,7 +2,12 @@
 import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
 import { type Transform, uprightTransform } from "#domain/printers/raster.ts";
 import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
-import { Bitmap, PdfiumDocument, type PdfiumPage } from "#printing/documents/inspect/pdf/pdfium-document.ts";
+import {
+  Bitmap,
+  PdfiumDocument,
+  type PdfiumPage,
+  sharpText,
+} from "#printing/documents/inspect/pdf/pdfium-document.ts";
 import type { Pdfium } from "#printing/documents/inspect/pdf/pdfium-library.ts";
 import type { Side } from "./imposition.ts";
 import { boundsOf, type Matrix, multiply } from "./matrix.ts";
@@ -18,6 +23,9 @@ export interface PaintOptions {
 
 /** Holds A4 in colour at 300 dpi. Each further band makes PDFium go through the page again. */
 const maxBandBytes = 32 * 1024 * 1024;
+
+/** From here on, smoothing only gives letters edges that a printer dithers, and makes the raster several times larger. */
+const minSharpDpi = 300;
 
 export const toDots = (size: PaperSize, dpi: number): PaperSize => [
   Math.max(1, Math.round((size[0] * dpi) / 72)),
@@ -60,7 +68,7 @@ export class SidePainter {
     try {
       for (let top = 0; top < height; top += bandHeight) {
         using band = new Bitmap(this.#pdfium, width, Math.min(bandHeight, height - top), channels);
-        for (const layer of layers) drawLayer(layer, band, top);
+        for (const layer of layers) drawLayer(layer, band, top, dpi >= minSharpDpi ? sharpText : 0);
         yield band;
       }
     } finally {
@@ -85,12 +93,12 @@ export class SidePainter {
 }
 
 /** A page stays open only while bands cross it, because it keeps its pictures unpacked. */
-function drawLayer(layer: Layer, band: Bitmap, bandTop: number): void {
+function drawLayer(layer: Layer, band: Bitmap, bandTop: number, flags: number): void {
   const matrix = multiply(layer.matrix, [1, 0, 0, 1, 0, -bandTop]);
   const { top, bottom } = boundsOf(matrix);
   if (bottom <= 0 || top >= band.height) return;
   layer.page ??= layer.open();
-  layer.page.draw(band, matrix);
+  layer.page.draw(band, matrix, flags);
   if (bottom > band.height) return;
   layer.page[Symbol.dispose]();
   layer.page = undefined;

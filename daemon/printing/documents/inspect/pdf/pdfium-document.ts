@@ -20,6 +20,8 @@ const forPrinting = 0x800;
 /** Without this flag, blue comes first. PDFium aborts if a grey bitmap has it. */
 const redFirst = 0x10;
 const withAnnotations = 0x01;
+/** A flag of `draw`: letters get no grey edges. */
+export const sharpText = 0x1000;
 const flattenForPrinting = 1;
 const removeSecurity = 3;
 const imageObject = 3;
