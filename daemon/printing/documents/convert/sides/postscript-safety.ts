@@ -13,6 +13,7 @@ import {
   type PdfDict,
   PdfTooLarge,
   type PdfValue,
+  serializePdfValue,
 } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 import type { PdfStream } from "../write-pdf.ts";
 
@@ -22,11 +23,13 @@ const maxFontBytes = 64 * 1024 * 1024;
 
 /**
  * Says whether pdftops may convert this PDF, which the box has written. If so, its fonts are replaced by the
- * checked ones, so that pdftops cannot unpack them to something else.
+ * checked ones, so that pdftops cannot unpack them to something else. Its ICC profiles are emptied, because pdftops
+ * copies their texts too, and turns grey ones into PostScript that fails.
  */
 export function disarmForPdftops(pdf: HeldDocument): boolean {
   const file = new PdfFile(pdf);
   const fonts = new Map<number, PdfStream>();
+  const profiles = listEmptyProfiles(file);
   let bytesLeft = maxFontBytes;
   try {
     for (const ref of file.xref.entries.keys())
@@ -45,9 +48,18 @@ export function disarmForPdftops(pdf: HeldDocument): boolean {
       return false;
     throw error;
   }
-  if (fonts.size > 0) pdf.append(buildPdfUpdate(file, [], fonts));
+  if (fonts.size + profiles.length > 0) pdf.append(buildPdfUpdate(file, [], new Map([...fonts, ...profiles])));
   return true;
 }
+
+/** A profile is a stream with a number of components, `N`. Without its content, the device's colours apply. */
+const listEmptyProfiles = (file: PdfFile): (readonly [number, PdfStream])[] =>
+  [...file.xref.entries.keys()].flatMap((ref) => {
+    const dict = file.lookUp({ ref, gen: 0 });
+    if (!isDict(dict) || !dict.has("N") || !file.isStream(ref)) return [];
+    const kept = new Map([...dict].filter(([key]) => !["Length", "Filter", "DecodeParms"].includes(key)));
+    return [[ref, { about: serializePdfValue(kept).slice(2, -2), bytes: new Uint8Array(0) }] as const];
+  });
 
 function* listDictionaries(value: PdfValue): Generator<PdfDict> {
   if (isDict(value)) yield value;

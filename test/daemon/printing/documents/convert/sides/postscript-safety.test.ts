@@ -1,6 +1,7 @@
 // Tests that a PDF of one page prints one page at a PostScript printer, whatever code it carries.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import { inflateSync } from "node:zlib";
@@ -83,4 +84,15 @@ for (const [where, build] of Object.entries(cheats))
 test("a PDF with an ordinary font is translated by pdftops", { skip }, async (t) => {
   const pdf = withFont("FontFile3", stream(buildCompactFont("letter"), "/Subtype /Type1C"));
   assert.match((await print(t, pdf)).toString("latin1", 0, 100), /pdftops/);
+});
+
+test("a grey picture with an ICC profile prints", { skip }, async (t) => {
+  const path = "/usr/share/color/icc/ghostscript/sgray.icc";
+  const objects = flatTree(["500 0 0 500 0 0 cm /A Do"]);
+  const resources = "/Resources << /XObject << /A 5 0 R >> >>";
+  objects.set(3, `<< /Type /Page /Parent 2 0 R /Contents 4 0 R ${resources} >>`);
+  objects.set(5, stream("ab", "/Subtype /Image /Width 2 /Height 1 /BitsPerComponent 8 /ColorSpace [/ICCBased 6 0 R]"));
+  objects.set(6, stream(readFileSync(path), "/N 1"));
+  const postScript = await print(t, pdfBytes({ objects }));
+  assert.deepEqual([postScript.includes("CIEBased"), countPages(postScript)], [false, 1]);
 });
