@@ -10,7 +10,7 @@ import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import type { Clock } from "#runtime/clock.ts";
-import { printerFault } from "#runtime/faults.ts";
+import { type Fault, isFault, printerFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type {
   JobWatcher,
@@ -138,7 +138,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
       record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch, pinned }) });
     await recordSending();
     observer.sending?.(order.format);
-    const guard = { pulled: false, over: false };
+    const guard: ReadGuard = { pulled: false, over: false };
     const guarded = { ...order, document: () => trackDocumentReads(order, guard) };
     const started = (handle: string): Promise<void> => record.handle(file, handle);
     const refused = async (): Promise<void> => {
@@ -147,13 +147,16 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
     };
     const run: DriverCall = (watcher) =>
       device.print(guarded, { ...watcher, started, refused }).catch((error: unknown) => {
-        if (!guard.pulled) throw error;
+        if (!guard.pulled) throw guard.failure ?? error;
         log.error("printer driver failed after bytes were sent", { error, job: job.id, printer });
         return unknownOutcome("driver-failed");
       });
-    const evidence = await supervise(deps, limits, order.expected, observer, printer, run).finally(() => {
+    const reported = await supervise(deps, limits, order.expected, observer, printer, run).finally(() => {
       guard.over = true;
     });
+    const { failure } = guard;
+    if (failure) log.warn("a conversion failed while it was sent", { error: failure, job: job.id, printer });
+    const evidence = failure ? blameConversion(reported, failure) : reported;
     if (judgeEvidence(evidence, order.expected, undefined).impressions > 0)
       deps.cover?.followed(job.id, printer);
     return evidence;
@@ -240,16 +243,37 @@ const unknownOutcome = (reason: string): Evidence => ({
  * Passes the document to the printer driver and notes that bytes were read, so that a later error is never
  * mistaken for "nothing was sent". Passes no more bytes once the driver has been given up as hung.
  */
-async function* trackDocumentReads(
-  order: PrintOrder,
-  guard: { pulled: boolean; over: boolean },
-): AsyncGenerator<Uint8Array> {
-  for await (const chunk of order.document()) {
-    if (guard.over) throw printerFault("this delivery is over", "never");
-    guard.pulled = true;
-    yield chunk;
+async function* trackDocumentReads(order: PrintOrder, guard: ReadGuard): AsyncGenerator<Uint8Array> {
+  try {
+    for await (const chunk of order.document()) {
+      if (guard.over) throw printerFault("this delivery is over", "never");
+      guard.pulled = true;
+      yield chunk;
+    }
+  } catch (error) {
+    if (isFault(error) && conversionFaults.includes(error.code)) guard.failure = error;
+    throw error;
   }
 }
+
+interface ReadGuard {
+  pulled: boolean;
+  over: boolean;
+  /** Why the conversion ended before the document did. */
+  failure?: Fault;
+}
+
+const conversionFaults: readonly string[] = ["engine-failed", "watermark-failed", "out-of-memory"];
+
+/**
+ * A printer that got half a document may call it complete, or damaged. The first would charge all its pages, and the
+ * second would be learnt as a habit of the printer.
+ */
+const blameConversion = (evidence: Evidence, { code }: Fault): Evidence => ({
+  ...evidence,
+  final: evidence.final === "unknown" ? "unknown" : "aborted",
+  reasons: [code],
+});
 
 /** Adds that the printer stood still at the end, and why. `stopReasons` is undefined if it was working. */
 function withStandstill(evidence: Evidence, stopReasons: readonly string[] | undefined): Evidence {

@@ -100,8 +100,13 @@ export function createConversion(parts: ConversionOptions): Conversion {
       );
     },
     async make(spec, original, signal) {
-      const closing = new AbortController();
-      const open = () => convert(spec, original, AbortSignal.any([signal, closing.signal]));
+      let reading = new AbortController();
+      // A driver that tries again may have left its first reading unfinished, which holds a process and its memory.
+      const open = (): AsyncIterable<Uint8Array> => {
+        reading.abort();
+        reading = new AbortController();
+        return convert(spec, original, AbortSignal.any([signal, reading.signal]));
+      };
       const begun = [(await peek(open(), firstBytes)).document];
       let stored: Promise<Scratch> | undefined;
       return {
@@ -113,7 +118,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
           return (await stored).bytes;
         },
         async close() {
-          closing.abort();
+          reading.abort();
           await (await stored?.catch(() => undefined))?.close();
         },
       };

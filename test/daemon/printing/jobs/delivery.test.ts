@@ -310,3 +310,26 @@ test("after a restart, an interrupted job is looked up at once on a busy printer
   printing.end(done);
   assert.deepEqual(await first, done);
 });
+
+test("a print whose conversion fails half-way is a stopped one, whatever the printer calls it", async () => {
+  const { delivery, nth } = setUp();
+  async function* document(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from("two sides");
+    throw new Fault("engine-failed", "it broke", { retry: "later" });
+  }
+  const delivering = delivery.deliver(
+    { ...buildPrintOrder(3), document },
+    { id: "a" as JobId },
+    { id: "a.r" as ReservationId, printer: "p" as PrinterName },
+    createRecordingWatcher(),
+  );
+  const call = await nth(0);
+  await assert.rejects(Array.fromAsync(call.order?.document() ?? []), /it broke/);
+  call.end({ ...done, impressions: 2, reasons: ["document-format-error"] });
+  assert.deepEqual(await delivering, {
+    ...done,
+    final: "aborted",
+    impressions: 2,
+    reasons: ["engine-failed"],
+  });
+});

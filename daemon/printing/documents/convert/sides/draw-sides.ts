@@ -35,64 +35,100 @@ export async function* drawSides(
   const sides = spec.impressions / spec.copies;
   const isLong = sides >= minLongSides;
   const isShared = isRaster(spec.target) && isLong && !memoryQueue.isTight && availableParallelism() > 1;
-  const pipes = Array.from(
-    { length: isShared ? 2 : 1 },
-    () =>
-      new TransformStream<Uint8Array, Uint8Array>(
-        {},
-        new ByteLengthQueuingStrategy({ highWaterMark: maxAheadBytes }),
-      ),
-  );
-  const writers = pipes.map(({ writable }) => writable.getWriter());
-  let hasBegun = false;
+  const pipes = new SidePipes(isShared ? 2 : 1);
   const ended = new AbortController();
   const need = {
-    bytes: pipes.length * (await estimateConversion(spec, bytes, document)),
+    bytes: pipes.count * (await estimateConversion(spec, bytes, document)),
     isLong,
+    // From its first bytes on, a conversion lasts as long as its printer takes.
+    isOverdue: () => pipes.hasBegun,
     urgency: "printer",
     signal: AbortSignal.any([signal, ended.signal]),
   } as const;
   const fill = async (turn: AbortSignal): Promise<void> => {
     // The memory queue begins work again after stopping it, which would send sides twice.
-    if (hasBegun) throw new Fault("engine-failed", "memory ran out amid the sides", { retry: "later" });
+    if (pipes.hasBegun) throw new Fault("engine-failed", "memory ran out amid the sides", { retry: "later" });
     const failed = new AbortController();
     const stop = AbortSignal.any([turn, failed.signal]);
-    const shares = writers.map(async (writer, first) => {
-      const take = (piece: Uint8Array): Promise<void> | undefined => {
-        hasBegun = true;
-        void writer.write(piece);
-        return (writer.desiredSize ?? 0) > 0 ? undefined : writer.ready;
-      };
-      const share = { first, of: pipes.length };
-      const refusal = await inspection.writeSides(document, { ...order, share }, take, stop);
-      if (refusal) throw toFault(refusal, order);
-    });
-    await Promise.all(shares).finally(() => failed.abort());
+    const writeShare = async (first: number): Promise<void> => {
+      try {
+        const share = { first, of: pipes.count };
+        const take = (piece: Uint8Array) => pipes.write(first, piece);
+        const refusal = await inspection.writeSides(document, { ...order, share }, take, stop);
+        if (refusal) throw toFault(refusal, order);
+      } catch (error) {
+        // Once sides have been made, the other process goes on, because it may still owe an earlier one.
+        if (pipes.hasBegun) pipes.end(first, turn.aborted ? turn.reason : error);
+        else failed.abort(error);
+      }
+    };
+    await Promise.all(Array.from({ length: pipes.count }, (_, first) => writeShare(first)));
+    failed.signal.throwIfAborted();
   };
-  // An error is queued behind what was made before it, so that all whole sides still reach the printer.
-  const filling = memoryQueue.run(need, fill).then(
-    () => undefined,
-    (error: unknown) => ({ error }),
+  memoryQueue.run(need, fill).then(
+    () => pipes.endAll(),
+    (error: unknown) => pipes.endAll(error),
   );
-  void filling.then(() => Promise.all(writers.map((writer) => writer.close()))).catch(() => undefined);
-  const readers = pipes.map(({ readable }) => readable.getReader());
   try {
-    for (let side = 0; ;) {
-      const { value } = await (
-        readers[side % readers.length] as ReadableStreamDefaultReader<Uint8Array>
-      ).read();
+    for (let side = 0, piece = await pipes.read(0); piece; piece = await pipes.read(side % pipes.count)) {
       signal.throwIfAborted();
-      if (value === undefined) break;
-      if (value.length > 0) yield value;
+      if (piece.length > 0) yield piece;
       else if (isRaster(spec.target)) {
         side += 1;
         yield endOfPage;
       }
     }
-    const failure = await filling;
-    if (failure) throw failure.error;
   } finally {
     ended.abort();
+  }
+}
+
+/** One buffer for each process. An error comes out after all that was written before it. */
+class SidePipes {
+  hasBegun = false;
+  readonly count: number;
+  readonly #pipes;
+
+  constructor(count: number) {
+    this.count = count;
+    this.#pipes = Array.from({ length: count }, () => {
+      const strategy = new ByteLengthQueuingStrategy({ highWaterMark: maxAheadBytes });
+      const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>({}, strategy);
+      return {
+        reader: readable.getReader(),
+        writer: writable.getWriter(),
+        isEnded: false,
+        error: undefined as unknown,
+      };
+    });
+  }
+
+  /** Returns a promise if the buffer is full, which resolves when it has room again. */
+  write(index: number, piece: Uint8Array): Promise<void> | undefined {
+    const pipe = this.#pipes[index];
+    if (!pipe || pipe.isEnded) return undefined;
+    this.hasBegun = true;
+    void pipe.writer.write(piece);
+    return (pipe.writer.desiredSize ?? 0) > 0 ? undefined : pipe.writer.ready;
+  }
+
+  end(index: number, error?: unknown): void {
+    const pipe = this.#pipes[index];
+    if (!pipe || pipe.isEnded) return;
+    Object.assign(pipe, { isEnded: true, error });
+    void pipe.writer.close();
+  }
+
+  endAll(error?: unknown): void {
+    for (const index of this.#pipes.keys()) this.end(index, error);
+  }
+
+  /** Returns undefined at the end. */
+  async read(index: number): Promise<Uint8Array | undefined> {
+    const pipe = this.#pipes[index];
+    const piece = (await pipe?.reader.read())?.value;
+    if (!piece && pipe?.error !== undefined) throw pipe.error;
+    return piece;
   }
 }
 

@@ -16,6 +16,7 @@ import type { Watermarks } from "../watermarks/watermarks.ts";
 import { compressStream, formatNumbers, type PdfStream, writePdf } from "../write-pdf.ts";
 import type { NumberedSide, Placement } from "./imposition.ts";
 import { multiply, quarterTurns } from "./matrix.ts";
+import { keepUsedResources, readContents } from "./page-contents.ts";
 
 export interface SidesPdfOptions {
   readonly source: { readonly file: PdfFile; readonly pages: readonly PdfPage[] };
@@ -32,7 +33,6 @@ type PdfObject = string | PdfStream;
 const foreignTypes = ["Catalog", "Pages", "Page", "Annot", "Metadata", "Filespec", "StructElem"];
 const foreignStreamKeys = ["Length", "Metadata", "PieceInfo", "OPI", "Ref", "F", "AF", "Alternates"];
 
-const maxContentBytes = 192 * 1024 * 1024;
 /** Readers take no longer page, in its own units. */
 const maxPageUnits = 14_400;
 
@@ -45,11 +45,14 @@ class SidesPdf {
   /** Each object is made only when it is written. Its number is its place here, from 1. */
   readonly #objects: (() => PdfObject)[] = [];
   readonly #copied = new Map<number, PdfRef | null>();
+  readonly #leavesPagesOut: boolean;
   readonly #forms = new Map<number, number>();
 
   constructor(options: SidesPdfOptions) {
     this.#options = options;
     this.#file = options.source.file;
+    this.#leavesPagesOut =
+      options.sides.flatMap(({ placements }) => placements).length < options.source.pages.length;
   }
 
   *generateObjects(): Generator<PdfObject> {
@@ -112,23 +115,23 @@ class SidesPdf {
   #makeForm({ dict, box, resources }: PdfPage): PdfStream {
     const file = this.#file;
     const bounds = formatNumbers(box.left, box.bottom, box.right, box.top);
-    const about = `/Type/XObject/Subtype/Form/BBox[${bounds}]${this.#copyEntry("Resources", resources ?? new Map())}`;
     const contents = file.lookUp(dict, "Contents");
     const parts = (isArray(contents) ? contents : [dict.get("Contents")])
       .filter(isRef)
       .filter(({ ref }) => file.isStream(ref));
+    const used = this.#copyEntry("Resources", this.#keepUsed(resources, parts) ?? new Map());
+    const about = `/Type/XObject/Subtype/Form/BBox[${bounds}]${used}`;
     const [only, ...more] = parts;
     if (only && more.length === 0) {
       const filters = ["Filter", "DecodeParms"].map((key) => this.#copyEntry(key, file.lookUp(only, key)));
       return { about: about + filters.join(""), bytes: file.readEncodedStream(only.ref) };
     }
-    let bytesLeft = maxContentBytes;
-    const decoded = parts.flatMap(({ ref }) => {
-      const bytes = file.readContentStream(ref, bytesLeft);
-      bytesLeft -= bytes.length;
-      return [bytes, Buffer.from("\n")];
-    });
-    return compressStream(Buffer.concat(decoded), about);
+    return compressStream(readContents(file, parts), about);
+  }
+
+  /** Pages often share their resources, which would take pictures of the pages that are left out to the printer. */
+  #keepUsed(resources: PdfValue, contents: readonly PdfRef[]): PdfValue {
+    return this.#leavesPagesOut ? keepUsedResources(this.#file, resources, contents) : resources;
   }
 
   #copyEntry(key: string, value: PdfValue): string {
@@ -149,6 +152,7 @@ class SidesPdf {
       const value = file.lookUp(ref);
       if (!file.isStream(ref.ref)) return serializePdfValue(this.#copy(value));
       const own = new Map([...(value as PdfDict)].filter(([key]) => !foreignStreamKeys.includes(key)));
+      if (own.has("Resources")) own.set("Resources", this.#keepUsed(own.get("Resources") ?? null, [ref]));
       return {
         about: serializePdfValue(this.#copy(own)).slice(2, -2),
         bytes: file.readEncodedStream(ref.ref),

@@ -1,7 +1,9 @@
 // Tests the sides that a printer gets, with nothing but npm's packages.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import type { SourceDocument } from "#printing/documents/convert/conversion.ts";
 import { listSides } from "#printing/documents/convert/sides/imposition.ts";
@@ -149,4 +151,66 @@ test("if a conversion fails half-way, the sides before it are still read, once, 
     { code: "engine-failed" },
   );
   assert.equal(received, "RaS2the first side");
+});
+
+test("if one of two processes fails, the other's earlier sides still arrive, and nothing after them", async (t) => {
+  const conversion = await createTestConversion(t, {
+    inspection: {
+      async writeSides(_open, { share = { first: 0, of: 1 } }, take) {
+        for (let side = share.first; side < 20; side += share.of) {
+          if (side === 5) return { refused: "document-damaged" };
+          if (side % 2 === 0) await setImmediate();
+          for (const piece of [Buffer.from(`side ${side};`), new Uint8Array(0)]) void take(piece);
+        }
+        return undefined;
+      },
+    },
+  });
+  const spec = { ...plainConversion, impressions: 20 };
+  const converted = await conversion.make(spec, { document: () => Readable.from([]) }, t.signal);
+  let received = "";
+  await assert.rejects(
+    async () => {
+      for await (const piece of converted.read()) received += Buffer.from(piece).toString();
+    },
+    { code: "engine-failed" },
+  );
+  assert.equal(received, "RaS2side 0;side 1;side 2;side 3;side 4;");
+});
+
+test("a second reading ends the process of a first one that was left unfinished", async (t) => {
+  const signals: AbortSignal[] = [];
+  const conversion = await createTestConversion(t, {
+    inspection: {
+      async writeSides(_open, _order, take, signal) {
+        signals.push(signal);
+        void take(new Uint8Array(100));
+        await once(signal, "abort");
+        return undefined;
+      },
+    },
+  });
+  const spec = { ...plainConversion, target: "application/pdf" } as const;
+  const converted = await conversion.make(spec, { document: () => Readable.from([]) }, t.signal);
+  await converted.read().next();
+  await converted.read().next();
+  assert.deepEqual(
+    signals.map(({ aborted }) => aborted),
+    [true, false],
+  );
+  await converted.close();
+});
+
+test("a printer gets nothing of the pages that are left out, and a damaged part of a page is skipped", async (t) => {
+  const objects = flatTree(["/Outer Do", "/Second Do"]);
+  const page = (contents: string): string =>
+    `<< /Type /Page /Parent 2 0 R /Contents ${contents} /Resources 10 0 R >>`;
+  objects.set(3, page("[4 0 R 14 0 R]")).set(5, page("6 0 R"));
+  objects.set(10, "<< /XObject << /Outer 11 0 R /Inner 12 0 R /Second 13 0 R >> >>");
+  for (const [i, content] of ["/Inn#65r Do", "% wanted", "% secret"].entries())
+    objects.set(11 + i, stream(content, "/Subtype /Form /BBox [0 0 9 9]"));
+  objects.set(14, stream("xx\xff\xff", "/Filter /FlateDecode"));
+  const spec = { target: "application/pdf", pageRanges: [[1, 1]], impressions: 1 } as const;
+  const sent = await convert(t, pdfBytes({ objects }), spec);
+  assert.deepEqual([sent.includes("wanted"), sent.includes("secret")], [true, false]);
 });

@@ -80,6 +80,6 @@ test("after a trial that was too slow, no job goes in clear before the printer h
   await client.tryEncryption(t.signal);
   port.tls = 1;
   const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
-  await client.send(request, t.signal);
+  await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
   assert.equal(port.wasEncrypted, true);
 });
