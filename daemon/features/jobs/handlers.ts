@@ -29,7 +29,7 @@ import { actOnJobs, previewActOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
 import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
 import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
-import { readJobPicture } from "./job-contents.ts";
+import { readJobPicture, readJobPreview } from "./job-contents.ts";
 import { describeJob } from "./job-details.ts";
 import { listJobs } from "./job-list.ts";
 import { quoteJobs } from "./job-quotes.ts";
@@ -399,6 +399,12 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       const body = await readJobPicture(context, job, { page }, reader);
       const name = page === 1 ? "first-page.png" : `page-${page}.png`;
       return body ? { name, type: "image/png", body } : unknownJob(params.job);
+    }),
+
+  "GET /api/v1/me/jobs/{job}/preview": (context, { me, params, query, browser, signal }) =>
+    withOwnJob(context, me, params.job, async (job) => {
+      const reader = { user: me.id, shown: browser.shown("session") ?? "", signal };
+      return (await readJobPreview(context, job, query, reader)) ?? unknownJob(params.job);
     }),
 
   "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>

@@ -4,7 +4,7 @@ import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import type { BoxId, JobId, PrinterName, UserId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf, wasAssigned } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
@@ -14,6 +14,7 @@ import { asStaff, PersonalCalls, type PersonalRoute } from "#printing/jobs/perso
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
+import { planSidePreview } from "./side-preview.ts";
 
 /** Who asks: the job's owner, or the print room. */
 export interface ContentReader {
@@ -27,6 +28,8 @@ interface PictureRequest {
   readonly page: number;
   /** Renders the first page like the others, instead of reading its smaller thumbnail. */
   readonly isLarge?: boolean;
+  /** If set, `page` is a side as this printer would print it. */
+  readonly printer?: PrinterName;
 }
 
 /** Pages are rendered one at a time, hence the long wait. */
@@ -88,6 +91,27 @@ export async function readJobPicture(
     .catch(logFailure(context, "a box did not give a job's picture", job.spoolBox, job, reader));
 }
 
+/** Returns a side of a job as this printer would print it, with what the other sides cost. */
+export async function readJobPreview(
+  context: JobsContext,
+  job: Job,
+  { printer, side: wanted }: { readonly printer: PrinterName; readonly side: number },
+  reader: ContentReader,
+) {
+  const { colors = [], order } = planSidePreview(context, job, printer) ?? {};
+  const side = Math.min(wanted, colors.length);
+  const png = order && (await readJobPicture(context, job, { page: side, printer }, reader));
+  return (
+    png && {
+      side,
+      sides: colors.length,
+      colorSides: colors.flatMap((isColor, i) => (isColor ? [i + 1] : [])),
+      png: Buffer.from(png).toString("base64"),
+      hasEdge: Boolean(order?.edge),
+    }
+  );
+}
+
 /** A browser that leaves the page cancels its requests, which is no failure. */
 const logFailure =
   ({ log }: Core, message: string, box: BoxId, job: Job, { signal }: ContentReader) =>
@@ -96,12 +120,17 @@ const logFailure =
   };
 
 async function readOwnPicture(
-  { locks, pictures, pagePictures }: JobsContext,
+  context: JobsContext,
   job: Job,
-  { page, isLarge }: PictureRequest,
+  { page, isLarge, printer }: PictureRequest,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
+  const { locks, pictures, pagePictures } = context;
   if (locks.of(job)) return undefined;
+  if (printer !== undefined) {
+    const preview = planSidePreview(context, job, printer);
+    return preview && pagePictures.render(job, page, signal, preview.order);
+  }
   const isThumbnail = page === 1 && !(isLarge && pagePictures.canRender(job));
   return isThumbnail ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
 }

@@ -4,6 +4,7 @@ import { type Job, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { createBoundedQueue } from "#runtime/bounded-queue.ts";
 import type { Clock } from "#runtime/clock.ts";
+import type { PreviewOrder } from "../documents/convert/sides/write-sides.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";
 
@@ -18,8 +19,8 @@ export function hasRenderablePages({ document }: Job): boolean {
 
 export interface PagePictures {
   canRender(job: Job): boolean;
-  /** Returns a page, numbered from 1, as a PNG. Throws the Fault overloaded if too many pages wait. */
-  render(job: Job, page: number, signal: AbortSignal): Promise<Uint8Array | undefined>;
+  /** Returns a page, or with `order` a printed side, numbered from 1, as a PNG. Throws the Fault overloaded if too many pages wait. */
+  render(job: Job, page: number, signal: AbortSignal, order?: PreviewOrder): Promise<Uint8Array | undefined>;
 }
 
 export function createPagePictures(spool: Spool, inspection: Inspection, clock: Clock): PagePictures {
@@ -35,12 +36,12 @@ export function createPagePictures(spool: Spool, inspection: Inspection, clock: 
     job.document && hasRenderablePages(job) && spool.pictures.has(firstPartOf(job.id))
       ? printedFileOf(job.document)
       : undefined;
-  const renderNow = async (job: Job, page: number) => {
+  const renderNow = async (job: Job, page: number, order?: PreviewOrder) => {
     const pdf = findPdf(job);
-    return pdf && inspection.picture(() => spool.read(firstPartOf(job.id), pdf), pdf.bytes, page);
+    return pdf && inspection.picture(() => spool.read(firstPartOf(job.id), pdf), pdf.bytes, page, order);
   };
   return {
     canRender: (job) => findPdf(job) !== undefined,
-    render: (job, page, signal) => queue.run(() => renderNow(job, page), { signal }),
+    render: (job, page, signal, order) => queue.run(() => renderNow(job, page, order), { signal }),
   };
 }

@@ -95,6 +95,7 @@ export const myRouteCallers = {
   "GET /api/v1/me/receipt": "pm",
   "GET /api/v1/me/jobs/{job}/ways": "pm",
   "GET /api/v1/me/jobs/{job}/picture": "pm",
+  "GET /api/v1/me/jobs/{job}/preview": "pm",
   "PATCH /api/v1/me/jobs/{job}": "pm",
   "POST /api/v1/me/jobs/{job}/release": "pm!",
   "DELETE /api/v1/me/jobs/{job}": "pm",

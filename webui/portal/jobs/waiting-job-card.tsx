@@ -73,6 +73,7 @@ const PrintingStatus = lazySection(
   () => import("./printing-status.tsx").then((file) => file.PrintingStatus),
   80,
 );
+const SidePreview = lazySection(() => import("./side-preview.tsx").then((file) => file.SidePreview), 44);
 const UnlockForm = lazySection(() => import("./unlock.tsx").then((file) => file.UnlockForm), 120);
 
 export interface JobCardProps {
@@ -289,6 +290,9 @@ function JobRelease({ job, explained, fixed }: JobReleaseProps) {
     explained || (job.chosenActivity && quoted.purse !== `activity:${job.chosenActivity.name}`);
   return (
     <>
+      {explained && job.pagePictures && choice.place?.price !== undefined && (
+        <SidePreview job={job} printer={choice.place.printer} />
+      )}
       {job.hasActivityChoice && showsActivity && !fixed && !job.lock && !asksActivity(job) && (
         <JobActivity job={job} />
       )}

@@ -75,7 +75,7 @@ export interface InspectionRequest {
   readonly place?: OfficePlace;
   readonly title?: string;
   /** If set, the PDF is not inspected; only this side (numbered from 1) is rendered. */
-  readonly picture?: { readonly side: number; readonly order: PreviewOrder };
+  readonly picture?: { readonly side: number; readonly order?: PreviewOrder | undefined };
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
   readonly firstPage?: true;
   /** Also send back the PDF that the document was converted to. */
@@ -97,6 +97,8 @@ const withoutFacts: DocumentFacts = {
 
 /** At this resolution a sheet comes out about a thumb's width on a phone. */
 const thumbnail = { side: 1, order: { spec: {} } as PreviewOrder, dpi: 30 };
+/** A printed side is shown larger than a page that is only to be recognised. */
+const previewDpi = 76;
 /** Keeps the PNG of a poster within one frame. */
 const maxPreviewPixels = 600_000;
 /** The bytes of the sides are sent in blocks, because a frame for each line would cost more than coding it. */
@@ -188,11 +190,12 @@ class InspectorProcess {
     using _ = document;
     if (request.sides) return await this.#sendSides(document, request.sides, setup);
     if (request.picture) {
-      const { side, order } = request.picture;
+      const { side, order = thumbnail.order } = request.picture;
+      const dpi = request.picture.order ? previewDpi : setup.settings.dpi;
       await this.#sendPicture(await this.#prepare(document, setup), setup, {
         side,
         order,
-        dpi: setup.settings.dpi,
+        dpi,
       });
       return withoutFacts;
     }

@@ -244,7 +244,7 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   return {
-    async picture(open, size, side, order = { spec: {} }) {
+    async picture(open, size, side, order) {
       if (size > settings.maxBytes) return undefined;
       let png: Uint8Array | undefined;
       const picture = { side, order, take: (image: Uint8Array) => void (png = image) };

@@ -41,7 +41,7 @@ export interface InspectionTask {
    */
   readonly picture?: {
     readonly side: number;
-    readonly order: PreviewOrder;
+    readonly order: PreviewOrder | undefined;
     readonly take: (png: Uint8Array) => void;
   };
   /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */

@@ -63,6 +63,11 @@ export interface JobQueries {
     };
     answer: Quote | Refusal;
   };
+  /** How a job would print at a printer now: with the options that rules and the printer leave it. */
+  "planned-print": {
+    input: { job: JobId; printer: PrinterName };
+    answer: Pick<Reservation, "ticket" | "facts" | "quote"> | Refusal;
+  };
   reservation: { input: { id: ReservationId }; answer: Reservation | undefined };
   reservations: { input: object; answer: readonly Reservation[] };
   /** A box's epoch, which rises each time that it is declared dead. */
@@ -122,6 +127,10 @@ export const jobQueries: QueryTable<JobQueries> = {
   quote: {
     answer: quoteJob,
     scope: { whole: "A price names nobody, and its job is found with a scoped query." },
+  },
+  "planned-print": {
+    answer: planJob,
+    scope: { whole: "Print options name nobody, and their job is found with a scoped query." },
   },
   reservation: {
     answer: (state, query) => state.get(keys.reservation(query.id)),
@@ -187,6 +196,13 @@ function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: Print
  * Returns the price of releasing the job now, at the given printer or else at the cheapest one that can print
  * it. A printer that needs agreement to another size counts only if all of them do.
  */
+function planJob(state: StateReader, query: Query<"planned-print">): JobQueries["planned-print"]["answer"] {
+  const job = state.jobs.job(query.job);
+  if (!job) return refuse("job-not-found");
+  const priced = priceRelease(state, job, query.printer, job.ticket, state.engines);
+  return isRefusal(priced) ? priced : { ticket: priced.ticket, facts: priced.facts, quote: priced.quote };
+}
+
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const stored = state.jobs.job(query.job);
   if (!stored) return refuse("job-not-found");

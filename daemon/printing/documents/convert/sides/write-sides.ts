@@ -31,7 +31,10 @@ export interface SidesOrder<Spec = ConversionSpec> {
   readonly share?: { readonly first: number; readonly of: number };
 }
 
-export type PreviewOrder = SidesOrder<Imposition & Partial<Pick<ConversionSpec, "gray">>>;
+export interface PreviewOrder extends SidesOrder<Imposition & Partial<Pick<ConversionSpec, "gray">>> {
+  /** The width in points of the edge that the printer cannot print. The preview shades it. */
+  readonly edge?: number;
+}
 
 export interface SidesOutput {
   /** The bytes are valid only during the call. */
@@ -97,7 +100,22 @@ export async function drawPreview(
   const bands = Array.from(painter.paint(upright, 0, { dpi: fitting, channels }), ({ pixels }) =>
     Buffer.from(pixels),
   );
-  return encodePng(Buffer.concat(bands), ...toDots(upright.size, fitting), channels);
+  const pixels = Buffer.concat(bands);
+  const [columns, rows] = toDots(upright.size, fitting);
+  if (order.edge) shadeEdge(pixels, columns * channels, Math.round((order.edge * fitting) / 72), channels);
+  return encodePng(pixels, columns, rows, channels);
+}
+
+/** Lays a grey veil over the edge, through which what lies there can still be seen. */
+function shadeEdge(pixels: Uint8Array, rowBytes: number, width: number, channels: number): void {
+  for (let at = 0; at < pixels.length; at++) {
+    const [column, row] = [at % rowBytes, Math.floor(at / rowBytes)];
+    const isInside =
+      Math.min(column, rowBytes - 1 - column) >= width * channels &&
+      row >= width &&
+      at < pixels.length - width * rowBytes;
+    if (!isInside) pixels[at] = 140 + (pixels[at] as number) * 0.3;
+  }
 }
 
 const sheetToUpright = ({ isTurned, size }: NumberedSide) =>

@@ -17,12 +17,16 @@ export interface WatermarkDeps {
   readonly zone: string;
 }
 
-const pointsPerHundredthMm = 72 / 2540;
+type Release = Pick<Reservation, "quote" | "facts" | "ticket" | "at" | "printer"> & {
+  readonly by: Pick<Reservation["by"], "kind">;
+};
+
+export const pointsPerHundredthMm = 72 / 2540;
 
 export function buildStampOrder(
   { accounting, site, zone }: WatermarkDeps,
   job: Job,
-  reservation: Reservation,
+  reservation: Release,
 ): StampOrder {
   const { quote, facts, ticket, at } = reservation;
   const watermark = quote.ruled?.watermark;
@@ -40,7 +44,7 @@ export function buildStampOrder(
 }
 
 /** The name stands in brackets if a client only stated it and no person released the job. */
-function nameOwner(accounting: WatermarkDeps["accounting"], { sender }: Job, { by }: Reservation): string {
+function nameOwner(accounting: WatermarkDeps["accounting"], { sender }: Job, { by }: Release): string {
   const owner = sender.user && accounting.query({ name: "user", id: sender.user });
   const name = owner?.name || owner?.login || sender.named || "?";
   return owner && (by.kind !== "box" || hasStrength(sender.strength, "bound")) ? name : `(${name})`;
