@@ -3,13 +3,10 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sumBy } from "#domain/sum.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { findProgram, findSandbox, niceness } from "#runtime/sandbox.ts";
-import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import {
   type BoxProcess,
   furnishBox,
@@ -22,6 +19,7 @@ import { waitForEndedJobs } from "#test/e2e/support/hall.ts";
 import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, median } from "./figure.ts";
 import { roomyConfig } from "./print-job/print-job.ts";
+import { readProcessorMs, readTreeMs } from "./processor-time.ts";
 
 const rounds = 3;
 const maxRatio = 1.2;
@@ -67,7 +65,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
       const document = await readFile(join(folder, file));
       for (let round = 0; round < rounds; round++) {
         const alone = await measure(
-          () => readTicks(process.pid, "children") * tickMs,
+          () => readProcessorMs(process.pid).children,
           () => runLibreOffice(folder, file, "pdf"),
         );
         const title = `${kind} ${round}`;
@@ -130,13 +128,10 @@ async function runLibreOffice(folder: string, file: string, kind: string): Promi
   assert.equal(code, 0);
 }
 
-const readBoxMs = (box: BoxProcess): number =>
-  sumBy(listProcessTree(box.pid), ({ pid }) => readTicks(pid, "all")) * tickMs;
-
 async function price(box: BoxProcess, document: Uint8Array, title: string) {
   let job: string | undefined;
   const cost = await measure(
-    () => readBoxMs(box),
+    () => readTreeMs(box.pid),
     async () => {
       const number = await printJob(box.ready.ipp, document, "amelie", title, [], "application/octet-stream");
       while (job === undefined) {
@@ -154,7 +149,7 @@ async function price(box: BoxProcess, document: Uint8Array, title: string) {
 /** The time on the clock ends at the printer's first byte, and that of the processor with the job. */
 async function release(box: BoxProcess, printer: FakePrinter, job: string): Promise<Cost> {
   const printed = printer.jobs.length;
-  const before = readBoxMs(box);
+  const before = readTreeMs(box.pid);
   const start = systemClock.monotonic();
   const answer = box.client.call("POST /api/v1/jobs/{job}/release", {
     params: { job },
@@ -165,7 +160,7 @@ async function release(box: BoxProcess, printer: FakePrinter, job: string): Prom
   const elapsed = systemClock.monotonic() - start;
   await answer;
   await waitForEndedJobs(box, printed + 1);
-  return { elapsed, processor: readBoxMs(box) - before };
+  return { elapsed, processor: readTreeMs(box.pid) - before };
 }
 
 async function measure(usedMs: () => number, act: () => Promise<void>): Promise<Cost> {
@@ -173,18 +168,4 @@ async function measure(usedMs: () => number, act: () => Promise<void>): Promise<
   const start = systemClock.monotonic();
   await act();
   return { elapsed: systemClock.monotonic() - start, processor: usedMs() - before };
-}
-
-const tickMs = 10;
-
-/** Reads the processor time of a process's ended children, and with `all` its own too (proc(5), fields 14 to 17). */
-function readTicks(pid: number, whose: "all" | "children"): number {
-  try {
-    const fields = readFileSync(`/proc/${pid}/stat`, "latin1")
-      .replace(/^.*\) /s, "")
-      .split(" ");
-    return sumBy(fields.slice(whose === "all" ? 11 : 13, 15), Number);
-  } catch {
-    return 0; // it has ended, and its parent has its time
-  }
 }

@@ -8,7 +8,6 @@ import { checkDebianPackages } from "#test/setup/debian.ts";
 import { installEtcd } from "#test/setup/etcd.ts";
 import { runBenchmarks as activities } from "./activities.ts";
 import { runBenchmarks } from "./cluster.ts";
-import { runBenchmarks as convert } from "./convert.ts";
 import { runBenchmarks as copier } from "./copier.ts";
 import { runBenchmarks as decide } from "./decide.ts";
 import { runBenchmarks as directories } from "./directory.ts";
@@ -27,6 +26,7 @@ import { runBenchmarks as morning } from "./morning/run.ts";
 import { runBenchmarks as ocr } from "./ocr.ts";
 import { runBenchmarks as office } from "./office.ts";
 import { runBenchmarks as overview } from "./overview.ts";
+import { runBenchmarks as paper } from "./paper/run.ts";
 import { runBenchmarks as people } from "./people.ts";
 import { runBenchmarks as held } from "./print-job/held.ts";
 import { runBenchmarks as printJobRate } from "./print-job/print-job-rate.ts";
@@ -59,7 +59,7 @@ interface Benchmark {
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   decide: { minutes: 1, measure: decide },
   inspect: { minutes: 2, measure: inspect },
-  convert: { minutes: 3, measure: convert },
+  paper: { minutes: 6, measure: paper },
   ipptool: { minutes: 2, measure: ipptool },
   door: { minutes: 4, measure: printJobRate },
   flood: { minutes: 1, measure: flood },

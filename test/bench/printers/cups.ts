@@ -63,7 +63,7 @@ async function makeQueue(server: CupsServer, uri: string, trial: Trial): Promise
   return lpadmin("generic-PDF", "-P", "/usr/share/ppd/cupsfilters/Generic-PDF_Printer-PDF.ppd");
 }
 
-async function readJob({ port }: CupsServer, id: number): Promise<Standing & { isOver: boolean }> {
+export async function readJob({ port }: CupsServer, id: number): Promise<Standing & { isOver: boolean }> {
   const operation = {
     "attributes-charset": attribute("charset", "utf-8"),
     "attributes-natural-language": attribute("language", "en"),

@@ -23,20 +23,21 @@ const password = "a long way round the harbour";
 /** The box has refused a request; the message is the sentence that it gave. */
 class Refused extends Error {}
 
-/** Sends `METHOD /path` below `/api/v1`. */
-type Caller = <Answer = unknown>(request: string, body?: object) => Promise<Answer>;
+/** Sends `METHOD /path` below `/api/v1`. A body is sent as JSON, unless it is a Buffer. */
+export type Caller = <Answer = unknown>(request: string, body?: object) => Promise<Answer>;
 
 async function askBox(box: BoxProcess, headers: object, request: string, body?: object): Promise<Response> {
   const [method = "", path] = request.split(" ");
+  const isFile = body instanceof Buffer;
   const response = await fetch(new URL(`/api/v1${path}`, box.ready.http), {
     method,
     headers: {
       ...headers,
       "accept-language": "en",
       ...(method !== "GET" && { "idempotency-key": randomUUID() }),
-      ...(body && { "content-type": "application/json" }),
+      ...(body && { "content-type": isFile ? "application/octet-stream" : "application/json" }),
     },
-    ...(body && { body: JSON.stringify(body) }),
+    ...(body && { body: isFile ? new Uint8Array(body) : JSON.stringify(body) }),
   });
   if (response.ok) return response;
   const { code, detail } = (await response.json()) as { code: string; detail: string };
@@ -61,7 +62,12 @@ const catchRefusal = (asking: Promise<unknown>): Promise<string> =>
 async function addPerson(box: BoxProcess, operator: Caller, login: string): Promise<Caller> {
   await operator("POST /users", { login, limited: true });
   await operator(`POST /users/${login}/top-ups`, { amount: credit, reason: "cash" });
-  await operator(`PUT /users/${login}/password`, { password });
+  return signIn(box, login);
+}
+
+/** Gives the person a password, and signs them in. */
+export async function signIn(box: BoxProcess, login: string): Promise<Caller> {
+  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
   const session = await askBox(box, {}, "POST /session", { login, password });
   const cookie = session.headers.getSetCookie().map((each) => each.split(";")[0]);
   const { csrf } = (await session.json()) as { csrf: string };
