@@ -45,8 +45,9 @@ export const toMyOrderView = ({
 });
 
 /** Returns an order as its owner reads it. The print room reads the stored one, so a confidential title is only in its job. */
-export function withOwnersTitle({ accounting, books }: Core, order: PrintRoomOrder): PrintRoomOrder {
+export function withOwnersTitle(core: Core, order: PrintRoomOrder): PrintRoomOrder {
   if (order.title !== hiddenTitle) return order;
+  const { accounting, books } = core;
   const job =
     accounting.query({ name: "job", id: order.job }) ??
     books.endedJob(order.job) ??

@@ -39,5 +39,6 @@ for (const size of ["phone", "desk"] as const)
     assert.ok(width > height, "two pages lie side by side");
     assert.equal(await button(say("fr", "portal.preview.next")).isDisabled(), true);
     await assertAccessible();
+    await button(say("fr", "portal.preview.previous")).scrollIntoViewIfNeeded();
     await picture(`side-preview-${size}`);
   });
