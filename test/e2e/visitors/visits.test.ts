@@ -150,7 +150,8 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   await clock.forward(box, 58 * minutes);
   await untilEqual("the visit to be closed", async () => (await fetchHeldJobs(box)).length, 0);
   await untilEqual("its document to be gone", async () => (await files()).length, 0);
-  await other.page.reload();
+  // A page whose session has ended reloads by itself, which may abort this.
+  await other.page.reload().catch((error: unknown) => assert.match(String(error), /ERR_ABORTED/));
   await other.page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });

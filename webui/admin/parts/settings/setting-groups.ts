@@ -112,7 +112,7 @@ const groups = {
   },
   inspection: {
     at: advancedUrl,
-    names: under("inspect", "engine dpi colorThreshold colorPixels workers timeoutMs"),
+    names: under("inspect", "dpi colorThreshold colorPixels workers timeoutMs"),
   },
   "cut-off": {
     at: advancedUrl,
