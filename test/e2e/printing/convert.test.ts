@@ -8,10 +8,12 @@ import { enumeration, integer, keyword } from "#ipp-protocol/build.ts";
 import type { Attribute } from "#ipp-protocol/message.ts";
 import { sniffFormat } from "#printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { grainyPdf } from "#test/fixtures/pdf-documents.ts";
 import { type RasterPageToWrite, urfFile } from "#test/fixtures/raster-bytes.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, until } from "../support/box-process.ts";
 import {
@@ -135,30 +137,17 @@ test("an inkjet that ignores the copy count still prints every charged copy", {
   );
 });
 
-/** Finds the Ghostscript process under a box, through any sandbox wrappers. */
-async function ghostscriptOf(box: number): Promise<number | undefined> {
-  const parents = new Map<number, number>();
-  const engines: number[] = [];
-  for (const name of await readdir("/proc")) {
-    const stat = /^\d+$/.test(name) ? await readFile(`/proc/${name}/stat`, "latin1").catch(() => "") : "";
-    const [, pid, program, parent] = /^(\d+) \((.*)\) \S (\d+)/s.exec(stat) ?? [];
-    parents.set(Number(pid), Number(parent));
-    if (program === "gs") engines.push(Number(pid));
-  }
-  const isOfBox = (pid: number | undefined): boolean =>
-    pid !== undefined && (pid === box || isOfBox(parents.get(pid)));
-  return engines.find(isOfBox);
-}
-
 test("a box killed during conversion leaves no file, charges nobody and prints the job on retry", {
-  skip: needs("gs"),
+  skip: leaveForRest(),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });
   await printJob(box.ready.ipp, await grainyPdf(1));
   await waitForPricedJobs(box, 1);
+  const isInspector = ({ command }: { command: string }): boolean => /^\S*node --permission/.test(command);
+  const engine = (await until("an inspector", async () => listProcessTree(box.pid).find(isInspector))).pid;
+  process.kill(engine, "SIGSTOP"); // it would otherwise draw the side before the box is killed
   await releaseWithCard(box);
-  const engine = await until("Ghostscript", () => ghostscriptOf(box.pid));
-  process.kill(engine, "SIGSTOP"); // pause Ghostscript, or it might finish before the box is killed
+  await untilEqual("the price to be set aside", async () => (await fetchUser(box)).reserved, 500);
   await box.kill();
   await until("its end", async () =>
     /\) [^Z]/.test(await readFile(`/proc/${engine}/stat`, "latin1").catch(() => "")) ? undefined : true,

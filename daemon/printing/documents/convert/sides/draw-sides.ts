@@ -62,7 +62,10 @@ export async function* drawSides(
         else failed.abort(error);
       }
     };
-    await Promise.all(Array.from({ length: pipes.count }, (_, first) => writeShare(first)));
+    // The first side does not wait for the start of a second process.
+    const own = writeShare(0);
+    await Promise.race([own, pipes.begun.promise]);
+    await Promise.all([own, pipes.count > 1 && pipes.hasBegun && writeShare(1)]);
     failed.signal.throwIfAborted();
   };
   memoryQueue.run(need, fill).then(
@@ -86,6 +89,7 @@ export async function* drawSides(
 /** One buffer for each process. An error comes out after all that was written before it. */
 class SidePipes {
   hasBegun = false;
+  readonly begun = Promise.withResolvers<void>();
   readonly count: number;
   readonly #pipes;
 
@@ -108,6 +112,7 @@ class SidePipes {
     const pipe = this.#pipes[index];
     if (!pipe || pipe.isEnded) return undefined;
     this.hasBegun = true;
+    this.begun.resolve();
     void pipe.writer.write(piece);
     return (pipe.writer.desiredSize ?? 0) > 0 ? undefined : pipe.writer.ready;
   }

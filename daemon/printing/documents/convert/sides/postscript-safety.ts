@@ -48,7 +48,8 @@ export function disarmForPdftops(pdf: HeldDocument): boolean {
       return false;
     throw error;
   }
-  if (fonts.size + profiles.length > 0) pdf.append(buildPdfUpdate(file, [], new Map([...fonts, ...profiles])));
+  if (fonts.size + profiles.length > 0)
+    pdf.append(buildPdfUpdate(file, [], new Map([...fonts, ...profiles])));
   return true;
 }
 
