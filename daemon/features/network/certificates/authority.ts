@@ -11,6 +11,7 @@ import { dayMs } from "#domain/time-units.ts";
 import { dateOf } from "#runtime/clock.ts";
 import type { KeyType } from "#runtime/network/client-hello.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import {
   type CertificateBundle,
   type CertificateFacts,
@@ -104,10 +105,19 @@ function toBoxAuthority({ key, chain }: CertificateBundle): BoxAuthority {
  * Loads the box's certificate authority. If it is missing, creates one that permits `domains`, the machine's
  * name, local names and private addresses. Throws a data-damaged Fault if its file is unreadable.
  */
-export async function loadOrCreateAuthority(
+export const loadOrCreateAuthority = (
   files: CertificateFiles,
   parts: ServerCertificateParts,
   domains: readonly string[] = [],
+): Promise<BoxAuthority> => oneAtATime(() => loadOrCreateNow(files, parts, domains));
+
+/** A backup just after the first start would otherwise create an authority beside the one that the box is creating. */
+const oneAtATime = createSerialQueue();
+
+async function loadOrCreateNow(
+  files: CertificateFiles,
+  parts: ServerCertificateParts,
+  domains: readonly string[],
 ): Promise<BoxAuthority> {
   await files.open();
   const existing = await readAuthority(files);
