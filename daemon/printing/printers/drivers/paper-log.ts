@@ -90,11 +90,16 @@ export interface PaperLog {
 /** Opens the paper log for appending; each line is synced. */
 export async function openPaperLog(directory: string): Promise<PaperLog> {
   const file = await open(fileOf(directory), "a+");
-  // End any line that a crash cut short, so that it does not merge with the next.
-  const { size } = await file.stat();
-  if (size > 0) {
-    const { buffer } = await file.read(Buffer.alloc(1), 0, 1, size - 1);
-    if (buffer[0] !== 0x0a) await file.appendFile("\n");
+  try {
+    // End any line that a crash cut short, so that it does not merge with the next.
+    const { size } = await file.stat();
+    if (size > 0) {
+      const { buffer } = await file.read(Buffer.alloc(1), 0, 1, size - 1);
+      if (buffer[0] !== 0x0a) await file.appendFile("\n");
+    }
+  } catch (error) {
+    await file.close();
+    throw error;
   }
   return {
     async append(line) {
