@@ -28,7 +28,7 @@ import {
   until,
   waitForPricedJob,
 } from "../support/box-process.ts";
-import { fetchUser, pressKeys, releaseWithCard, waitForEndedJobs, waitForScreen } from "../support/hall.ts";
+import { fetchUser, releaseWithCard, waitForEndedJobs, waitForScreen } from "../support/hall.ts";
 import { findContradictions } from "../support/stopped-box.ts";
 
 const run = promisify(execFile);
@@ -193,8 +193,8 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
   });
 }
 
-test("a full disk during conversion charges nobody, and the job prints once space is freed", {
-  skip: needs("root", "gs"),
+test("a conversion that is larger than the free disk prints", {
+  skip: needs("root"),
 }, async (t) => {
   const disk = await smallDisk(t, "tmpfs", "16M");
   const printer = await startFakePrinter({ formats: ["image/pwg-raster"] });
@@ -204,16 +204,6 @@ test("a full disk during conversion charges nobody, and the job prints once spac
   await furnishBox(box, printer.uri);
   await printJob(box.ready.ipp, await grainyPdf(2));
   await waitForPricedJob(box);
-  await releaseWithCard(box);
-  await waitForScreen(box, /Nothing was printed or charged.*the box's disk is full/);
-  const { balance, reserved } = await fetchUser(box);
-  assert.deepEqual(
-    [balance, reserved, printer.documents.length, await heldTitles(box)],
-    [50_000, 0, 0, ["Homework"]],
-  );
-  await run("mount", ["-o", "remount,size=256m", disk.mount]);
-  // sign out first, because a card read again within seconds counts as still lying on the reader
-  await pressKeys(box, "*");
   await releaseWithCard(box);
   const [row] = await waitForEndedJobs(box);
   assert.deepEqual(

@@ -1,9 +1,9 @@
-// Kills a box's Ghostscript amid a print, as the kernel does when memory runs out.
+// Kills the process that is to draw a print's sides, as the kernel does when memory runs out.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
-import { needs } from "#test/setup/tools.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { printJob, until } from "../support/box-process.ts";
 import {
   fetchHeldJobs,
@@ -13,18 +13,20 @@ import {
   waitForScreen,
 } from "../support/hall.ts";
 
-/** Enough for the test to find Ghostscript at work. */
-const pages = 60;
+const pages = 6;
 
 test("a print whose converter is killed twice stays held for free and says why; killed once, it prints", {
-  skip: needs("gs"),
+  skip: leaveForRest(),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });
   const killed = new Set<number>();
-  const killGhostscript = async (): Promise<void> => {
-    const { pid } = await until("Ghostscript", async () =>
-      listProcessTree(box.pid).find(({ pid, command }) => /^\S*\/gs /.test(command) && !killed.has(pid)),
-    );
+  const findInspector = async (): Promise<number> => {
+    const isNew = ({ pid, command }: { pid: number; command: string }): boolean =>
+      /^\S*node --permission/.test(command) && !killed.has(pid);
+    return (await until("an inspector", async () => listProcessTree(box.pid).find(isNew))).pid;
+  };
+  const killInspector = async (): Promise<void> => {
+    const pid = await findInspector();
     killed.add(pid);
     process.kill(pid, "SIGKILL");
   };
@@ -39,12 +41,16 @@ test("a print whose converter is killed twice stays held for free and says why; 
   const { id } = await until("the price", async () => (await fetchHeldJobs(box)).find(({ price }) => price));
 
   await tapCard(box, "C0FFEE");
-  await Promise.all([press("1##"), killGhostscript().then(killGhostscript)]);
+  // The idle inspector is paused, or it would draw the sides before it is killed. The next is killed while it starts.
+  process.kill(await findInspector(), "SIGSTOP");
+  await press("1##");
+  await waitForScreen(box, /Printing|Impression/);
+  await killInspector().then(killInspector);
   await waitForScreen(box, /memory|mémoire/);
   assert.deepEqual([printer.paper.length, await readBalance()], [0, 50_000]);
 
   const release = { params: { job: id }, body: { printer: "hall" }, once: "second-release" };
-  await Promise.all([box.client.call("POST /api/v1/jobs/{job}/release", release), killGhostscript()]);
+  await Promise.all([box.client.call("POST /api/v1/jobs/{job}/release", release), killInspector()]);
   await waitForEndedJobs(box, 1);
   assert.deepEqual([printer.paper.length, await readBalance()], [pages, 50_000 - pages * 500]);
 });
