@@ -5,10 +5,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Journal } from "#offline/journal.ts";
-import { openJournalDirectory } from "#offline/journal-files.ts";
 import type { EntryTexts } from "#offline/journal-lines.ts";
 import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
-import { newDirectory, silentLog } from "./journals.ts";
+import { newDirectory, openJournalFiles, silentLog } from "./journals.ts";
 
 interface Fact {
   readonly title: string;
@@ -18,7 +17,7 @@ const openTitleJournal = (
   directory: string,
   texts?: EntryTexts,
 ): Promise<Journal<Fact, { add(): void; save(): number }>> =>
-  openJournalDirectory(join(directory, "journal")).then((files) =>
+  openJournalFiles(join(directory, "journal")).then((files) =>
     Journal.open({
       files,
       ...(texts ? { texts } : {}),

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { Journal } from "#offline/journal.ts";
-import { type JournalFiles, openJournalDirectory } from "#offline/journal-files.ts";
+import { type GrowingFile, type JournalFiles, openJournalDirectory } from "#offline/journal-files.ts";
 import type { Log } from "#runtime/logs/log.ts";
 
 export const silentLog: Log = {
@@ -14,6 +14,25 @@ export const silentLog: Log = {
   error: () => {},
   child: () => silentLog,
 };
+
+/**
+ * The files that journals have opened. A test stands in for a power cut by leaving its journal open, and Node
+ * ends a process that collects an open file as garbage.
+ */
+const openedFiles: GrowingFile[] = [];
+
+/** Gives access to a journal's files, which a test may leave open. */
+export async function openJournalFiles(directory: string): Promise<JournalFiles> {
+  const real = await openJournalDirectory(directory);
+  return {
+    ...real,
+    grow: async (name, length) => {
+      const file = await real.grow(name, length);
+      openedFiles.push(file);
+      return file;
+    },
+  };
+}
 
 export const newDirectory = (t: TestContext): string => {
   const directory = mkdtempSync(join(tmpdir(), "quoin-journal-"));
@@ -42,7 +61,7 @@ export const openNumberJournal = async (
   files: (real: JournalFiles) => JournalFiles = (real) => real,
 ): Promise<NumberJournal> =>
   Journal.open({
-    files: files(await openJournalDirectory(directory)),
+    files: files(await openJournalFiles(directory)),
     sum: (saved) => new Total(saved),
     log: silentLog,
   });

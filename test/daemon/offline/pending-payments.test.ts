@@ -2,12 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "#domain/ids.ts";
-import { openJournalDirectory } from "#offline/journal-files.ts";
 import { PendingPayments } from "#offline/pending-payments.ts";
-import { newDirectory, silentLog } from "./journals.ts";
+import { newDirectory, openJournalFiles, silentLog } from "./journals.ts";
 
 test("after a power cut has torn its last lines, the file opens and every payment in doubt is still pending", async (t) => {
-  const files = await openJournalDirectory(newDirectory(t));
+  const files = await openJournalFiles(newDirectory(t));
   await files.replace("asked.txt", '+"first"\n+"second"\n-"fi\0\0t"\n-"second"\n+"th\0\0d"\n');
   const pending = await PendingPayments.open(files, silentLog);
   await pending.close();

@@ -8,11 +8,11 @@ import { openBooks } from "#books/index.ts";
 import { TillReview } from "#books/reviews/till-review.ts";
 import { type RowId, type TillName, takeBackCommandId, type UserId } from "#domain/ids.ts";
 import { isPosted, type Row } from "#domain/money/ledger.ts";
-import { openJournalDirectory } from "#offline/journal-files.ts";
 import { ReceiptNumbers } from "#offline/receipt-numbers.ts";
 import type { OutboxRow } from "#state/storage/keys.ts";
 import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { openJournalFiles } from "#test/daemon/offline/journals.ts";
 
 const till = "desk" as TillName;
 
@@ -86,7 +86,7 @@ test("after the count an administrator moves the payment, and the empty drawer s
 test("a move whose answer is lost keeps both its receipt numbers, and its retry gets the same", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "quoin-moved-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  const numbers = await ReceiptNumbers.open(await openJournalDirectory(folder));
+  const numbers = await ReceiptNumbers.open(await openJournalFiles(folder));
   const sent: unknown[] = [];
   const sendLost = (payment: RowId, to: UserId) =>
     assert.rejects(
