@@ -91,7 +91,10 @@ test("a grey picture with an ICC profile prints", { skip }, async (t) => {
   const objects = flatTree(["500 0 0 500 0 0 cm /A Do"]);
   const resources = "/Resources << /XObject << /A 5 0 R >> >>";
   objects.set(3, `<< /Type /Page /Parent 2 0 R /Contents 4 0 R ${resources} >>`);
-  objects.set(5, stream("ab", "/Subtype /Image /Width 2 /Height 1 /BitsPerComponent 8 /ColorSpace [/ICCBased 6 0 R]"));
+  objects.set(
+    5,
+    stream("ab", "/Subtype /Image /Width 2 /Height 1 /BitsPerComponent 8 /ColorSpace [/ICCBased 6 0 R]"),
+  );
   objects.set(6, stream(readFileSync(path), "/N 1"));
   const postScript = await print(t, pdfBytes({ objects }));
   assert.deepEqual([postScript.includes("CIEBased"), countPages(postScript)], [false, 1]);

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import { setImmediate } from "node:timers/promises";
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import type { SourceDocument } from "#printing/documents/convert/conversion.ts";
 import { listSides } from "#printing/documents/convert/sides/imposition.ts";
 import { boundsOf } from "#printing/documents/convert/sides/matrix.ts";
 import { pwgOffsets } from "#printing/documents/inspect/raster/pwg.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { Pixels } from "#test/fixtures/blocks.ts";
 import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
 import {
@@ -159,7 +159,7 @@ test("if one of two processes fails, the other's earlier sides still arrive, and
       async writeSides(_open, { share = { first: 0, of: 1 } }, take) {
         for (let side = share.first; side < 20; side += share.of) {
           if (side === 5) return { refused: "document-damaged" };
-          if (side % 2 === 0) await setImmediate();
+          if (side % 2 === 0) await systemClock.sleep(1);
           for (const piece of [Buffer.from(`side ${side};`), new Uint8Array(0)]) void take(piece);
         }
         return undefined;
