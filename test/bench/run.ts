@@ -59,7 +59,7 @@ interface Benchmark {
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   decide: { minutes: 1, measure: decide },
   inspect: { minutes: 2, measure: inspect },
-  paper: { minutes: 6, measure: paper },
+  paper: { minutes: 9, measure: paper },
   ipptool: { minutes: 2, measure: ipptool },
   door: { minutes: 4, measure: printJobRate },
   flood: { minutes: 1, measure: flood },
