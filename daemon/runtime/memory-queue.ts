@@ -61,7 +61,10 @@ export const createMemoryFault = (message: string): Fault =>
 const rankOf = ({ urgency }: Need): number => urgencies.indexOf(urgency);
 const displaced = new Error("the work made room for a print");
 
-/** Says whether `turn` would wait too long for `running`, which is long work, or a thread that a print cannot stop. */
+/**
+ * Says whether `turn` may go ahead of `running`. Short work overtakes long or overdue work, unless that is on its
+ * last attempt. Only a print overtakes work that cannot be stopped.
+ */
 function mayOvertake(turn: Turn, running: Turn): boolean {
   if (turn.isLong) return false;
   if (!running.stop) return turn.urgency === "printer";

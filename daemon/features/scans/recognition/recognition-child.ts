@@ -7,7 +7,10 @@ import { recognizeScan } from "./recognize-scan.ts";
 
 const pieceBytes = 1024 * 1024;
 const maxErrorLength = 200;
-/** The scan comes in and the PDF goes out here. A socket would need Node's permission to use the network. */
+/**
+ * The file descriptor from which this process reads the scan, and to which it writes the PDF. It is used as a
+ * plain file, because opening it as a socket would need Node's permission to use the network.
+ */
 const documents = 3;
 
 function waitForTurn(): Promise<unknown> {

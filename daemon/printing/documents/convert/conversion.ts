@@ -64,7 +64,10 @@ export interface ConversionOptions {
 
 /** Enough for 4 000 sides of photographs at 300 dpi. */
 const maxScratchBytes = 8 * 1024 * 1024 * 1024;
-/** More than a raster's file header, which is written before anything has been drawn. */
+/**
+ * How many bytes to wait for before a conversion counts as begun. A raster's file header is written before
+ * anything is drawn, so this must be longer than that header.
+ */
 const firstBytes = 16;
 
 export function createConversion(parts: ConversionOptions): Conversion {

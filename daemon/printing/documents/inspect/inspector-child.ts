@@ -88,7 +88,7 @@ export interface InspectionRequest {
   readonly commands?: readonly DriverCommand[];
 }
 
-/** The result of a request that inspects nothing. */
+/** Placeholder facts for the reply to a request that draws pages instead of counting them. */
 const withoutFacts: DocumentFacts = {
   pages: [{ color: false, size: "other" }],
   copiesInside: 1,

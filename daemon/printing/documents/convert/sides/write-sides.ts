@@ -21,7 +21,7 @@ import { SidePainter, toDots } from "./side-painter.ts";
 import { writeSidesPdf } from "./sides-pdf.ts";
 import { drawGrayPicture, writePclm, writeRasterPage } from "./sides-raster.ts";
 
-/** What the sides of a job show. */
+/** Says how to draw a job's sides: their layout, which pages keep their colour, and the stamp. */
 export interface SidesOrder<Spec = ConversionSpec> {
   readonly spec: Spec;
   /** For each page, whether it was priced as colour. Absent if the document was not priced. */

@@ -81,7 +81,10 @@ interface ParsedPdf {
   readonly file: PdfFile;
 }
 
-/** Reads the page tree and appends its corrections. Returns undefined if it is damaged, because PDFium may cope. */
+/**
+ * Reads a PDF's page tree, and appends corrections to the file. Returns undefined if the tree is damaged. That is
+ * no reason to refuse the file, because PDFium can often still open it.
+ */
 function parsePdf(document: HeldDocument, settings: InspectSettings): ParsedPdf | undefined {
   try {
     const file = new PdfFile(document);
