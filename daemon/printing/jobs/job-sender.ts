@@ -87,12 +87,13 @@ function weighEvidence(evidence: SenderEvidence, state: State): Finding {
 function weighClient(evidence: ClientEvidence, state: State): Finding {
   const { named, address, queue, payer = "" } = evidence;
   const isTrusted = named !== "" && trustsNamesFrom(queue, address, state);
-  const sent = withoutNamesakes(readName(evidence, state, { isTrusted }), evidence);
+  const { shared } = state.query({ name: "sending-address", address });
+  const read = withoutNamesakes(readName(evidence, state, { isTrusted }), evidence);
+  const sent = shared ? read : withoutVisitorsNames(read, evidence);
   const typed = readTypedName(payer, state);
   const name: NameReading = typed && typed !== sent.user ? { user: typed, steps: ["typed-user"] } : sent;
   if (name.isVouchedFor && name.user)
     return { strength: "bound", user: name.user, steps: [...name.steps, "trusted-computer"] };
-  const { shared } = state.query({ name: "sending-address", address });
   const strength = named === "" ? "none" : "named";
   const steps = shared ? [...name.steps, shared] : name.steps;
   if (name.user && hasStrength(strength, queue.leastStrength)) return { strength, user: name.user, steps };
@@ -162,6 +163,18 @@ function withoutNamesakes(name: NameReading, { named, address, computers }: Clie
     .listOpenPages(address)
     .some((person) => person.id !== name.user && resemblesPerson(named, person));
   return hasNamesake ? { steps: ["name-of-several"] } : name;
+}
+
+/**
+ * A visitor's computer may send the name of a local namesake. So an unverified name leads to nobody while a visitor has
+ * their page open at its address, unless the person whom it names has theirs open there too.
+ */
+function withoutVisitorsNames(name: NameReading, { address, computers }: ClientEvidence): NameReading {
+  if (!name.user || !name.steps.includes("name-not-believed")) return name;
+  const present = computers.signedIn.listOpenPages(address);
+  const mayBeVisitors =
+    present.some(({ visit }) => visit !== undefined) && !present.some(({ id }) => id === name.user);
+  return mayBeVisitors ? { steps: ["name-of-several"] } : name;
 }
 
 /**

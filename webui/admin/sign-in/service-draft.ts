@@ -39,7 +39,7 @@ export const toDraft = (service: SignInServiceView | undefined) => ({
   addsPeople: service?.addsPeople ?? false,
   offered: service?.offered ?? false,
   // Undefined until it is switched, since saving an older service must not shut out the administrators who use it.
-  forOperators: service ? service.forOperators || undefined : false,
+  forOperators: service?.onlyLinkedOperators ? undefined : (service?.forOperators ?? false),
 });
 export type Draft = ReturnType<typeof toDraft>;
 

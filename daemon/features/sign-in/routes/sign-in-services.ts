@@ -84,6 +84,10 @@ export const signInServiceView = z
     forOperators: z
       .boolean()
       .describe("Whether the service may sign in people who have a role. A new one may not."),
+    onlyLinkedOperators: z
+      .literal(true)
+      .exactOptional()
+      .describe("Until `forOperators` is set, only those who already use the service may sign in with a role."),
     secret: z.boolean().describe("Whether a client secret is stored. The secret itself is never returned."),
     register: z
       .object({

@@ -103,6 +103,9 @@ test("a service whose trust for operators was never set signs in only the admini
   });
   it.box.world.apply(new Map([[keys.provider(stored.name), stored]]));
   await must(socket, "PUT /sign-in-services/sso", { title: "School" });
+  assert.partialDeepStrictEqual(await must(socket, "GET /sign-in-services"), {
+    services: [{ forOperators: true, onlyLinkedOperators: true }],
+  });
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
   assert.equal((await signIn("1")).outcome, "provider-untrusted");
   await must(socket, "PATCH /users/amelie", { roles: [] });

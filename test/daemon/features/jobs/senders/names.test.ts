@@ -154,3 +154,17 @@ test("a full name under an unknown domain may be the person's own laptop's, so i
     assert.deepEqual(jobs.map(hasOnlyTypedName), [true, false], named);
   }
 });
+
+test("a visitor's document does not go to the local person whose name their computer sends", async () => {
+  const site = new Site();
+  site.add("noe.garcin", "Noé Garcin");
+  site.describeNetwork({ logins: false }, { loginsElsewhere: false });
+  const visitor = await site.beginVisit();
+  for (const named of ["FIRM\\noe.garcin", "AzureAD\\NoeGarcin", "noe.garcin"]) {
+    assert.equal(site.whose(site.send(named)), "nobody", named);
+    assert.equal(site.whose(site.send(named, away)), "noe.garcin named", named);
+  }
+  assert.equal(visitor.look(), "name", "behind a router, the document may be Noé's");
+  site.signIn("noe.garcin");
+  assert.equal(site.whose(site.send("FIRM\\noe.garcin")), "noe.garcin named");
+});
