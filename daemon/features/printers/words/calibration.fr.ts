@@ -50,6 +50,7 @@ export const calibration: Translation<typeof english> = {
   "habit.head": "Particularités",
   "habit.ipp-1.1": "Elle a refusé IPP 2.0. Le boîtier utilise IPP 1.1.",
   "habit.ipp-1.0": "Elle a refusé IPP 2.0 et 1.1. Le boîtier utilise IPP 1.0.",
+  "habit.offers-tls": "Elle sait chiffrer. Le boîtier ne lui envoie aucun document en clair.",
   "habit.needs-tls": "Elle a refusé une connexion en clair. Le boîtier la chiffre.",
   "habit.old-tls":
     "Elle n'a proposé qu'un chiffrement ancien (TLS 1.0 ou 1.1). Le boîtier l'accepte pour elle.",

@@ -87,7 +87,9 @@ export const signInServiceView = z
     onlyLinkedOperators: z
       .literal(true)
       .exactOptional()
-      .describe("Until `forOperators` is set, only those who already use the service may sign in with a role."),
+      .describe(
+        "Until `forOperators` is set, only those who already use the service may sign in with a role.",
+      ),
     secret: z.boolean().describe("Whether a client secret is stored. The secret itself is never returned."),
     register: z
       .object({

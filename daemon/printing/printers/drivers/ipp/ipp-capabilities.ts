@@ -1,7 +1,7 @@
 // Asks an IPP printer what it can do, in general and in each format that the box may send.
 import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
-import { groupOf, textsOf } from "#ipp-protocol/build.ts";
+import { groupOf } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { parseTarget } from "#ipp-protocol/connection.ts";
 import { tags } from "#ipp-protocol/message.ts";
@@ -14,6 +14,7 @@ import {
   buildCapabilitiesRequest,
   buildFormatRequest,
   buildFullRequest,
+  listsTls,
   readAnnouncedCapabilities,
 } from "./ipp-messages.ts";
 import { PrinterRefusal } from "./ipp-refusal.ts";
@@ -50,8 +51,7 @@ export async function fetchAnnounced(
   const prints = listed.length === 0 ? announced.formats.length > 0 : listed.includes(operations.printJob);
   if (!prints && !createsJobs(announced))
     throw printerFault("what answers there does not say that it prints", "never", "printer-not-there");
-  const offersTls = textsOf(groupOf(response, tags.printer), "uri-security-supported").includes("tls");
-  if (offersTls && crossesNetworkInClear(client.uri)) await client.tryEncryption(signal);
+  if (listsTls(response) && crossesNetworkInClear(client.uri)) await client.tryEncryption(signal);
   return announced;
 }
 

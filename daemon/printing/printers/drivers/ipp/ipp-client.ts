@@ -13,7 +13,13 @@ import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import type { PrinterStatus } from "../driver-interface.ts";
 import { boxUserName } from "../printer-text.ts";
 import type { CertificateTrust } from "./certificate-pinning.ts";
-import { buildStatusRequest, type Requester, readStatus } from "./ipp-messages.ts";
+import {
+  buildCapabilitiesRequest,
+  buildStatusRequest,
+  listsTls,
+  type Requester,
+  readStatus,
+} from "./ipp-messages.ts";
 import { PrinterRefusal } from "./ipp-refusal.ts";
 import { describesPrinter, IppVersion } from "./ipp-version.ts";
 
@@ -26,6 +32,7 @@ export interface IppDeps {
   readonly format?: string;
 }
 
+type Line = Omit<IppCallOptions, "signal">;
 type CallOptions = Pick<IppCallOptions, "document" | "measureDocument" | "taken" | "answerTimeoutMs">;
 
 /** The printer has just answered, and a search waits 4 s for it in all. */
@@ -47,14 +54,11 @@ export class IppPrinterClient {
   readonly habits: KnownHabits;
   /** Set once this printer has been seen to count the pages of a job that it had not ended. */
   countsWhilePrinting = false;
-  readonly #line: Omit<IppCallOptions, "signal">;
-  readonly #offeredLine: Omit<IppCallOptions, "signal">;
+  readonly #line: Line;
+  readonly #offeredLine: Line;
   readonly #version: IppVersion;
-  /**
-   * `doubtful`: an encrypted call has failed, and a new trial must precede the next. `slow`: a trial got no answer in
-   * time, and a longer one must precede the next job.
-   */
-  #offeredTls: "unused" | "works" | "doubtful" | "slow" = "unused";
+  /** Set while the last trial of TLS got no answer in time. A longer one must then precede the next job. */
+  #wasTlsSlow = false;
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -93,26 +97,27 @@ export class IppPrinterClient {
   }
 
   async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
-    if (this.#offeredTls === "doubtful") await this.tryEncryption(signal);
-    if (this.#offeredTls === "slow" && request.code !== operations.getPrinterAttributes)
-      await this.tryEncryption(signal, patientTlsTrialMs);
-    const line = this.#chooseLine();
+    const asksAboutPrinter = request.code === operations.getPrinterAttributes;
+    if (this.#wasTlsSlow && !asksAboutPrinter) await this.tryEncryption(signal, patientTlsTrialMs);
+    const usesOffer = this.habits.has("offers-tls") && !this.habits.has("needs-tls");
+    const call = (line: Line): Promise<Message> => this.#exchange(request, { ...line, signal, ...options });
+    if (!usesOffer) return call(this.#line);
     try {
-      return await this.#exchange(request, { ...line, signal, ...options });
+      return await call(this.#offeredLine);
     } catch (error) {
-      if (line === this.#line || error instanceof HttpRefusal) throw error;
-      this.#offeredTls = "doubtful";
       const mayBeSwitchedOff =
         error instanceof LineDropped || (isFault(error) && error.trouble === "printer-tls-failed");
-      if (!mayBeSwitchedOff || request.code !== operations.getPrinterAttributes) throw error;
-      await this.tryEncryption(signal);
-      return this.#exchange(request, { ...this.#chooseLine(), signal, ...options });
+      if (!asksAboutPrinter || !mayBeSwitchedOff || !(await this.#hasWithdrawnTls(signal))) throw error;
+      this.habits.forget("offers-tls");
+      return call(this.#line);
     }
   }
 
-  #chooseLine(): Omit<IppCallOptions, "signal"> {
-    const usesOffer = this.#offeredTls === "works" || this.#offeredTls === "doubtful";
-    return usesOffer && !this.habits.has("needs-tls") ? this.#offeredLine : this.#line;
+  /** A failed handshake is no reason to send documents in clear: the printer itself must no longer list TLS. */
+  async #hasWithdrawnTls(signal: AbortSignal): Promise<boolean> {
+    const request = { ...buildCapabilitiesRequest(this.requester()), version: this.#version.number };
+    const response = await this.#exchange(request, { ...this.#line, signal });
+    return describesPrinter(response) && !listsTls(response);
   }
 
   async #exchange(request: Message, options: IppCallOptions): Promise<Message> {
@@ -133,23 +138,21 @@ export class IppPrinterClient {
   }
 
   /**
-   * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The outcome is
-   * not stored, and the certificate is not pinned: such a printer would take the document in clear too.
+   * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The certificate
+   * is not pinned: such a printer would take the document in clear too.
    */
   async tryEncryption(signal: AbortSignal, trialMs = tlsTrialMs): Promise<void> {
-    if (this.#offeredTls === "works" || this.habits.has("needs-tls")) return;
+    if (this.habits.has("offers-tls") || this.habits.has("needs-tls")) return;
     const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
     const timeout = this.clock.timeout(trialMs);
     const trial = { ...this.#offeredLine, signal: AbortSignal.any([signal, timeout]) };
     try {
-      this.#offeredTls = describesPrinter(await sendIppRequest(this.uri, request, trial))
-        ? "works"
-        : "unused";
+      if (describesPrinter(await sendIppRequest(this.uri, request, trial))) this.habits.learn("offers-tls");
+      this.#wasTlsSlow = false;
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
       // Only the printer's own failure, or its silence for the longer time, allows a document to go in clear.
-      const isUndecided = signal.aborted || (timeout.aborted && trialMs === tlsTrialMs);
-      this.#offeredTls = isUndecided ? "slow" : "unused";
+      this.#wasTlsSlow = signal.aborted || (timeout.aborted && trialMs === tlsTrialMs);
     }
   }
 

@@ -291,6 +291,9 @@ function readColor(from: Group | undefined): boolean | undefined {
   return isSupported === false ? undefined : true;
 }
 
+export const listsTls = (response: Message): boolean =>
+  textsOf(groupOf(response, tags.printer), "uri-security-supported").includes("tls");
+
 /** Reads a printer's capabilities from its response to {@link buildCapabilitiesRequest}. */
 export function readAnnouncedCapabilities(response: Message, askedAt: number): AnnouncedCapabilities {
   const from = groupOf(response, tags.printer);

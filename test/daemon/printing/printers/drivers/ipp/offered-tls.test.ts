@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
 import { TLSSocket } from "node:tls";
+import { keyword } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { IppPrinterClient } from "#printing/printers/drivers/ipp/ipp-client.ts";
 import { buildStatusRequest } from "#printing/printers/drivers/ipp/ipp-messages.ts";
@@ -50,7 +51,7 @@ async function startOfferingPrinter(t: TestContext) {
     return port.wasEncrypted;
   };
   assert.equal(await isEncrypted(), false);
-  return { port, client, isEncrypted };
+  return { printer, port, client, isEncrypted };
 }
 
 test("a printer that only offers TLS keeps working with a new certificate, and with TLS switched off", async (t) => {
@@ -62,6 +63,26 @@ test("a printer that only offers TLS keeps working with a new certificate, and w
   assert.equal(client.habits.has("needs-tls"), false);
   port.tls = "drops";
   assert.equal(await isEncrypted(), false);
+});
+
+test("a printer that has encrypted and still lists TLS gets no job in clear while its handshakes fail", async (t) => {
+  const { printer, port, client, isEncrypted } = await startOfferingPrinter(t);
+  printer.say([keyword("uri-security-supported", "none", "tls")], Infinity);
+  await client.tryEncryption(t.signal);
+  port.tls = "drops";
+  const restarted = new IppPrinterClient(client.uri, {
+    clock: client.clock,
+    habits: client.habits,
+    trust: { accept: async () => false },
+  });
+  for (const each of [client, restarted]) {
+    await assert.rejects(each.status(t.signal), { code: "printer-failed" });
+    const request = { ...buildStatusRequest(each.requester()), code: operations.validateJob };
+    await assert.rejects(each.send(request, t.signal), { code: "printer-failed" });
+  }
+  assert.equal(printer.asked.includes(operations.validateJob), false);
+  port.tls = 1;
+  assert.equal(await isEncrypted(), true);
 });
 
 test("a trial of TLS that was too slow is made again at the next probe", async (t) => {
