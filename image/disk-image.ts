@@ -109,6 +109,8 @@ async function buildSystem(key: ReturnType<typeof createPrivateKey>): Promise<st
     // The GRUB of installed boxes is never updated, and reads the kernel from this file: it knows xz, but no zstd.
     "-comp",
     "xz",
+    // This filter, which GRUB knows too, makes programs about a twentieth smaller.
+    ...(architecture.debian === "amd64" ? ["-Xbcj", "x86"] : []),
     "-b",
     "256K",
     "-no-xattrs",
