@@ -299,12 +299,20 @@ test("a client can select single and adjacent pages, in up to 200 ranges", async
   assert.equal(await selectPages(201), undefined);
 });
 
-test("malformed option values, unordered page ranges and over 999 copies are not accepted", async (context) => {
+test("a job of over 999 copies is refused, and not printed once", async (context) => {
+  const { port } = await startServer(context);
+  const response = await sendIpp(port, { code: operations.validateJob, job: [integer("copies", 1000)] });
+  assert.deepEqual(
+    [response.status, response.unsupported],
+    [statuses.attributesOrValuesNotSupported, ["copies"]],
+  );
+});
+
+test("malformed option values and unordered page ranges are not accepted", async (context) => {
   const { port } = await startServer(context);
   const wrong = [
     [keyword("copies", "2")],
     [integer("copies", 0)],
-    [integer("copies", 1000)],
     [integer("copies", 1, 2)],
     [integer("sides", 1)],
     [attribute("page-ranges", tags.rangeOfInteger, { from: 4, to: 6 }, { from: 6, to: 9 })],

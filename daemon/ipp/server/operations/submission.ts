@@ -6,7 +6,7 @@ import type { Ticket } from "#domain/jobs/document.ts";
 import { type Job, pickCarriedFields } from "#domain/jobs/job.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { booleanOf, group, textOf } from "#ipp-protocol/build.ts";
+import { booleanOf, group, numberOf, textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { senderOfCall } from "../call-identity.ts";
@@ -195,7 +195,9 @@ function readSubmission(call: Call, context: IppContext): SubmissionRequest | Ip
   const requested = readTicket([...accounts, ...call.template], offer);
   const { ticket, heldByClient, payer, unsupported: ignored } = requested;
   const requiresFidelity = booleanOf(operation, "ipp-attribute-fidelity") === true;
-  if (ignored.length > 0 && requiresFidelity) {
+  // One copy is no substitute for a thousand.
+  const asksTooMany = (numberOf(ignored, "copies") ?? 0) > offer.copies;
+  if (asksTooMany || (ignored.length > 0 && requiresFidelity)) {
     return unsupportedResponse(
       statuses.attributesOrValuesNotSupported,
       ignored,
