@@ -46,6 +46,8 @@ export interface DriverSettings {
   readonly finishes?: readonly Finish[];
   /** IPP's `media-type`, where the driver's name for the paper is a known one. */
   readonly paperType?: string;
+  /** IPP's `media-source`. */
+  readonly tray?: string;
   /** Set if printer commands precede the document. */
   readonly hasHeader?: true;
   /**

@@ -79,13 +79,13 @@ export function formatAsOriginal(
 }
 
 /**
- * Adds to the ticket the greyscale, finishes and paper type that the printer driver wrote into the file.
+ * Adds to the ticket the greyscale, finishes, paper type and tray that the printer driver wrote into the file.
  * Options that the client chose itself are kept.
  */
 export function withDriverSettings(ticket: Ticket, { driver = {} }: PackedFacts): Ticket {
-  const { gray, finishes, paperType } = driver;
+  const { gray, finishes, paperType, tray } = driver;
   const chosen = {
-    ...defined({ paperType }),
+    ...defined({ paperType, tray }),
     ...ticket,
     ...(gray && ticket.color === "auto" ? { color: "monochrome" as const } : {}),
   };
@@ -250,7 +250,7 @@ const isTiedTo = ({ printers }: QueueDriver, { name, capabilities }: Printer): b
   printers.some((tied) => tied.name === name && isSameModel(tied.makeModel, capabilities?.makeModel ?? ""));
 
 /**
- * Removes from the print options the finishes or the paper type (as `feature` selects) that came from the
+ * Removes from the print options the finishes, the paper type or the tray (as `feature` selects) that came from the
  * file written by the printer driver. Returns undefined if there is nothing to remove, for example because
  * the user chose that option.
  */
@@ -259,14 +259,17 @@ export function withoutDriverOption(
   { driver = {} }: PackedFacts,
   feature: string,
 ): Ticket | undefined {
-  const { finishes = [], paperType } = driver;
+  const { finishes = [] } = driver;
   if (feature === "finishings" && finishesOf(ticket).some((finish) => finishes.includes(finish)))
     return withFinishes(
       ticket,
       finishesOf(ticket).filter((finish) => !finishes.includes(finish)),
     );
-  const { paperType: chosen, ...rest } = ticket;
-  return feature === "media-type" && chosen !== undefined && chosen === paperType ? rest : undefined;
+  const option = feature === "media-source" ? "tray" : feature === "media-type" ? "paperType" : undefined;
+  if (!option || driver[option] === undefined || ticket[option] !== driver[option]) return undefined;
+  const rest = { ...ticket };
+  delete rest[option];
+  return rest;
 }
 
 /**
@@ -281,7 +284,7 @@ export function listLostOptions(
   const isKept: Readonly<Partial<Record<DriverOption, boolean>>> = {
     finishing: finishesOf(printed).length === finishesOf(requested).length,
     "paper-type": driver.paperType !== undefined && printed.paperType === requested.paperType,
-    tray: requested.tray !== undefined,
+    tray: requested.tray !== undefined && printed.tray === requested.tray,
     "output-bin": requested.outputBin !== undefined,
   };
   return (driver.options ?? []).filter((option) => !isKept[option]);

@@ -1,6 +1,7 @@
 // Interprets the names that printer makers give to options and their choices, in PJL and in PostScript
 // feature comments. The names come from the PPD files in Debian's openprinting-ppds. Pure.
 import type { Finish } from "#domain/jobs/options/finishings.ts";
+import { toTrayKeyword } from "#printing/printers/drivers/pjl/pjl-options.ts";
 
 const switchedOff = /^(?:|0|FALSE|NO|OFF|NOTINSTALLED|[A-Z]+(?:OFF|NO|0)|[A-Z]*NONE)$/;
 const leftToPrinter =
@@ -58,3 +59,7 @@ const paperTypes: readonly (readonly [choice: RegExp, paperType: string])[] = [
 /** Maps a maker's upper-case name of a paper type to IPP's keyword; undefined if there is none. */
 export const paperTypeOf = (choice: string): string | undefined =>
   paperTypes.find(([name]) => name.test(choice))?.[1];
+
+/** Maps a maker's upper-case name of a tray to IPP's keyword; undefined if it leaves the tray to the printer. */
+export const trayOf = (choice: string): string | undefined =>
+  isDefaultChoice(choice) ? undefined : toTrayKeyword(choice.replace(/^(\d+)TRAY$/, "TRAY$1"));

@@ -166,7 +166,7 @@ export class DriverFileReader {
  */
 function mergeOptions(
   sources: readonly FileSettings[],
-): Pick<DriverSettings, "options" | "removed" | "finishes" | "paperType"> {
+): Pick<DriverSettings, "options" | "removed" | "finishes" | "paperType" | "tray"> {
   const hasPosition = (finish: Finish): number => Number(finish.includes("-"));
   const all = sources
     .flatMap(({ finishes = [] }) => finishes)
@@ -184,6 +184,7 @@ function mergeOptions(
     removed: unlessEmpty(removed),
     finishes: unlessEmpty(finishes),
     paperType: sources.findLast(({ paperType }) => paperType !== undefined)?.paperType,
+    tray: sources.findLast(({ tray }) => tray !== undefined)?.tray,
   });
 }
 

@@ -7,7 +7,7 @@ import type { DriverOption, RemovedCommand } from "#domain/jobs/driver-file.ts";
 import type { Finish } from "#domain/jobs/options/finishings.ts";
 import type { DriverCommand } from "#domain/printers/queue-driver.ts";
 import { fromPjlPaper } from "#printing/printers/drivers/pjl/pjl-paper.ts";
-import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
+import { finishOfOption, isDefaultChoice, paperTypeOf, trayOf } from "./driver-choices.ts";
 import {
   copiesRequestedBy,
   type HeaderCommand,
@@ -31,6 +31,7 @@ export interface FileSettings extends DocumentCommands {
   readonly removed?: readonly RemovedCommand[];
   readonly finishes?: readonly Finish[];
   readonly paperType?: string;
+  readonly tray?: string;
 }
 
 const optionNames: readonly (readonly [name: RegExp, option: DriverOption])[] = [
@@ -93,6 +94,7 @@ export class HeaderReader {
         media: fromPjlPaper(value("FITTOPAGESIZE") ?? "") ?? fromPjlPaper(value("PAPER") ?? ""),
         gray: this.#isGray(),
         paperType: paperTypeOf(value("MEDIATYPE") ?? value("PAPERTYPE") ?? ""),
+        tray: trayOf(value("MEDIASOURCE") ?? value("TRAY") ?? value("SOURCETRAY") ?? ""),
       }),
       options,
       finishes,

@@ -1,9 +1,10 @@
 // Reads driver options from the text of a PostScript file, and replaces commands that must not reach a
 // printer with harmless ones. It matches what real drivers write (the PPD files in Debian's
 // openprinting-ppds), so it does not catch deliberately hidden commands. Pure.
+import { defined } from "#domain/defined.ts";
 import type { DriverOption, RemovedCommand } from "#domain/jobs/driver-file.ts";
 import type { Finish } from "#domain/jobs/options/finishings.ts";
-import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
+import { finishOfOption, isDefaultChoice, paperTypeOf, trayOf } from "./driver-choices.ts";
 import type { FileSettings } from "./header-settings.ts";
 
 interface DisarmRule {
@@ -140,6 +141,7 @@ export class PostScriptReader {
   readonly #removed = new Set<RemovedCommand>();
   readonly #finishes = new Set<Finish>();
   #paperType: string | undefined;
+  #tray: string | undefined;
   /**
    * A PostScript comment that opens a printer feature and came at the end of the previous chunk, so that the
    * feature's code has not been read yet.
@@ -157,12 +159,11 @@ export class PostScriptReader {
 
   settings(): FileSettings {
     this.#scan(this.#lines.end());
-    const paperType = this.#paperType === undefined ? {} : { paperType: this.#paperType };
     return {
       options: [...this.#options],
       removed: [...this.#removed],
       finishes: [...this.#finishes],
-      ...paperType,
+      ...defined({ paperType: this.#paperType, tray: this.#tray }),
     };
   }
 
@@ -184,6 +185,7 @@ export class PostScriptReader {
     for (const [names, option] of optionNames) if (names.test(name)) this.#options.add(option);
     this.hasDuplexFeature ||= name.includes("DUPLEX");
     if (name === "MEDIATYPE") this.#paperType = paperTypeOf(choice);
+    if (name === "INPUTSLOT") this.#tray = trayOf(choice);
     const finish = finishOfOption(name, choice);
     if (finish !== undefined) this.#finishes.add(finish);
   }

@@ -104,15 +104,13 @@ const createKeywordMapper =
   (value: string): string =>
     lookUp(keywords, value) ?? value.toLowerCase().replace(/^(?:in)?tray(\d+)$/, "tray-$1");
 
+export const toTrayKeyword = createKeywordMapper(trayKeywords);
+
 /** Reads a printer's options from its INFO VARIABLES. */
 export function readPjlOptions(variables: PjlEntries): PjlOptions {
   const finishers = Object.keys(finishKeywords);
   return {
-    trays: readAssignments(
-      variables,
-      ["MEDIASOURCE", "TRAY", "SOURCETRAY"],
-      createKeywordMapper(trayKeywords),
-    ),
+    trays: readAssignments(variables, ["MEDIASOURCE", "TRAY", "SOURCETRAY"], toTrayKeyword),
     paperTypes: readAssignments(variables, ["MEDIATYPE"], createKeywordMapper(paperKeywords)),
     outputBins: readAssignments(variables, ["OUTBIN"], createKeywordMapper(binKeywords)),
     orientations: readAssignments(variables, ["ORIENTATION"], (value) => lookUp(orientationKeywords, value)),

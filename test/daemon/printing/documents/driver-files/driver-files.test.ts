@@ -106,6 +106,7 @@ test("copies, duplex, paper, greyscale and printer options are read from the dri
     removed: ["storing"],
     finishes: ["staple-top-left"],
     paperType: "cardstock",
+    tray: "tray-2",
     gray: true,
     hasHeader: true,
   });
