@@ -8,6 +8,7 @@ import {
   ensuresGray,
   type Feature,
   listUnsupportedFeatures,
+  mayPrintColor,
   type SheetBack,
   usualMargin,
   withKnownColor,
@@ -79,6 +80,8 @@ export interface ConversionSpec {
   readonly gray: boolean;
   /** Set if the printer has no grey mode, so that the document itself must lose its colour. */
   readonly isStrictlyGray?: true;
+  /** The pages that must lose their traces of colour, as in `PackedFacts`. */
+  readonly tintedPages?: string;
   /** The pages to print, as ranges in ascending order without overlaps. */
   readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
   /** Layout of several pages on one side. Requires `sheet`. */
@@ -179,7 +182,9 @@ export function planPrint(
   const request: PrintRequest = { ticket, facts, format, able: capabilities };
   const [first, ...rest] = listMissingFeatures(request);
   if (first === undefined) {
-    const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
+    const converted = gainsByConversion(request)
+      ? planConversion(withPaperOfLayout(request), engines)
+      : undefined;
     const printerTicket =
       format === "application/pdf"
         ? withPagePapers(withOwnPaper(ticket, request), facts, capabilities)
@@ -219,10 +224,18 @@ function listMissingFeatures(request: PrintRequest): readonly Feature[] {
 const needsGrayDocument = ({ ticket, facts, able }: PrintRequest): boolean =>
   ticket.color === "monochrome" && !ensuresGray(able) && hasColorPages(facts, ticket);
 
+/** Whether pages that are charged as black would keep their traces of colour, unless they are converted. */
+const wouldPrintTints = ({ ticket, facts, format, able }: PrintRequest): boolean =>
+  facts.tintedPages !== undefined &&
+  mayPrintColor(able) &&
+  (isRaster(format) || !ensuresGray(able) || (ticket.color !== "monochrome" && hasColorPages(facts, ticket)));
+
 /** Whether a document that the printer accepts should still be converted if the box can do so. */
 function gainsByConversion(request: PrintRequest): boolean {
   const { ticket, facts, format, able: capabilities } = request;
-  if (needsGrayDocument(request) || facts.needsCorrection) return true;
+  if (needsGrayDocument(request) || wouldPrintTints(request) || facts.needsCorrection) return true;
+  // Printers differ in the order and the turn of several pages on a side, and the preview shows the box's.
+  if (ticket.numberUp > 1) return true;
   // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
   // the same whether one copy is printed or several.
   if (format === "image/jpeg") return false;
@@ -232,14 +245,9 @@ function gainsByConversion(request: PrintRequest): boolean {
     (ticket.scaling === "none" || ticket.scaling === "fill") &&
     capabilities.scalings?.includes(ticket.scaling) === true;
   if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
-  // Printers support page ranges and several pages per side only for formats that they render themselves, so
-  // a raster with those options must be converted. So must a raster whose details are unknown, as in job
-  // records from older versions.
-  if (
-    isRaster(format) &&
-    (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
-  )
-    return true;
+  // Printers support page ranges only for formats that they render themselves, so a raster with one must be
+  // converted. So must a raster whose details are unknown, as in job records from older versions.
+  if (isRaster(format) && (facts.raster === undefined || ticket.pageRanges !== undefined)) return true;
   return countEmbeddedCopies(request, format) > 1;
 }
 
@@ -389,23 +397,26 @@ function chooseTarget(request: PrintRequest): TargetFormat | undefined {
 function withSinglePaperSize(request: PrintRequest): Ticket {
   const { ticket, facts, able: capabilities } = request;
   const target = chooseTarget(request) ?? "application/pdf";
-  const isLaidOut = planLayout(request, target) !== undefined;
+  const isLaidOut = planLayout(request) !== undefined;
   if (ticket.media !== undefined || (!isLaidOut && target === "application/pdf")) return ticket;
   return withCommonestPaper(ticket, facts, capabilities, isLaidOut);
 }
+
+const withPaperOfLayout = (request: PrintRequest): PrintRequest =>
+  planLayout(request) ? { ...request, ticket: withSinglePaperSize(request) } : request;
 
 function buildConversionSpec(request: PrintRequest): ConversionSpec | undefined {
   const { ticket, facts, format, able: capabilities } = request;
   const target = chooseTarget(request);
   if (target === undefined) return undefined; // The printer accepts no format that the box can produce.
   const copies = countEmbeddedCopies(request, target);
-  const layout = planLayout(request, target);
+  const layout = planLayout(request);
   const keepsSizes =
     target === "application/pdf" ||
     (isRaster(format) && isRaster(target) && !needsTurning(facts, capabilities));
   const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(request);
   if (layout && !sheet) return undefined; // A layout needs a single sheet size to print and charge by.
-  const impressions = impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 });
+  const impressions = impressionsInCopy(facts, ticket);
   return {
     target,
     gray: ticket.color === "monochrome",
@@ -417,6 +428,7 @@ function buildConversionSpec(request: PrintRequest): ConversionSpec | undefined 
     dpi: chooseDpi(target, capabilities, facts.raster?.dpi),
     impressions: impressions * copies,
     ...defined({
+      tintedPages: wouldPrintTints(request) ? facts.tintedPages : undefined,
       layout,
       sheet,
       zoom:
@@ -440,8 +452,7 @@ function chooseRasterTypes(
   return { rasterType, grayType: grayType === rasterType || isRaster(request.format) ? undefined : grayType };
 }
 
-function planLayout(request: PrintRequest, target: TargetFormat): Layout | undefined {
-  const { ticket, facts, able: capabilities } = request;
+function planLayout({ ticket, facts }: PrintRequest): Layout | undefined {
   const { numberUp } = ticket;
   const across = facts.across ? { across: true as const } : {};
   if (isBooklet(ticket)) {
@@ -451,13 +462,7 @@ function planLayout(request: PrintRequest, target: TargetFormat): Layout | undef
     const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
     return { numberUp, pages: order.length, ...across, order };
   }
-  // If the copies are written into the document, the box must also place the pages on the sides itself.
-  // Otherwise the printer would fill a copy's last side with the next copy's first pages.
-  const printerLaysOut =
-    capabilitiesForFormat(capabilities, target).numberUp?.includes(numberUp) &&
-    !isStreamed(target) &&
-    countEmbeddedCopies(request, target) === 1;
-  if (numberUp === 1 || printerLaysOut) return undefined;
+  if (numberUp === 1) return undefined;
   return { numberUp, pages: impressionsInCopy(facts, { ...ticket, numberUp: 1 }), ...across };
 }
 
@@ -479,7 +484,7 @@ function buildPrinterTicket(
     // Omit the orientation for sheets laid out or rendered here, so that the printer does not rotate them
     // again.
     ...(orientation && conversion.target === "application/pdf" && !conversion.layout ? { orientation } : {}),
-    numberUp: conversion.layout ? 1 : ticket.numberUp,
+    numberUp: 1,
     copies: conversion.copies > 1 ? 1 : copiesOf(facts, ticket),
     sides: conversion.sides,
     color: mayRequestColorMode ? ticket.color : "auto",

@@ -79,6 +79,8 @@ export type { SizeClass } from "./paper/paper-size.ts";
 
 export interface Page extends PageSize {
   readonly color: boolean;
+  /** Set if a page that counts as black has traces of colour, such as a scan's paper. It must be made grey. */
+  readonly tinted?: true;
 }
 
 /** Resolution, pixel types and header settings of a client's PWG or Apple raster. */
@@ -131,10 +133,7 @@ export interface DocumentFacts extends OddSizeFacts {
   readonly reflow?: Reflow;
   /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
   readonly driver?: DriverSettings;
-  /**
-   * Set for a PDF with layers or faulty annotations. Ghostscript is then given a corrected version of the
-   * file, made by the document inspector, instead of the original.
-   */
+  /** Set for a PDF with layers, printable annotations or damage. A printer gets it as it was priced, not as it came. */
   readonly needsCorrection?: true;
   /** The engine that inspected the document, such as "poppler" or "pdfium". */
   readonly engine: string;
@@ -162,6 +161,8 @@ export type PackedFacts = Omit<DocumentFacts, "pages"> & {
   readonly original?: OriginalFacts;
   /** One letter per page for its size, in upper case if the page has colour. */
   readonly pages: string;
+  /** One bit for each `tinted` page, the first page's lowest, in hexadecimal. Absent if there is none. */
+  readonly tintedPages?: string;
 };
 
 /**
@@ -198,13 +199,26 @@ const sizeLetters: Readonly<Record<SizeClass, string>> = {
   large: "x",
 };
 
-/** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
 /** Says for each page whether it has colour. */
 export const listColorPages = ({ pages }: PackedFacts): readonly boolean[] =>
   Array.from(pages, (letter) => unpackPage(letter).color);
 
+/** Says whether a page, numbered from 1, is `tinted`. */
+export const isTintedPage = ({ tintedPages = "" }: Pick<PackedFacts, "tintedPages">, page: number): boolean =>
+  ((Number.parseInt(tintedPages.at(-Math.ceil(page / 4)) ?? "0", 16) >> ((page - 1) % 4)) & 1) === 1;
+
+const packTints = (pages: readonly Page[]): string =>
+  BigInt(
+    `0b${pages
+      .map(({ tinted }) => (tinted ? 1 : 0))
+      .toReversed()
+      .join("")}`,
+  ).toString(16);
+
+/** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
 export const packFacts = (facts: DocumentFacts): PackedFacts => ({
   ...facts,
+  ...(facts.pages.some(({ tinted }) => tinted) ? { tintedPages: packTints(facts.pages) } : {}),
   pages: facts.pages
     .map(({ color, size }) => (color ? sizeLetters[size].toUpperCase() : sizeLetters[size]))
     .join(""),

@@ -28,18 +28,10 @@ export function planStampedPrint(
   const preferred = withoutAvoidedFormats(capabilities);
   const inPreferred = preferred && planStampedPrint(ticket, facts, format, preferred, engines);
   if (inPreferred) return inPreferred;
-  const plan = planConversion({ ticket, facts, format, able: withoutLayouts(capabilities) }, engines);
+  const plan = planConversion({ ticket, facts, format, able: capabilities }, engines);
   if (!plan?.making || "lacks" in checkCollation(plan, capabilities)) return undefined;
   return { ...plan, making: plan.making, printerTicket: withoutCropping(plan.printerTicket) };
 }
-
-const withoutLayouts = (capabilities: Capabilities): Capabilities => ({
-  ...capabilities,
-  numberUp: [1],
-  byFormat: Object.fromEntries(
-    Object.entries(capabilities.byFormat ?? {}).map(([format, own]) => [format, { ...own, numberUp: [1] }]),
-  ),
-});
 
 /** A printer that fills the paper, or turns a page without shrinking it, would cut the watermark off. */
 function withoutCropping(ticket: Ticket): Ticket {

@@ -9,6 +9,12 @@ const squarePixels = 4;
 const spreadOf = (redGreen: number, greenBlue: number): number =>
   Math.max(Math.abs(redGreen), Math.abs(greenBlue), Math.abs(redGreen + greenBlue));
 
+/** The black of CMYK and its greys are drawn with a spread of up to this. */
+const maxGraySpread = 5;
+
+export const isGray = (red: number, green: number, blue: number): boolean =>
+  spreadOf(red - green, green - blue) <= maxGraySpread;
+
 type Tint = readonly [redGreen: number, greenBlue: number];
 
 /**
@@ -17,7 +23,7 @@ type Tint = readonly [redGreen: number, greenBlue: number];
  */
 export class ColorSurvey {
   /** The largest spread of any pixel. */
-  strongest = 0;
+  #strongest = 0;
   readonly #threshold: number;
   readonly #tintThreshold: number;
   readonly #allowed: number;
@@ -53,7 +59,7 @@ export class ColorSurvey {
   /** Adds a pixel of the current row. Grey ones may be left out. */
   add(column: number, redGreen: number, greenBlue: number): void {
     const spread = spreadOf(redGreen, greenBlue);
-    if (spread > this.strongest) this.strongest = spread;
+    if (spread > this.#strongest) this.#strongest = spread;
     if (spread > this.#threshold) this.#strongPixels += 1;
     if (spread <= this.#tintThreshold / 2) return;
     const at = 3 * Math.floor(column / this.#side);
@@ -87,6 +93,11 @@ export class ColorSurvey {
     const cast = this.#findCast();
     const tinted = this.#tints.filter((tint) => measureBeyond(cast, tint) > this.#tintThreshold).length;
     return tinted * (this.#isNoisy ? 1 : this.#side ** 2) > this.#allowed;
+  }
+
+  /** Whether any pixel is not grey. */
+  get hasTrace(): boolean {
+    return this.#strongest > maxGraySpread;
   }
 
   /** The paper of a scan is what tints at least a third of it. */

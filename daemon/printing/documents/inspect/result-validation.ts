@@ -98,7 +98,7 @@ function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | 
   const raster = parseRaster(value.raster);
   if (value.raster !== undefined && raster === undefined) return undefined;
   return {
-    pages: pages.map(({ color, size }) => ({ color, size })),
+    pages: pages.map(({ color, size, tinted }) => ({ color, size, ...(tinted === true ? { tinted } : {}) })),
     copiesInside: Number(copiesInside),
     ...(sidesInside === undefined ? {} : { sidesInside: sidesInside as Sides }),
     ...defined({ mediaInside, raster }),
@@ -135,12 +135,13 @@ function parseDriver(value: Record<string, unknown>, pages: number): DriverSetti
   const filterKnown = <T>(known: readonly T[], list: unknown): readonly T[] | undefined =>
     Array.isArray(list) ? known.filter((each) => list.includes(each)) : undefined;
   const flag = (name: keyof DriverSettings): true | undefined => value[name] === true || undefined;
-  const { paperType, blankBackEvery: length } = value;
+  const { paperType, tray, blankBackEvery: length } = value;
   return defined({
     options: filterKnown(driverOptions, value["options"]),
     removed: filterKnown(removedCommands, value["removed"]),
     finishes: filterKnown(allFinishes, value["finishes"]),
     paperType: typeof paperType === "string" && isOptionName(paperType) ? paperType : undefined,
+    tray: typeof tray === "string" && isOptionName(tray) ? tray : undefined,
     gray: flag("gray"),
     hasGrayCommand: flag("hasGrayCommand"),
     hasColorCommand: flag("hasColorCommand"),

@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ConversionEngine, type ConversionSpec, planPrint } from "#domain/jobs/conversion-plan.ts";
-import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import {
+  isTintedPage,
+  type PackedFacts,
+  type Page,
+  packFacts,
+  plainTicket,
+  type Ticket,
+} from "#domain/jobs/document.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 
 const pages = (word: string, more: Partial<PackedFacts> = {}): PackedFacts => ({
@@ -49,7 +56,6 @@ test("a printer that supports the requested options gets the document unconverte
     ...plainTicket,
     copies: 3,
     color: "monochrome",
-    numberUp: 2,
     pageRanges: [[1, 2]],
     sides: "two-sided-long-edge",
   };
@@ -105,13 +111,7 @@ test("the box converts to greyscale, and prices it so, if the printer has no suc
   );
 });
 
-test("the box lays out n-up pages only if the printer cannot, and counts the printed sides", () => {
-  const own = planConversion({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
-  assert.deepEqual(
-    [own.layout, own.impressions],
-    [undefined, 3],
-    "it gets three pages, and puts two on a side",
-  );
+test("the box lays out n-up pages, and counts the printed sides", () => {
   const { making, printerTicket } = planConversion(
     {
       numberUp: 4,
@@ -180,19 +180,6 @@ test("n-up slides and mixed page sizes are printed and priced on paper that the 
     "it would wait for paper of a slide's size",
   );
   assert.deepEqual(laid("ab", raster, {}), [undefined, undefined, undefined], "each on its own paper");
-});
-
-test("the box selects the page ranges before a print server lays them out n-up", () => {
-  const server: Capabilities = { ...all, passesOn: true };
-  const { making, printerTicket } = planConversion(
-    { numberUp: 2, pageRanges: [[3, 4]] },
-    server,
-    pages("aaaaaaaa"),
-  );
-  assert.deepEqual([making.pageRanges, making.layout, making.impressions], [[[3, 4]], undefined, 2]);
-  assert.deepEqual([printerTicket.numberUp, printerTicket.pageRanges], [2, undefined]);
-  for (const ticket of [{ numberUp: 2 }, { pageRanges: [[3, 4]] as const }])
-    assert.ok(!("making" in ask(ticket, server, pages("aaaaaaaa"))));
 });
 
 test("copies are concatenated into one document only if each starts on a new sheet", () => {
@@ -301,4 +288,34 @@ test("at a printer that may have colour, a colour page is made grey or charged a
 test("a folder and a print server get a grey document, not only the request for one", () => {
   for (const kind of [{ storesFiles: true }, { passesOn: true }] as const)
     assert.equal(planConversion({ color: "monochrome" }, { ...all, ...kind }).making.isStrictlyGray, true);
+});
+
+test("tinted pages are made grey, unless the whole job goes to a printer's grey mode", () => {
+  const tints = (word: string, ticket: Partial<Ticket>, printer = all) => {
+    const plan = ask(ticket, printer, pages(word, { tintedPages: "1" }));
+    return "lacks" in plan ? plan : plan.making?.tintedPages;
+  };
+  assert.equal(tints("aA", {}), "1");
+  assert.equal(tints("aa", {}, { ...all, passesOn: true }), "1");
+  assert.equal(tints("aa", {}), undefined);
+  assert.equal(tints("aA", { color: "monochrome" }), undefined);
+  assert.equal(tints("aA", {}, { ...all, color: false }), undefined);
+});
+
+test("each tinted page is found again in the packed facts", () => {
+  const tinted = [1, 4, 5, 12, 70];
+  const numbers = Array.from({ length: 80 }, (_, i) => i + 1);
+  const all = numbers.map(
+    (n): Page => ({ color: false, size: "a4", ...(tinted.includes(n) ? { tinted: true } : {}) }),
+  );
+  const facts = packFacts({ pages: all, copiesInside: 1, engine: "any" });
+  assert.deepEqual(
+    numbers.filter((n) => isTintedPage(facts, n)),
+    tinted,
+  );
+});
+
+test("the box places several pages on a side itself, as its preview shows them, even if the printer could", () => {
+  const { making, printerTicket } = planConversion({ numberUp: 2 }, all);
+  assert.deepEqual([making.layout?.numberUp, printerTicket.numberUp], [2, 1]);
 });

@@ -1,6 +1,7 @@
 // Rewrites a PWG or Apple raster to suit a printer: format, resolution, pixel type, sides and the flip of
 // back sides. Needs no external program.
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { isTintedPage } from "#domain/jobs/document.ts";
 import { backTransform, isColorType, type RasterFormat, uprightTransform } from "#domain/printers/raster.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
@@ -109,7 +110,7 @@ class PageWriter {
     const channels = isColorType(type) ? 3 : 1;
     const isMirrored = across !== transform[0];
     const lines = this.#createLineSink(down !== transform[1]);
-    const dropsColor = gray && channels === 3;
+    const dropsColor = (gray || isTintedPage(this.#order, number)) && channels === 3;
     const keepsPixels = page.type === type && !page.isInk && !dropsColor;
     if (keepsPixels && width === page.width && height === page.height)
       return isMirrored ? new RunMirror(page, lines) : new RunCopier(page, lines);

@@ -1,5 +1,6 @@
 // Makes a job's printed sides from its PDF, in an inspector process: for a printer, or one of them as a preview.
 import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { isTintedPage } from "#domain/jobs/document.ts";
 import { isRaster } from "#domain/printers/raster.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
@@ -66,9 +67,11 @@ export async function writeSides(
     }
     return;
   }
-  // A printer that would print any colour gets the sides that have some as grey pictures.
+  // A side that is charged as black, and would come out with some colour, goes as a grey picture.
+  const isTinted = ({ placements }: NumberedSide): boolean =>
+    placements.some(({ page }) => isTintedPage(spec, page));
   const pictureOf = (side: NumberedSide) =>
-    spec.isStrictlyGray && hasColor(side, order)
+    side.isBlack && (isTinted(side) || (spec.isStrictlyGray && hasColor(side, order)))
       ? () => drawGrayPicture(painter, side, side.index, spec.dpi)
       : undefined;
   const pdf = isDrawn

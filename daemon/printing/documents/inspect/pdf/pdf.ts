@@ -2,9 +2,11 @@
 import type { DocumentFacts, Page } from "#domain/jobs/document.ts";
 import { OddSizes } from "#domain/jobs/paper/odd-sizes.ts";
 import { refuse } from "#domain/refusal.ts";
-import { ColorSurvey } from "../color-survey.ts";
+import { ColorSurvey, isGray } from "../color-survey.ts";
 import { type InspectSettings, pagesPerTimeout } from "../inspection-limits.ts";
+import type { PdfFile } from "./pdf-file.ts";
 import { type PdfPage, shownSizeOf } from "./pdf-pages.ts";
+import { isDict, isName, type PdfDict } from "./pdf-syntax.ts";
 import { Bitmap, PdfiumDocument, type PdfiumPage, PdfRefused } from "./pdfium-document.ts";
 import type { Pdfium } from "./pdfium-library.ts";
 import { highestDpiOf, type PreparedPdf } from "./prepare-pdf.ts";
@@ -23,18 +25,22 @@ export interface InspectedPdf {
 }
 
 /** Throws PdfRefused. */
-export function inspectPdf({ document, pages, needsCorrection }: PreparedPdf, tools: PdfTools): InspectedPdf {
+export function inspectPdf(
+  { document, file, pages, needsCorrection }: PreparedPdf,
+  tools: PdfTools,
+): InspectedPdf {
   using opened = new PdfiumDocument(tools.pdfium, document);
   if (opened.pageCount !== pages.length) throw new PdfRefused(refuse("document-damaged"));
   const sizes = new OddSizes();
   const blankPages: number[] = [];
   const found = pages.map((page, i): Page => {
     using drawable = opened.openPage(i + 1);
-    const ink = findInk(drawable, page, tools);
+    const ink = isPlainBlack(drawable, page, file) ? "black" : findInk(drawable, page, tools);
     if (ink === "none") blankPages.push(i + 1);
     if ((i + 1) % pagesPerTimeout === 0) tools.onProgress?.();
     const { width, height, userUnit } = page;
-    return { color: ink === "color", size: sizes.classOf(width * userUnit, height * userUnit) };
+    const size = sizes.classOf(width * userUnit, height * userUnit);
+    return { color: ink === "color", size, ...(ink === "tinted" ? { tinted: true } : {}) };
   });
   const landscapes = pages.map(shownSizeOf).filter(([width, height]) => width > height).length;
   const facts: DocumentFacts = {
@@ -48,8 +54,32 @@ export function inspectPdf({ document, pages, needsCorrection }: PreparedPdf, to
   return { facts, blankPages };
 }
 
-/** The black of CMYK and its greys are drawn with a spread of up to this. */
-const maxGraySpread = 5;
+/** A page with fewer objects may be blank, and is quickly drawn. */
+const minUndrawnObjects = 10;
+
+/**
+ * Whether a page of text is black without drawing it, which takes five times as long. PDFium knows each object's colour,
+ * unless a pattern, a Type 3 font or a transfer function supplies it.
+ */
+function isPlainBlack(drawable: PdfiumPage, { resources }: PdfPage, file: PdfFile): boolean {
+  const own = file.lookUp(resources);
+  // Whatever our parser cannot read counts as able to supply a colour.
+  const areAll = (kind: string, isPlain: (each: PdfDict) => boolean): boolean => {
+    const all = file.lookUp(own, kind);
+    if (!isDict(all)) return isDict(own) && !own.has(kind);
+    return all
+      .values()
+      .map((each) => file.lookUp(each))
+      .every((each) => isDict(each) && isPlain(each));
+  };
+  return (
+    areAll("Pattern", () => false) &&
+    areAll("Font", (font) => !font.has("CharProcs")) &&
+    areAll("ExtGState", (state) => ["TR", "TR2"].every((key) => !state.has(key) || isName(state.get(key)))) &&
+    drawable.countGrayObjects(isGray) >= minUndrawnObjects
+  );
+}
+
 /** At three times 50 dpi, a full stop fills a pixel. */
 const maxCleanScale = 3;
 
@@ -57,7 +87,7 @@ function findInk(
   drawable: PdfiumPage,
   page: PdfPage,
   { settings, pdfium }: PdfTools,
-): "none" | "black" | "color" {
+): "none" | "black" | "tinted" | "color" {
   const highestDpi = highestDpiOf(page, settings);
   const dpi = Math.min(settings.dpi, highestDpi);
   const draw = (scale: number): Bitmap => {
@@ -73,14 +103,14 @@ function findInk(
   if (isAllWhite(whole.pixels)) return "none";
   const survey = new ColorSurvey(settings, whole.width).addPixels(whole.pixels, whole.width);
   if (survey.hasColor()) return "color";
-  if (survey.strongest <= maxGraySpread) return "black";
+  if (!survey.hasTrace) return "black";
   // There is a trace of colour. Only pictures have noise, so whatever remains without them is meant.
   drawable.hidePictures();
   const scale = Math.min(maxCleanScale, Math.floor(highestDpi / dpi));
   using clean = draw(scale);
   return new ColorSurvey(settings, clean.width, { scale }).addPixels(clean.pixels, clean.width).hasColor()
     ? "color"
-    : "black";
+    : "tinted";
 }
 
 /** If the first byte is white and each equals the next, all are. */

@@ -24,6 +24,7 @@ const withAnnotations = 0x01;
 export const sharpText = 0x1000;
 const flattenForPrinting = 1;
 const removeSecurity = 3;
+const pathObject = 2;
 const imageObject = 3;
 const formObject = 5;
 const formFillInfoBytes = 256;
@@ -112,6 +113,25 @@ export class PdfiumPage {
       if (type === imageObject) pdfium._FPDFPageObj_SetIsActive(object, 0);
       else if (type === formObject) this.hidePictures(object, "FormObj");
     }
+  }
+
+  /** Counts the page's texts and paths, if it has nothing else and `isGray` holds for all their colours. Otherwise 0. */
+  countGrayObjects(isGray: (red: number, green: number, blue: number) => boolean): number {
+    const pdfium = this.#pdfium;
+    using cleanUp = new DisposableStack();
+    const rgba = cleanUp.adopt(allocate(pdfium, 16), pdfium._free);
+    const isGrayIn = (object: number, paint: "Fill" | "Stroke"): boolean => {
+      if (!pdfium[`_FPDFPageObj_Get${paint}Color`](object, rgba, rgba + 4, rgba + 8, rgba + 12)) return false;
+      const [red = 0, green = 0, blue = 0] = pdfium.HEAPU32.subarray(rgba / 4, rgba / 4 + 3);
+      return isGray(red, green, blue);
+    };
+    const count = pdfium._FPDFPage_CountObjects(this.#handle);
+    for (let i = 0; i < count; i++) {
+      const object = pdfium._FPDFPage_GetObject(this.#handle, i);
+      if (pdfium._FPDFPageObj_GetType(object) > pathObject) return 0;
+      if (!isGrayIn(object, "Fill") || !isGrayIn(object, "Stroke")) return 0;
+    }
+    return count;
   }
 
   /** Makes the page's fields and printable annotations part of its content, as a browser's reader shows them. */

@@ -9,7 +9,7 @@ type FunctionName =
   | `_FPDFDOC_${"Init" | "Exit"}FormFillEnvironment`
   | `_FORM_${"OnAfterLoadPage" | "OnBeforeClosePage"}`
   | `_FPDF${"Page" | "FormObj"}_${"CountObjects" | "GetObject"}`
-  | `_FPDFPageObj_${"GetType" | "SetIsActive"}`
+  | `_FPDFPageObj_${"GetType" | "SetIsActive" | "GetFillColor" | "GetStrokeColor"}`
   | "_FPDFPage_Flatten"
   | "_FPDF_SetSystemFontInfo"
   | "_malloc"

@@ -134,7 +134,9 @@ export function createRasterDecoder(
         if (!createSink && at > from) checksum = crc32(bytes.subarray(from, at), checksum);
         if (lines.damaged) refusal = refuse("document-damaged", { page: pages.length + 1 });
         if (!lines.done) return at;
-        pages.push({ color: lines.color(), size: sizes.classOf(...header.size) });
+        const color = lines.colors?.hasColor() ?? false;
+        const tinted = !color && lines.colors?.hasTrace ? { tinted: true as const } : {};
+        pages.push({ color, size: sizes.classOf(...header.size), ...tinted });
         survey.add(header, checksum);
         lines = undefined;
       }
@@ -189,7 +191,7 @@ function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined 
 interface LineDecoder {
   /** Decodes complete runs starting at `at`, and returns the offset of the first unconsumed byte. */
   take(bytes: Uint8Array, at: number): number;
-  color(): boolean;
+  readonly colors: ColorSurvey | undefined;
   readonly done: boolean;
   readonly damaged: boolean;
 }
@@ -242,7 +244,7 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, sink: LineSink
       }
       return at;
     },
-    color: () => pixelSink?.color?.() ?? false,
+    colors: pixelSink?.colors,
     get done() {
       return line >= height && !damaged;
     },
@@ -261,7 +263,7 @@ export interface PixelSink {
   literal(bytes: Uint8Array, at: number, x: number, count: number): void;
   /** Ends a line, which repeats `repeat` times from row `line`. Any unfilled rest of it is white. */
   endLine(line: number, repeat: number): void;
-  color?(): boolean;
+  readonly colors?: ColorSurvey;
 }
 
 /** Receives a page's checked runs as they are coded, which costs nothing for each run. */
@@ -359,6 +361,6 @@ function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
       if (lineDirty) lineSums.fill(0);
       lineDirty = false;
     },
-    color: () => survey.hasColor(),
+    colors: survey,
   };
 }

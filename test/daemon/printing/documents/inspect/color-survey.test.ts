@@ -97,3 +97,34 @@ test("a tint or a single sign makes a page colour, and grey or the noise of a sc
     [],
   );
 });
+
+test("colour is found on a page whose texts and paths are all black, if a resource supplies it", async () => {
+  const lines = "100 100 200 1 re f ".repeat(20);
+  const fade = (to: number): string => `<< /FunctionType 2 /Domain [0 1] /N 1 /C0 [${to}] /C1 [1] >>`;
+  const type3 = `/Type /Font /Subtype /Type3 /FontBBox [0 0 9 9] /FontMatrix [1 0 0 1 0 0] /CharProcs << /a 5 0 R >>
+    /Encoding << /Differences [97 /a] >> /FirstChar 97 /LastChar 97 /Widths [9]`;
+  const cases: readonly (readonly [resources: string, content: string, color: boolean])[] = [
+    ["", `0 0 0 1 k ${square}`, false],
+    ["", `1 0 0 RG ${square}`, false],
+    ["", "1 0 0 RG 100 400 200 200 re S", true],
+    ["/Pattern << /P 6 0 R >> /ColorSpace << /C [/Pattern /DeviceGray] >>", `/C cs 0 /P scn ${square}`, true],
+    [`/Font << /F << ${type3} >> >>`, "BT /F 9 Tf 100 400 Td (a) Tj ET", true],
+    [`/ExtGState << /G << /TR [${[1, 0, 0, 0].map(fade).join(" ")}] >> >>`, `/G gs ${square}`, true],
+  ];
+  const red = "1 0 0 rg 0 0 9 9 re f";
+  const tiling =
+    "/PatternType 1 /PaintType 1 /TilingType 1 /BBox [0 0 9 9] /XStep 9 /YStep 9 /Resources << >>";
+  for (const [own, content, color] of cases) {
+    const objects = new Map<number, string | Buffer>([
+      [1, "<< /Type /Catalog /Pages 2 0 R >>"],
+      [2, "<< /Type /Pages /Count 1 /Kids [3 0 R] >>"],
+      [3, `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << ${own} >> /Contents 4 0 R >>`],
+      [4, stream(lines + content)],
+      [5, stream(`9 0 d0 ${red}`)],
+      [6, stream(red, tiling)],
+    ]);
+    const bytes = pdfBytes({ objects });
+    const found = await inspection.inspect("application/pdf", () => Readable.from([bytes]), bytes.length);
+    assert.deepEqual(isRefusal(found) ? found : found.pages.map((page) => page.color), [color], content);
+  }
+});

@@ -77,7 +77,8 @@ describe("inspection", () => {
         return;
       }
       const { raster, ...facts } = found;
-      assert.deepEqual({ ...facts, engine: "any" }, made.facts);
+      const pages = facts.pages.map(({ tinted: _, ...page }) => page);
+      assert.deepEqual({ ...facts, pages, engine: "any" }, made.facts);
       assert.equal(
         raster?.dpi,
         made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined,
