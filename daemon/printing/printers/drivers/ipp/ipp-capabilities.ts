@@ -1,10 +1,10 @@
 // Asks an IPP printer what it can do, in general and in each format that the box may send.
 import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
-import { groupOf } from "#ipp-protocol/build.ts";
+import { groupOf, textsOf } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { parseTarget } from "#ipp-protocol/connection.ts";
-import { tags } from "#ipp-protocol/message.ts";
+import { type Message, tags } from "#ipp-protocol/message.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
 import { isLoopback } from "#runtime/network/client-address.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
@@ -51,8 +51,17 @@ export async function fetchAnnounced(
   const prints = listed.length === 0 ? announced.formats.length > 0 : listed.includes(operations.printJob);
   if (!prints && !createsJobs(announced))
     throw printerFault("what answers there does not say that it prints", "never", "printer-not-there");
-  if (listsTls(response) && crossesNetworkInClear(client.uri)) await client.tryEncryption(signal);
+  if (listsTls(response) && crossesNetworkInClear(client.uri))
+    await client.tryEncryption(signal, { isAtThisPort: !listsTlsElsewhere(response, client.uri) });
   return announced;
+}
+
+/** Many printers encrypt only at port 443. */
+function listsTlsElsewhere(response: Message, uri: string): boolean {
+  const ports = textsOf(groupOf(response, tags.printer), "printer-uri-supported")
+    .flatMap((each) => (each.startsWith("ipps:") && URL.parse(each)) || [])
+    .map(({ port }) => Number(port || 631));
+  return ports.length > 0 && !ports.includes(parseTarget(uri).port);
 }
 
 function crossesNetworkInClear(uri: string): boolean {

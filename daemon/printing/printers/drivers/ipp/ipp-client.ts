@@ -32,6 +32,10 @@ export interface IppDeps {
   readonly format?: string;
 }
 
+interface TlsOffer {
+  readonly isAtThisPort: boolean;
+}
+
 type Line = Omit<IppCallOptions, "signal">;
 type CallOptions = Pick<IppCallOptions, "document" | "measureDocument" | "taken" | "answerTimeoutMs">;
 
@@ -57,8 +61,8 @@ export class IppPrinterClient {
   readonly #line: Line;
   readonly #offeredLine: Line;
   readonly #version: IppVersion;
-  /** Set while the last trial of TLS got no answer in time. A longer one must then precede the next job. */
-  #wasTlsSlow = false;
+  /** Set while the printer lists TLS and a quick trial has failed. A longer one must then precede a job. */
+  #untriedOffer: TlsOffer | undefined;
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -98,7 +102,7 @@ export class IppPrinterClient {
 
   async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
     const asksAboutPrinter = request.code === operations.getPrinterAttributes;
-    if (this.#wasTlsSlow && !asksAboutPrinter) await this.tryEncryption(signal, patientTlsTrialMs);
+    if (this.#untriedOffer && !asksAboutPrinter) await this.#settleOffer(this.#untriedOffer, signal);
     const usesOffer = this.habits.has("offers-tls") && !this.habits.has("needs-tls");
     const call = (line: Line): Promise<Message> => this.#exchange(request, { ...line, signal, ...options });
     if (!usesOffer) return call(this.#line);
@@ -141,18 +145,31 @@ export class IppPrinterClient {
    * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The certificate
    * is not pinned: such a printer would take the document in clear too.
    */
-  async tryEncryption(signal: AbortSignal, trialMs = tlsTrialMs): Promise<void> {
+  async tryEncryption(signal: AbortSignal, offer: TlsOffer = { isAtThisPort: true }): Promise<void> {
     if (this.habits.has("offers-tls") || this.habits.has("needs-tls")) return;
+    this.#untriedOffer = (await this.#tryTls(signal, tlsTrialMs)) === "works" ? undefined : offer;
+  }
+
+  /** A document may go in clear only if the printer has failed twice, or is silent at a port where it lists no TLS. */
+  async #settleOffer({ isAtThisPort }: TlsOffer, signal: AbortSignal): Promise<void> {
+    const outcome = await this.#tryTls(signal, patientTlsTrialMs);
+    if (outcome === "silent" && (isAtThisPort || signal.aborted))
+      throw printerFault("the printer lists TLS and does not answer it", "later", "printer-tls-failed");
+    this.#untriedOffer = undefined;
+  }
+
+  async #tryTls(signal: AbortSignal, trialMs: number): Promise<"works" | "fails" | "silent"> {
     const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
-    const timeout = this.clock.timeout(trialMs);
-    const trial = { ...this.#offeredLine, signal: AbortSignal.any([signal, timeout]) };
+    const limit = AbortSignal.any([signal, this.clock.timeout(trialMs)]);
     try {
-      if (describesPrinter(await sendIppRequest(this.uri, request, trial))) this.habits.learn("offers-tls");
-      this.#wasTlsSlow = false;
+      const response = await sendIppRequest(this.uri, request, { ...this.#offeredLine, signal: limit });
+      if (!describesPrinter(response)) return "fails";
+      this.habits.learn("offers-tls");
+      return "works";
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
-      // Only the printer's own failure, or its silence for the longer time, allows a document to go in clear.
-      this.#wasTlsSlow = signal.aborted || (timeout.aborted && trialMs === tlsTrialMs);
+      const hasTimedOut = error.trouble === "printer-unreachable" && !(error instanceof LineDropped);
+      return limit.aborted || hasTimedOut ? "silent" : "fails";
     }
   }
 

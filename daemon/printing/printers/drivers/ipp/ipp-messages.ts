@@ -117,6 +117,7 @@ const capabilityAttributes: readonly [string, ...string[]] = [
   "color-supported",
   "printer-make-and-model",
   "printer-uuid",
+  "printer-uri-supported",
   "uri-security-supported",
   "printer-serial-number",
   "printer-device-id",

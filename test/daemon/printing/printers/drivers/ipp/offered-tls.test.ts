@@ -15,7 +15,7 @@ import { startFakePrinter } from "#test/fakes/printer.ts";
 const tlsHandshake = 0x16;
 
 /** Starts a printer that takes both plain HTTP and TLS at one port. `tls` is its certificate's serial, or its fault. */
-async function startOfferingPrinter(t: TestContext) {
+async function startOfferingPrinter(t: TestContext, speed = 2) {
   const printer = await startFakePrinter({ pages: 1 });
   const port = { tls: 1 as number | "drops" | "hangs", wasEncrypted: false };
   const server = createServer((socket) => {
@@ -43,7 +43,7 @@ async function startOfferingPrinter(t: TestContext) {
   });
   const uri = `ipp://127.0.0.1:${(server.address() as AddressInfo).port}/ipp/print`;
   const client = new IppPrinterClient(uri, {
-    clock: createFastClock(2),
+    clock: createFastClock(speed),
     trust: { accept: async () => false },
   });
   const isEncrypted = async (): Promise<boolean> => {
@@ -98,6 +98,27 @@ test("a trial of TLS that was too slow is made again at the next probe", async (
 test("after a trial that was too slow, no job goes in clear before the printer has had more time", async (t) => {
   const { port, client } = await startOfferingPrinter(t);
   port.tls = "hangs";
+  await client.tryEncryption(t.signal);
+  port.tls = 1;
+  const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
+  await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
+  assert.equal(port.wasEncrypted, true);
+});
+
+test("a printer that stays silent at the port where it lists TLS gets no job in clear", async (t) => {
+  const { printer, port, client } = await startOfferingPrinter(t, 10);
+  const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
+  port.tls = "hangs";
+  await client.tryEncryption(t.signal);
+  await assert.rejects(client.send(request, t.signal), { trouble: "printer-tls-failed" });
+  assert.equal(printer.asked.includes(operations.validateJob), false);
+  await client.tryEncryption(t.signal, { isAtThisPort: false });
+  await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
+});
+
+test("one failed handshake sends no job in clear", async (t) => {
+  const { port, client } = await startOfferingPrinter(t);
+  port.tls = "drops";
   await client.tryEncryption(t.signal);
   port.tls = 1;
   const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
