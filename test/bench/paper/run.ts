@@ -1,6 +1,7 @@
 // `npm run bench -- paper`: prints the same jobs through a box and through CUPS, in turns, and compares their
 // processor time and the wait for the first byte. `QUOIN_JOBS="short raster,scan"` chooses the jobs whose name has
 // all the words between two commas, and `QUOIN_SEED` draws other documents.
+import { sumBy } from "#domain/sum.ts";
 import { findProgram } from "#runtime/sandbox.ts";
 import { noCupsd } from "#test/fakes/cupsd.ts";
 import { markPdf } from "#test/fakes/printer.ts";
@@ -67,6 +68,15 @@ function compare(job: Job, printer: Printer, quoin: Result, cups: Result): Figur
   ];
 }
 
+function sumProcessorTimes(figures: readonly Figure[]): Figure[] {
+  return ["raster", "postscript"].flatMap((kind): Figure[] => {
+    const own = figures.filter(({ name }) => name.endsWith(` to ${kind}: processor`));
+    const [value, bound] = [sumBy(own, (each) => each.value), sumBy(own, (each) => each.bound ?? 0)];
+    const [name, note] = [`all ${own.length} jobs to ${kind}: processor`, "half of CUPS's"];
+    return own.length === 0 ? [] : [{ name, value, unit: "ms", bound, ratio: value / bound, note }];
+  });
+}
+
 async function findMissing(): Promise<string | false> {
   for (const program of ["pdfinfo", "pdftoppm", "ppdc", "python3"])
     if ((await findProgram(program)) === undefined) return `${program} is missing`;
@@ -105,5 +115,5 @@ export async function runBenchmarks(): Promise<Figure[]> {
     const chosen = printers.filter((printer) => isChosen(nameOf(job, printer)));
     figures.push(...(await printAt(chosen, job, testSeed * jobs.length + index)));
   }
-  return figures;
+  return [...figures, ...sumProcessorTimes(figures)];
 }
