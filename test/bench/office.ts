@@ -17,7 +17,7 @@ import {
 } from "#test/e2e/support/box-process.ts";
 import { waitForEndedJobs } from "#test/e2e/support/hall.ts";
 import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
-import { type Figure, median } from "./figure.ts";
+import { type Figure, figureAtMost, median } from "./figure.ts";
 import { roomyConfig } from "./print-job/print-job.ts";
 import { readProcessorMs, readTreeMs } from "./processor-time.ts";
 
@@ -96,12 +96,33 @@ export async function runBenchmarks(): Promise<Figure[]> {
         ["released", "releasedPdf"],
         "its PDF",
       ),
+      await sendAsClass(box, folder),
     ];
   } finally {
     await box.stop();
     await printer.close();
     await Promise.all([folder, box.data].map(removeDirectory));
   }
+}
+
+/** Thirty pupils send an essay of eight pages within a minute. */
+async function sendAsClass(box: BoxProcess, folder: string): Promise<Figure> {
+  await writeFile(
+    join(folder, "essay.txt"),
+    `${"The Romans built their roads to last. ".repeat(20)}\n\n`.repeat(42),
+  );
+  await runLibreOffice(folder, "essay.txt", "docx");
+  const essay = await readFile(join(folder, "essay.docx"));
+  const start = systemClock.monotonic();
+  const waits = await Promise.all(
+    Array.from({ length: 30 }, async (_, pupil) => {
+      await systemClock.sleep(2_000 * pupil);
+      return (await price(box, essay, `essay ${pupil}`, 500)).cost.elapsed;
+    }),
+  );
+  const note = `half of version 0.6's 189 s; the longest wait was ${Math.round(Math.max(...waits) / 1000)} s`;
+  const seconds = (systemClock.monotonic() - start) / 1000;
+  return figureAtMost("thirty Word files sent in a minute → the last price", seconds, "s", 94, note);
 }
 
 /** The median of the ratios of all pairs, since the kinds of documents differ more than the two sides. */
@@ -128,14 +149,14 @@ async function runLibreOffice(folder: string, file: string, kind: string): Promi
   assert.equal(code, 0);
 }
 
-async function price(box: BoxProcess, document: Uint8Array, title: string) {
+async function price(box: BoxProcess, document: Uint8Array, title: string, pollMs = 50) {
   let job: string | undefined;
   const cost = await measure(
     () => readTreeMs(box.pid),
     async () => {
       const number = await printJob(box.ready.ipp, document, "amelie", title, [], "application/octet-stream");
       while (job === undefined) {
-        await systemClock.sleep(50);
+        await systemClock.sleep(pollMs);
         const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: true } });
         const held = jobs.find((each) => each.number === number);
         assert.equal(held?.problem, undefined);

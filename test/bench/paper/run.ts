@@ -71,7 +71,7 @@ function compare(job: Job, printer: Printer, quoin: Result, cups: Result): Figur
 function sumProcessorTimes(figures: readonly Figure[]): Figure[] {
   return ["raster", "postscript"].flatMap((kind): Figure[] => {
     const own = figures.filter(({ name }) => name.endsWith(` to ${kind}: processor`));
-    const [value, bound] = [sumBy(own, (each) => each.value), sumBy(own, (each) => each.bound ?? 0)];
+    const [value, bound] = [sumBy(own, (each) => each.value), sumBy(own, (each) => each.bound)];
     const [name, note] = [`all ${own.length} jobs to ${kind}: processor`, "half of CUPS's"];
     return own.length === 0 ? [] : [{ name, value, unit: "ms", bound, ratio: value / bound, note }];
   });
