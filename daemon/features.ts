@@ -310,7 +310,11 @@ async function startBoxFeatures(
   });
   return {
     updates: updatesService,
-    settings: settings.start(core, { ...platform, addresses: earlier.network.addresses }),
+    settings: settings.start(core, {
+      ...platform,
+      addresses: earlier.network.addresses,
+      shrink: printing.shrink,
+    }),
     diagnosis: diagnosisService,
     cluster: clusterFeature.start(core, {
       diskKey: updatesService.diskKey,

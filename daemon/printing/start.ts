@@ -51,6 +51,7 @@ export interface Printing extends UnreadableDocuments, Omit<PrinterServices, "co
   /** Document formats that this box can inspect, and print directly or convert for its printers. */
   readonly reads: readonly DocumentFormat[];
   readonly picture: Inspection["picture"];
+  readonly shrink: Inspection["shrink"];
   readonly inspect: Inspection["inspect"];
   /** Inspects and converts a test page without printing it; throws if that fails. */
   readonly selfTest: () => Promise<void>;
@@ -140,6 +141,7 @@ export async function startPrinting(
     ...unreadable,
     reads: await reads,
     picture: inspection.picture,
+    shrink: inspection.shrink,
     locks,
     stops,
     reprints: () => config.spool.keepPrintedHours > 0,

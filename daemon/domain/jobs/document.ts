@@ -133,7 +133,10 @@ export interface DocumentFacts extends OddSizeFacts {
   readonly reflow?: Reflow;
   /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
   readonly driver?: DriverSettings;
-  /** Set for a PDF with layers, printable annotations or damage. A printer gets it as it was priced, not as it came. */
+  /**
+   * Set for a PDF with layers, printable annotations, encryption or damage, and for a JPEG that is cut over several
+   * pages. A printer gets it as it was priced, not as it came.
+   */
   readonly needsCorrection?: true;
   /** The engine that inspected the document, such as "poppler" or "pdfium". */
   readonly engine: string;

@@ -1,8 +1,8 @@
 // Streams scanned pages into one PDF as they arrive, holding at most two pages in memory.
 
-import { buildPlacementMatrix, isOnItsSide } from "#printing/documents/convert/orientation.ts";
-import { readJpegPicture } from "#printing/documents/convert/pictures/jpeg-pdf.ts";
-import { type PicturePage, writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
+import { readJpegPicture } from "#printing/documents/convert/pictures/jpeg-header.ts";
+import { placePicture, turnUpright } from "#printing/documents/convert/pictures/picture-pdf.ts";
+import { type PicturePage, streamPicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
 import { ScanCutOff } from "./incomplete-scans.ts";
 
 /** Points in an inch. */
@@ -46,19 +46,9 @@ export function toPicturePage(bytes: Uint8Array): PicturePage {
   moveHeightToHeader(jpeg);
   const picture = readJpegPicture(jpeg);
   if (!picture) throw new Error("a scanned page is no JPEG");
-  const { width, height, stream, orientation = 1 } = picture;
+  const { width, height } = turnUpright(picture);
   const scale = pointsPerInch / dpiOf(jpeg);
-  const wide = (isOnItsSide(orientation) ? height : width) * scale;
-  const high = (isOnItsSide(orientation) ? width : height) * scale;
-  const about = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
-  return {
-    picture: { about, bytes: stream.bytes },
-    width: wide,
-    height: high,
-    ...(orientation === 1
-      ? {}
-      : { matrix: buildPlacementMatrix(orientation, { left: 0, bottom: 0, width: wide, height: high }) }),
-  };
+  return placePicture(picture, { width: width * scale, height: height * scale });
 }
 
 export interface ScanPdfOptions {
@@ -111,19 +101,11 @@ async function* writePages(
       return "end";
     }
   };
-  let next: PicturePage | "end" | undefined = await fetchPage();
-  if (next === "end") return;
-  const fetchedPages = function* (): Generator<PicturePage> {
-    while (next !== undefined && next !== "end") {
-      const page: PicturePage = next;
-      next = undefined;
-      yield page;
-    }
+  const fetchPages = async function* (): AsyncGenerator<PicturePage> {
+    for (let page = await fetchPage(); page !== "end"; page = await fetchPage()) yield page;
   };
-  // The PDF writer is synchronous, so fetch the next page while it is still emitting the current one.
-  for (const piece of writePicturesPdf(fetchedPages())) {
+  for await (const piece of streamPicturesPdf(fetchPages())) {
     yield piece;
     writtenBytes += piece.length;
-    next ??= await fetchPage();
   }
 }

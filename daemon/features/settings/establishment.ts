@@ -44,7 +44,7 @@ export async function changeEstablishment(
   const described = withoutEdited(fields, calendarFields);
   if (namesNewField(establishmentFields, described) && !accounting.query({ name: "every-box-updated" }))
     return refuse("upgrade-under-way");
-  const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
+  const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64"), context.shrink) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });
   const isFirstChoice = kind !== undefined && before?.kind === undefined && isEmpty(context);

@@ -8,11 +8,14 @@ export { handlers } from "./handlers.ts";
 export type { SettingsService } from "./service.ts";
 export { buildSettingView } from "./settings-view.ts";
 
-interface SettingsNeeds extends Pick<SettingsService, "restart" | "addresses"> {
+interface SettingsNeeds extends Pick<SettingsService, "restart" | "addresses" | "shrink"> {
   readonly moneyMoved: () => boolean;
 }
 
-export function start(core: StartupCore, { restart, moneyMoved, addresses }: SettingsNeeds): SettingsService {
+export function start(
+  core: StartupCore,
+  { restart, moneyMoved, addresses, shrink }: SettingsNeeds,
+): SettingsService {
   scheduleRaiseOfPreset(core);
-  return { restart, addresses, locale: createLocaleService({ ...core, restart, moneyMoved }) };
+  return { restart, addresses, shrink, locale: createLocaleService({ ...core, restart, moneyMoved }) };
 }

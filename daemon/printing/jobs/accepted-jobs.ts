@@ -318,7 +318,7 @@ export class Arrivals {
   ): Promise<Pick<JobDocument, "facts" | "pdf"> | Refusal> {
     const { accounting, inspect, spool } = this.#deps;
     const queue = accounting.query({ name: "queue", queue: name });
-    const keepsPdf = printsAsPdf(document.format, queue);
+    let keepsPdf = printsAsPdf(document.format, queue);
     await this.#batches.yieldToBurst();
     let picture: Uint8Array | undefined;
     let pdf: JobDocument["pdf"];
@@ -338,6 +338,11 @@ export class Arrivals {
           title,
         );
         if (isRefusal(found)) return found;
+        // A JPEG that is cut over several pages needs its PDF for the preview.
+        if (!keepsPdf && document.format === "image/jpeg" && found.pages.length > 1 && !queue?.raw) {
+          keepsPdf = true;
+          continue;
+        }
         if (picture) await spool.keepPicture(job, picture);
         return { facts: packFacts(found), ...defined({ pdf }) };
       } catch (error) {

@@ -111,7 +111,6 @@ const goldenSet: readonly Line[] = [
 const tools: Readonly<Record<string, string | false>> = {
   heic: needs("heif-convert"),
   ps: needs("gs"),
-  tiff: needs("tiff2pdf"),
 };
 const skipReasonFor = (name: string): string | false => tools[name.slice(name.lastIndexOf(".") + 1)] ?? false;
 const inspection = createInspection({ clock: systemClock, log: quietLog });

@@ -15,7 +15,7 @@ const sent = [
 ] as const;
 
 test("text, PostScript and multi-page scans are advertised, priced and printed as PDF", {
-  skip: needs("gs", "tiff2pdf"),
+  skip: needs("gs"),
 }, async (t) => {
   const { box, printer } = await startHall(t);
   for (const [name, format] of sent)

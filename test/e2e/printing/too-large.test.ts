@@ -10,7 +10,6 @@ import { until } from "../support/boxes.ts";
 import { fetchHeldJobs, shareHall } from "../support/hall.ts";
 
 const hall = shareHall();
-const skip = needs("tiff2pdf");
 
 /** Sends a document, and returns its job once that has a price or a problem. */
 async function send(title: string, format: string, document: Uint8Array) {
@@ -44,17 +43,17 @@ const scanOf = (
     },
   ]);
 
-test("a colour scan of A3 at 600 dpi gets a price", { skip }, async () => {
+test("a colour scan of A3 at 600 dpi gets a price", async () => {
   assert.partialDeepStrictEqual(await send("Map", "image/tiff", scanOf(7016, 9921)), { impressionsColor: 1 });
 });
 
-test("a scan of A1 at 600 dpi is too large, and its owner reads the limit", { skip }, async () => {
+test("a scan of A1 at 600 dpi is too large, and its owner reads the limit", async () => {
   const { problem, sentence = "" } = await send("Plan", "image/tiff", scanOf(14_032, 19_866));
   assert.equal(problem, "document-too-large");
   assert.match(sentence, /\b150\sm[eé]gapixels/);
 });
 
-test("a scan whose strips cannot be decoded is damaged", { skip }, async () => {
+test("a scan whose strips cannot be decoded is damaged", async () => {
   const { problem } = await send("Noise", "image/tiff", scanOf(200, 200, Buffer.alloc(500, 0x55)));
   assert.equal(problem, "document-damaged");
 });

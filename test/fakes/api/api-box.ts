@@ -36,6 +36,7 @@ import { signInAtVoters } from "#features/sign-in/remote-sign-in.ts";
 import { SecondFactors } from "#features/sign-in/second-factor.ts";
 import { SignedInPeople } from "#features/sign-in/signed-in-addresses.ts";
 import { ScreenCode } from "#features/terminals/screen-code.ts";
+import { shrinkPicture } from "#printing/documents/convert/pictures/decode-picture.ts";
 import { SmallWindows } from "#printing/jobs/small-windows.ts";
 import { Stops } from "#printing/jobs/stop-printing.ts";
 import { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
@@ -388,6 +389,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     documents: { has: () => true, read: (id) => Readable.from([Buffer.from(`document ${id}`)]) },
     pagePictures: { canRender: () => false, render: async () => undefined },
     inspect: async () => refuse("document-unreadable"),
+    shrink: shrinkPicture,
     signedInPeople,
     signedIn: signedInPeople,
     setup: {

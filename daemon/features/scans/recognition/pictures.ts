@@ -1,14 +1,22 @@
 // Puts the pictures of a scan into a PDF, without changing a pixel.
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
-import { type PicturePage, writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
+import { runConverter } from "#printing/documents/convert/converter-program.ts";
+import type { Picture } from "#printing/documents/convert/pictures/picture-pdf.ts";
+import { writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
+import { readJpegPage } from "#printing/documents/convert/pictures/tiff-jpeg.ts";
+import {
+  defaultDpi,
+  isPage,
+  isWithinFile,
+  placeOnPage,
+} from "#printing/documents/convert/pictures/tiff-layout.ts";
 import {
   firstTagValue,
   readTiffPages,
   type TiffPage,
   tiffTags,
 } from "#printing/documents/convert/pictures/tiff-pages.ts";
-import { convertTiffToPdf, placeOnPage } from "#printing/documents/convert/pictures/tiff-pdf.ts";
 import { type HeldDocument, holdDocument } from "#printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
 import { maxRecognizedBytes, maxRecognizedPages } from "../rules/scan-recognition.ts";
@@ -43,25 +51,30 @@ export async function wrapInPdf(
   return pdf;
 }
 
+/** Make `tiff2pdf` decode and recompress. In pass-through mode, anything not fax-coded comes out white. */
+const tiff2pdfArguments = ["-n", "-z", "-x", String(defaultDpi), "-y", String(defaultDpi), "/proc/self/fd/3"];
+
 async function wrapTiff(scan: HeldDocument, { tiff2pdf, sandbox }: PictureTools): Promise<HeldDocument> {
   const pages = readTiffPages(scan, maxRecognizedPages) ?? [];
   if (pages.length > maxRecognizedPages) throw new NotRecognized("too-large");
   if (!pages.every(survivesConversion)) throw new NotRecognized("format");
-  const faxPages = pages.flatMap((page) => toFaxPage(page, scan) ?? []);
-  if (pages.length > 0 && faxPages.length === pages.length) return holdWhole(writePicturesPdf(faxPages));
-  if (tiff2pdf === undefined) throw new NotRecognized("no-program", "tiff2pdf");
-  const pdf = await convertTiffToPdf(scan, tiff2pdf, sandbox, {
-    ...programLimits,
-    maxPages: maxRecognizedPages,
+  if (!pages.some(isPage) || !pages.every((page) => isWithinFile(page, scan)))
+    throw new NotRecognized("failed", "document-damaged");
+  const copied = pages.filter(isPage).map((page) => {
+    const picture = readFaxPage(page, scan) ?? readJpegPage(page, scan);
+    return picture && placeOnPage(page, picture);
   });
+  if (copied.every((page) => page !== undefined)) return holdWhole(writePicturesPdf(copied));
+  if (tiff2pdf === undefined) throw new NotRecognized("no-program", "tiff2pdf");
+  const pdf = await runConverter(sandbox, tiff2pdf, tiff2pdfArguments, scan, programLimits);
   if (isRefusal(pdf)) throw toError(pdf);
-  return "append" in pdf ? pdf : holdWhole(pdf);
+  return pdf;
 }
 
 /** PhotometricInterpretation of grey (both ways round), RGB, a palette and YCbCr (TIFF 6.0). */
 const screenColors = [0, 1, 2, 3, 6];
 
-/** The conversion for printers reduces everything to 8 bits of grey or RGB, without transparency. */
+/** The PDF gets at most 8 bits of grey or RGB, without transparency. */
 const survivesConversion = (page: TiffPage): boolean =>
   firstTagValue(page, tiffTags.bits, 1) <= 8 &&
   page.numbers(tiffTags.extraSamples).length === 0 &&
@@ -70,11 +83,9 @@ const survivesConversion = (page: TiffPage): boolean =>
 const group4 = 4;
 const fillOrderTag = 266;
 const group4OptionsTag = 293;
-/** The NewSubfileType of an only page, and of one among several. */
-const pageKinds = [0, 2];
 
 /** Takes over the bytes of a page that is one strip of CCITT Group 4, which PDF knows too. */
-function toFaxPage(page: TiffPage, scan: HeldDocument): PicturePage | undefined {
+function readFaxPage(page: TiffPage, scan: HeldDocument): Picture | undefined {
   const [start, ...otherStrips] = page.numbers(tiffTags.stripOffsets);
   const length = firstTagValue(page, tiffTags.stripBytes, 0);
   const photometric = firstTagValue(page, tiffTags.photometric, 0);
@@ -82,7 +93,6 @@ function toFaxPage(page: TiffPage, scan: HeldDocument): PicturePage | undefined 
     firstTagValue(page, tiffTags.compression, 1) === group4 &&
     firstTagValue(page, fillOrderTag, 1) === 1 &&
     firstTagValue(page, group4OptionsTag, 0) === 0 &&
-    pageKinds.includes(firstTagValue(page, tiffTags.subfile, 0)) &&
     photometric <= 1;
   if (
     !isPlain ||
@@ -95,8 +105,6 @@ function toFaxPage(page: TiffPage, scan: HeldDocument): PicturePage | undefined 
   const width = firstTagValue(page, tiffTags.width, 0);
   const height = firstTagValue(page, tiffTags.height, 0);
   const coding = `/Filter/CCITTFaxDecode/DecodeParms<</K -1/Columns ${width}/Rows ${height}/BlackIs1 ${photometric === 1}>>`;
-  return placeOnPage(page, {
-    about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/DeviceGray/BitsPerComponent 1${coding}`,
-    bytes: scan.slice(start, start + length),
-  });
+  const stream = { about: `/ColorSpace/DeviceGray${coding}`, bytes: scan.slice(start, start + length) };
+  return { width, height, bits: 1, stream };
 }

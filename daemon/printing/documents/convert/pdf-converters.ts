@@ -60,18 +60,18 @@ const requirementsByFormat: Readonly<Partial<Record<DocumentFormat, Requirements
     ]),
   ),
   "application/postscript": { program: "gs" },
-  "image/tiff": { program: "tiff2pdf" },
   "image/heic": { program: "heif-convert" },
   "image/bmp": { program: "gm" },
-  "image/gif": { program: "gm" },
-  "image/webp": { program: "gm" },
+  "image/png": {},
+  "image/gif": {},
+  "image/tiff": {},
+  "image/webp": {},
   [xpsFormat]: { program: "xpstopdf" },
+  "text/plain": { file: textFont },
   // Formats below are converted only for printers that do not take them.
   "image/jpeg": {},
   "image/pwg-raster": {},
   "image/urf": {},
-  "image/png": {},
-  "text/plain": { file: textFont },
 };
 
 /**

@@ -10,14 +10,14 @@ import {
   tmpfsDirectory,
 } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
+import { inspectJpeg } from "../inspect/pictures/jpeg.ts";
 import { createPwgDecoder } from "../inspect/raster/pwg.ts";
 import { createUrfDecoder } from "../inspect/raster/urf.ts";
 import type { Converter, PdfLimits } from "./converter-interface.ts";
 import { convertOfficeToPdf } from "./office/office-pdf.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
-import { convertPngToPdf, createBitmapConverter } from "./pictures/bitmap-pdf.ts";
+import { convertBitmapToPdf, convertBmpToPdf } from "./pictures/bitmap-pdf.ts";
 import { convertHeicToPdf } from "./pictures/heic-pdf.ts";
-import { convertJpegToPdf } from "./pictures/jpeg-pdf.ts";
 import { convertTiffToPdf } from "./pictures/tiff-pdf.ts";
 import { convertPostScript } from "./postscript-pdf.ts";
 import { convertRasterToPdf } from "./raster/raster-pdf.ts";
@@ -29,17 +29,20 @@ const readAll = (document: HeldDocument): Uint8Array => document.slice(0, docume
 const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
   ...Object.fromEntries(officeFormats.map((format) => [format, convertOfficeToPdf])),
   "application/postscript": convertPostScript,
-  "image/tiff": convertTiffToPdf,
+  "image/tiff": (document, _program, _sandbox, limits) => convertTiffToPdf(document, limits),
   "image/heic": convertHeicToPdf,
-  "image/jpeg": (document) => convertJpegToPdf(readAll(document)),
+  "image/jpeg": async (document) => {
+    const jpeg = await inspectJpeg(readAll(document), inspectDefaults);
+    return isRefusal(jpeg) ? jpeg : jpeg.pdf;
+  },
   "image/pwg-raster": (document) =>
     convertRasterToPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
   "image/urf": (document) =>
     convertRasterToPdf(document, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
-  "image/png": convertPngToPdf,
-  "image/bmp": createBitmapConverter("bmp"),
-  "image/gif": createBitmapConverter("gif"),
-  "image/webp": createBitmapConverter("webp"),
+  "image/png": convertBitmapToPdf,
+  "image/gif": convertBitmapToPdf,
+  "image/webp": convertBitmapToPdf,
+  "image/bmp": convertBmpToPdf,
   [xpsFormat]: convertXpsToPdf,
   "text/plain": (document, font, sandbox, { maxPages }) =>
     convertTextToPdf(readAll(document), font, sandbox, maxPages),

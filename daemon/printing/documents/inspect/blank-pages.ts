@@ -13,13 +13,20 @@ import {
   type PdfDict,
   PdfTooLarge,
 } from "./pdf/pdf-syntax.ts";
-import { isWhiteJpeg, pixelsPerSpeck, whiteLevel } from "./pictures/jpeg.ts";
+import { inspectJpeg } from "./pictures/jpeg.ts";
 
 /**
  * The most blank pages that are checked. The backs of scanned sheets are often blank, and checking more of
  * them adds nothing.
  */
 const maxPages = 20;
+
+/**
+ * A sample counts as white from this brightness up, because scanned paper is slightly dark. A picture still counts as
+ * blank if at most one in every `samplesPerSpeck` is darker. Such dust specks can vanish in rendering.
+ */
+const whiteLevel = 240;
+const samplesPerSpeck = 1_000;
 
 /** Size limit of a decompressed picture, enough for A4 in colour at 1200 dpi. */
 const maxPixelBytes = 420_000_000;
@@ -28,41 +35,53 @@ const maxPixelBytes = 420_000_000;
  * Says whether any of `pages`, which all rendered blank, contains a picture that is not blank. Pages are
  * numbered from 1. The PDF must be one that the box made from pictures, so that its page tree is a flat list.
  */
-export function hasUnrenderedPicture(pdf: ByteSource, pages: readonly number[], rule: ColorRule): boolean {
+export async function hasUnrenderedPicture(
+  pdf: ByteSource,
+  pages: readonly number[],
+  rule: ColorRule,
+): Promise<boolean> {
   if (pages.length === 0) return false;
   const file = new PdfFile(pdf);
   const kids = file.resolve(file.pages()?.get("Kids"));
-  return pages.slice(0, maxPages).some((page) => {
-    const dict = Array.isArray(kids) ? file.resolve(kids[page - 1]) : null;
+  const pictures = (Array.isArray(kids) ? kids : []).map((kid) => {
+    const dict = file.resolve(kid);
     const resources = isDict(dict) ? file.resolve(dict.get("Resources")) : null;
     const images = isDict(resources) ? file.resolve(resources.get("XObject")) : null;
-    return (
-      isDict(images) && [...images.values()].some((value) => isRef(value) && !isWhite(file, value.ref, rule))
-    );
+    return isDict(images) ? [...images.values()].find(isRef)?.ref : undefined;
   });
+  // A picture that is cut over several pages may be blank on some of them.
+  const rendered = new Set(pictures.filter((_, i) => !pages.includes(i + 1)));
+  for (const ref of [...new Set(pictures).difference(rendered)].slice(0, maxPages))
+    if (ref !== undefined && !(await isWhite(file, ref, rule))) return true;
+  return false;
 }
 
 /** Says whether a picture is blank. Also true when that cannot be determined, as for fax-coded pictures. */
-function isWhite(file: PdfFile, ref: number, rule: ColorRule): boolean {
+async function isWhite(file: PdfFile, ref: number, rule: ColorRule): Promise<boolean> {
   const picture = file.resolve({ ref, gen: 0 });
   if (!isDict(picture)) return true;
   const filter = file.resolve(picture.get("Filter"));
   try {
     if (isName(filter, "DCTDecode")) {
-      const white = isWhiteJpeg(file.readEncodedStream(ref), rule);
-      return !isRefusal(white) && white;
+      const jpeg = await inspectJpeg(file.readEncodedStream(ref), rule);
+      return !isRefusal(jpeg) && areWhite(jpeg.pixels.rgb);
     }
     if (!isName(filter, "FlateDecode") || !hasBrightnessSamples(file, picture)) return true;
     const samples = inflateSync(file.readEncodedStream(ref), { maxOutputLength: maxPixelBytes });
-    let dark = 0;
-    for (const sample of samples) if (sample < whiteLevel) dark += 1;
-    return dark * pixelsPerSpeck <= samples.length;
+    // Each line of a PNG begins with a zero that is no sample.
+    return areWhite(samples, picture.has("DecodeParms") ? Number(picture.get("Height")) : 0);
   } catch (error) {
     if (error instanceof PdfDamage || error instanceof PdfTooLarge) return true;
     // a zlib error: the picture cannot even be decompressed
     if (error instanceof Error && "code" in error) return false;
     throw error;
   }
+}
+
+function areWhite(samples: Uint8Array, otherZeros = 0): boolean {
+  let dark = -otherZeros;
+  for (const sample of samples) if (sample < whiteLevel) dark += 1;
+  return dark * samplesPerSpeck <= samples.length;
 }
 
 /** Says whether the picture's samples are plain 8-bit brightness values. */

@@ -19,7 +19,9 @@ import { niceness, scratchFolder } from "#runtime/sandbox.ts";
 import { type OfficePaper, setPlaceUsage } from "#words/place-usage.ts";
 import type { OfficeLayout, OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
-import { buildThumbnailPdf } from "../convert/pictures/jpeg-pdf.ts";
+import { type ShrinkOrder, shrinkPicture } from "../convert/pictures/decode-picture.ts";
+import { readJpegPicture } from "../convert/pictures/jpeg-header.ts";
+import { isLong, turnUpright } from "../convert/pictures/picture-pdf.ts";
 import {
   drawPreview,
   type PreviewOrder,
@@ -55,7 +57,7 @@ import { PdfDamage } from "./pdf/pdf-syntax.ts";
 import { PdfRefused } from "./pdf/pdfium-document.ts";
 import { loadPdfium, type Pdfium } from "./pdf/pdfium-library.ts";
 import { type PreparedPdf, preparePdf, rewritePdf } from "./pdf/prepare-pdf.ts";
-import { decodeJpegSmall } from "./pictures/jpeg.ts";
+import { inspectJpeg } from "./pictures/jpeg.ts";
 import { createPwgDecoder } from "./raster/pwg.ts";
 import type { RasterDecoder } from "./raster/raster.ts";
 import { createUrfDecoder } from "./raster/urf.ts";
@@ -76,6 +78,8 @@ export interface InspectionRequest {
   readonly title?: string;
   /** If set, the PDF is not inspected; only this side (numbered from 1) is rendered. */
   readonly picture?: { readonly side: number; readonly order?: PreviewOrder | undefined };
+  /** If set, the picture is not inspected; it is sent back smaller, as its width in two bytes and its RGB pixels. */
+  readonly shrink?: ShrinkOrder;
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
   readonly firstPage?: true;
   /** Also send back the PDF that the document was converted to. */
@@ -189,6 +193,7 @@ class InspectorProcess {
     if (isRefusal(document)) return document;
     using _ = document;
     if (request.sides) return await this.#sendSides(document, request.sides, setup);
+    if (request.shrink) return await sendPixels(document, request.shrink);
     if (request.picture) {
       const { side, order = thumbnail.order } = request.picture;
       const dpi = request.picture.order ? previewDpi : setup.settings.dpi;
@@ -207,7 +212,7 @@ class InspectorProcess {
       request,
       document,
       setup,
-      (facts, blank) => driver?.describe(facts, {}, blank) ?? facts,
+      async (facts, blank) => driver?.describe(facts, {}, blank) ?? facts,
     );
   }
 
@@ -243,9 +248,9 @@ class InspectorProcess {
     if (readdirSync(scratchFolder).length > 0) this.#isSpent = true;
     if (isRefusal(pdf)) return pdf;
     using _ = pdf;
-    const found = await this.#inspectPdf(request, pdf, setup, (facts, blank) =>
+    const found = await this.#inspectPdf(request, pdf, setup, async (facts, blank) =>
       // Refuse an image that would print blank, so that nobody pays for an empty page.
-      request.format.startsWith("image/") && hasUnrenderedPicture(pdf, blank, setup.settings)
+      request.format.startsWith("image/") && (await hasUnrenderedPicture(pdf, blank, setup.settings))
         ? refuse("document-unreadable")
         : (driver?.describe(facts, requests, blank) ?? facts),
     );
@@ -259,13 +264,13 @@ class InspectorProcess {
     { firstPage }: InspectionRequest,
     pdf: HeldDocument,
     setup: InspectorSetup,
-    complete: (facts: DocumentFacts, blankPages: readonly number[]) => DocumentFacts | Refusal,
+    complete: (facts: DocumentFacts, blankPages: readonly number[]) => Promise<DocumentFacts | Refusal>,
   ): Promise<DocumentFacts | Refusal> {
     const prepared = await this.#prepare(pdf, setup);
     const onProgress = (): void => send(encodeFrameHeader(frameKinds.progress, 0));
     const tools = { settings: setup.settings, pdfium: await this.#getPdfium(), onProgress };
     const { facts, blankPages } = inspectPdf(prepared, tools);
-    const found = complete(facts, blankPages);
+    const found = await complete(facts, blankPages);
     if (firstPage && !isRefusal(found)) await this.#sendPicture(prepared, setup, thumbnail);
     return found;
   }
@@ -296,18 +301,23 @@ class InspectorProcess {
   }
 
   async #inspectJpeg(
-    { firstPage }: InspectionRequest,
+    request: InspectionRequest,
     document: HeldDocument,
     setup: InspectorSetup,
   ): Promise<DocumentFacts | Refusal> {
     const bytes = document.slice(0, document.length);
+    const picture = readJpegPicture(bytes);
+    if (picture && isLong(turnUpright(picture))) {
+      const found = await this.#convertAndInspect(request, document, setup, undefined);
+      // A printer that reads JPEG would shrink it onto one page.
+      return isRefusal(found) || found.pages.length === 1 ? found : { ...found, needsCorrection: true };
+    }
     document.close();
-    const decoded = decodeJpegSmall(bytes, setup.settings);
-    if (isRefusal(decoded)) return decoded;
-    const { facts, readPixels } = decoded;
-    const pieces = firstPage && buildThumbnailPdf(bytes, facts, readPixels);
-    if (!pieces || isRefusal(pieces)) return facts;
-    const pdf = await holdDocument(pieces, { maxBytes: setup.settings.maxBytes, directory: undefined });
+    const jpeg = await inspectJpeg(bytes, setup.settings);
+    if (isRefusal(jpeg)) return jpeg;
+    const { facts, thumbnailPdf } = jpeg;
+    if (!request.firstPage) return facts;
+    const pdf = await holdDocument(thumbnailPdf, { maxBytes: setup.settings.maxBytes, directory: undefined });
     if (!isRefusal(pdf)) await this.#sendPicture(await this.#prepare(pdf, setup), setup, thumbnail);
     return facts;
   }
@@ -326,6 +336,16 @@ class InspectorProcess {
   #getPdfium(): Promise<Pdfium> {
     return (this.#pdfium ??= loadPdfium());
   }
+}
+
+async function sendPixels(document: HeldDocument, order: ShrinkOrder): Promise<DocumentFacts | Refusal> {
+  const pixels = await shrinkPicture(document, order);
+  if (isRefusal(pixels)) return pixels;
+  const { width, rgb } = pixels;
+  send(
+    Buffer.concat([encodeFrameHeader(frameKinds.picture, 2 + rgb.length), Buffer.of(width >> 8, width), rgb]),
+  );
+  return withoutFacts;
 }
 
 function createSidesOutput(): SidesOutput & { flush(): void } {

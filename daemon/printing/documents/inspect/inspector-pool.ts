@@ -3,6 +3,7 @@
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
 
 import { availableParallelism } from "node:os";
+import { Readable } from "node:stream";
 import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
 import type { DriverCommand } from "#domain/printers/queue-driver.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -13,6 +14,7 @@ import { createMemoryFault, memoryQueue } from "#runtime/memory-queue.ts";
 import { findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import { findPdfConverters } from "../convert/pdf-converters.ts";
+import type { Pixels, ShrinkOrder } from "../convert/pictures/decode-picture.ts";
 import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { createDocumentQueue } from "../document-queue.ts";
 import { estimateInspection, estimatePixels, growsInspector, isLongOfficeWork } from "../memory-needs.ts";
@@ -91,6 +93,8 @@ export interface Inspection {
     side: number,
     order?: PreviewOrder,
   ): Promise<Uint8Array | undefined>;
+  /** Decodes a PNG onto white, scaled down to fit a frame. Throws as `inspect` does. */
+  shrink(png: Uint8Array, order: ShrinkOrder): Promise<Pixels | Refusal>;
   /** Pauses inspections, for example during an upload, until the returned function is called. */
   pause(): () => void;
   idle(): Promise<void>;
@@ -251,6 +255,15 @@ export function createInspection(options: InspectionOptions): Inspection {
       const task = { ...(await sizeTask("application/pdf", open, size)), picture };
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
+    },
+    async shrink(png, order) {
+      let answer = Buffer.alloc(2);
+      const shrink = { order, take: (pixels: Uint8Array) => void (answer = Buffer.from(pixels)) };
+      const task = { ...(await sizeTask("image/png", () => Readable.from([png]), png.length)), shrink };
+      const found = await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
+      if (isRefusal(found)) return found;
+      const [width, rgb] = [answer.readUInt16BE(0), answer.subarray(2)];
+      return { width, height: rgb.length / 3 / width, rgb };
     },
     async inspect(format, open, size, signal, firstPage, commands, onPdf, title) {
       const heldBytes = isHeldWhole(format) ? size : 0;

@@ -22,6 +22,7 @@ import {
 import { usualPaper } from "#words/place-usage.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
+import type { ShrinkOrder } from "../convert/pictures/decode-picture.ts";
 import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { fontFolders } from "../convert/text/system-fonts.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
@@ -44,6 +45,8 @@ export interface InspectionTask {
     readonly order: PreviewOrder | undefined;
     readonly take: (png: Uint8Array) => void;
   };
+  /** Asks for a picture's pixels instead, in the form that `InspectionRequest` describes. */
+  readonly shrink?: { readonly order: ShrinkOrder; readonly take: (pixels: Uint8Array) => void };
   /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */
   readonly firstPage?: ((png: Uint8Array) => void) | undefined;
   /**
@@ -152,7 +155,8 @@ export function startInspector(options: InspectorOptions): Inspector {
 }
 
 /**
- * Node's permissions for an inspector: read its own code and the fonts, write to tmpfs, and start programs.
+ * Node's permissions for an inspector: read its own code and the fonts, write to tmpfs, start programs, and
+ * load sharp.
  */
 const nodeFlags = [
   "--permission",
@@ -162,6 +166,7 @@ const nodeFlags = [
   `--allow-fs-write=${tmpfsDirectory}`,
   ...fontFolders.map((folder) => `--allow-fs-read=${folder}`),
   "--allow-child-process",
+  "--allow-addons",
   "--no-warnings",
   `--max-old-space-size=${heapMegabytes}`,
   `--wasm-max-mem-pages=${wasmPages}`,
@@ -227,7 +232,7 @@ class RunningInspector implements Inspector {
   async inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
     signal?.throwIfAborted();
     const takePdf = task.pdf?.();
-    const takePicture = task.picture?.take ?? task.firstPage;
+    const takePicture = (task.picture ?? task.shrink)?.take ?? task.firstPage;
     const resultReceived = Promise.withResolvers<void>();
     const stop = (): void => this.kill();
     const timeoutMs = this.#timeoutMs * (slowFormats.includes(task.format) ? slowTimeoutFactor : 1);
@@ -306,14 +311,14 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, picture, firstPage, pdf, password, sides, commands, place, title } = task;
+    const { format, picture, firstPage, pdf, password, sides, shrink, commands, place, title } = task;
     const begin: InspectionRequest = {
       format,
       paper: usualPaper(),
       ...(picture ? { picture: { side: picture.side, order: picture.order } } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, sides: sides?.order, commands, place, title }),
+      ...defined({ password, sides: sides?.order, shrink: shrink?.order, commands, place, title }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     // A race of each piece with one lasting promise would keep all pieces in memory until that settles.

@@ -6,14 +6,16 @@ import { maxLogoBytes } from "#domain/boxes/establishment.ts";
 import { schoolCalendar } from "#domain/calendar.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { buildLogo } from "#features/settings/logo.ts";
-import { readPng } from "#printing/documents/convert/pictures/read-png.ts";
+import { shrinkPicture } from "#printing/documents/convert/pictures/decode-picture.ts";
 import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
+import { readPictureSize } from "#runtime/formats/picture-size.ts";
 import { MailServers } from "#runtime/mail/servers.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
+const build = (file: Buffer) => buildLogo(file, shrinkPicture);
 const path = "/api/v1/establishment";
 const school = { kind: "school", vocabulary: "school", ...schoolCalendar, holidays: "none", hours: [] };
 const drawPlain = (width: number, height: number, shade = 80): Buffer =>
@@ -54,27 +56,25 @@ test("the establishment's name and logo are public, and the logo can be kept, re
 });
 
 test("a logo is scaled down to fit, and an invalid PNG is refused", async () => {
-  const photo = await buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 3), 640, 480, 3)));
+  const photo = await build(Buffer.from(encodePng(randomBytes(640 * 480 * 3), 640, 480, 3)));
   assert.ok(!isRefusal(photo));
   const png = Buffer.from(photo.png, "base64");
   assert.ok(png.length <= maxLogoBytes && photo.height >= 100, `${png.length} bytes, ${photo.height} rows`);
-  assert.partialDeepStrictEqual(await readPng(png), { width: photo.width, height: photo.height });
-  assert.partialDeepStrictEqual(await buildLogo(drawPlain(3_000, 1)), { width: 640, height: 1 });
-  const huge = drawPlain(8, 8);
-  huge.writeUInt32BE(900_000, 16);
+  assert.partialDeepStrictEqual(readPictureSize(png), { width: photo.width, height: photo.height });
+  assert.partialDeepStrictEqual(await build(drawPlain(3_000, 1)), { width: 640, height: 1 });
   for (const [file, refused] of [
     [Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>'), "logo-unreadable"],
     [Buffer.alloc(0), "logo-unreadable"],
     [png.subarray(0, 2_000), "logo-unreadable"],
-    [huge, "logo-too-large"],
+    [drawPlain(2_001, 2_000), "logo-too-large"],
     [drawPlain(8, 8, 255), "logo-blank"],
   ] as const)
-    assert.deepEqual(await buildLogo(file), { refused });
+    assert.deepEqual(await build(file), { refused });
 });
 
 test("outgoing mail carries the establishment's name and logo, but a fax does not", async () => {
   await using server = await startSmtpServer();
-  const logo = await buildLogo(drawPlain(40, 20));
+  const logo = await build(drawPlain(40, 20));
   assert.ok(!isRefusal(logo));
   const servers = new MailServers({
     config: { mail: mailSettings(server.port) },

@@ -1,78 +1,42 @@
-// Converts PNG, GIF, BMP and WebP pictures to PDF. GraphicsMagick turns the last three into PNG. Of an
-// animation, the first picture prints.
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  createHeldDocument,
-  type HeldDocument,
-  tmpfsDirectory,
-} from "#printing/documents/inspect/held-document.ts";
+// Converts PNG, GIF, WebP and BMP pictures to PDF. sharp cannot read BMP, so GraphicsMagick turns that into PNG.
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { readPictureSize } from "#runtime/formats/picture-size.ts";
 import type { Converter } from "../converter-interface.ts";
 import { runConverter } from "../converter-program.ts";
-import { compressStream } from "../write-pdf.ts";
-import { writePicturePdf } from "./picture-pdf.ts";
-import { maxPagePixels, readPng } from "./read-png.ts";
+import { decodePicture, refusePixels } from "./decode-picture.ts";
+import { packPicture } from "./pack-picture.ts";
+import { isLong, writePicturePdf } from "./picture-pdf.ts";
 
-/** GraphicsMagick takes eight bytes a pixel, and as many again to turn a picture upright. */
+/** A4 at 600 dpi is 35 million pixels. */
+const maxPixels = 40_000_000;
+/** A larger picture gets half its width and height, which still fills A4 at 235 dpi. */
+const maxWholePixels = 20_000_000;
+
+export const convertBitmapToPdf = (document: HeldDocument): Promise<Iterable<Uint8Array> | Refusal> =>
+  decodePicture(document, { maxPixels }, async (picture, header) => {
+    const { width, height, orientation = 1 } = header;
+    if (width * height > maxWholePixels && !isLong(header.autoOrient)) picture.resize(Math.ceil(width / 2));
+    const packed = await packPicture(picture.flatten({ background: "white" }), header);
+    return writePicturePdf({ ...packed, orientation });
+  });
+
+/** GraphicsMagick takes eight bytes a pixel. */
 const addressBytes = 1280 * 1024 * 1024;
-const programLimits = `-limit pixels ${maxPagePixels} -limit disk 0 -limit threads 1`.split(" ");
-/** Quality 10 is PNG's quickest compression. */
-const outputArguments = "-auto-orient -strip -depth 8 -quality 10 png32:-".split(" ");
-const headerBytes = 32;
+/**
+ * The decoder is named, so that a file's content cannot choose another of GraphicsMagick's many. Quality 10 is PNG's
+ * quickest compression.
+ */
+const bmpArguments = `convert -limit pixels ${maxPixels} -limit disk 0 -limit threads 1 bmp:/proc/self/fd/3[0] -strip -depth 8 -quality 10 png32:-`;
 
-export async function convertPngToPdf(png: HeldDocument): Promise<Iterable<Uint8Array> | Refusal> {
-  const pixels = await readPng(png);
-  return isRefusal(pixels)
-    ? pixels
-    : writePicturePdf({ ...pixels, stream: compressStream(pixels.rgb, "/ColorSpace/DeviceRGB") });
-}
-
-/** The decoder is always named, so that a file's content cannot choose another of GraphicsMagick's many. */
-export const createBitmapConverter =
-  (decoder: "bmp" | "gif" | "webp"): Converter =>
-  async (document, program, sandbox, limits) => {
-    const size = readPictureSize(Buffer.from(document.slice(0, headerBytes)));
-    if (size && size.width * size.height > maxPagePixels)
-      return refuse("document-too-large", { megapixels: maxPagePixels / 1e6 });
-    const frame = decoder === "webp" ? extractFirstFrame(document) : undefined;
-    const args = ["convert", ...programLimits, `${decoder}:/proc/self/fd/3[0]`, ...outputArguments];
-    const png = await runConverter(sandbox, program, args, frame ?? document, {
-      ...limits,
-      addressBytes,
-    }).finally(() => frame?.close());
-    if (isRefusal(png)) return png;
-    try {
-      return await convertPngToPdf(png);
-    } finally {
-      png.close();
-    }
-  };
-
-/** Positions in an extended WebP file and in one of its frames (RFC 9649 §2.7). */
-const webp = { flags: 20, size: 24, chunks: 30, frameSize: 14, frameData: 24 } as const;
-const alphaFlag = 0x10;
-/** Only a colour profile and the animation's settings come before the first frame. */
-const maxChunksBeforeFrame = 8;
-
-/** Makes a still picture of an animated WebP, which GraphicsMagick does not read; undefined if it is none. */
-function extractFirstFrame(document: HeldDocument): HeldDocument | undefined {
-  const header = Buffer.from(document.slice(0, webp.chunks));
-  if (header.toString("latin1", 12, 16) !== "VP8X") return undefined;
-  let at: number = webp.chunks;
-  for (let n = 0; n < maxChunksBeforeFrame && at + webp.frameData <= document.length; n++) {
-    const chunk = Buffer.from(document.slice(at, at + webp.frameData));
-    const end = at + 8 + 2 * Math.ceil(chunk.readUInt32LE(4) / 2);
-    if (chunk.toString("latin1", 0, 4) === "ANMF") {
-      const data = document.slice(at + webp.frameData, end);
-      header.writeUInt32LE(header.length - 8 + data.length, 4);
-      header.writeUInt8(alphaFlag, webp.flags);
-      chunk.copy(header, webp.size, webp.frameSize);
-      const still = createHeldDocument(tmpfsDirectory);
-      still.append(header);
-      still.append(data);
-      return still;
-    }
-    at = end;
-  }
-  return undefined;
-}
+export const convertBmpToPdf: Converter = async (document, program, sandbox, limits) => {
+  const size = readPictureSize(Buffer.from(document.slice(0, 32)));
+  if (size && size.width * size.height > maxPixels) return refusePixels(maxPixels);
+  const png = await runConverter(sandbox, program, bmpArguments.split(" "), document, {
+    ...limits,
+    addressBytes,
+  });
+  if (isRefusal(png)) return png;
+  using _ = png;
+  return await convertBitmapToPdf(png);
+};

@@ -6,7 +6,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { type Sandbox, scratchFolder } from "#runtime/sandbox.ts";
 import { type ConverterLimits, runConverter } from "../converter-program.ts";
-import { readJpegPicture } from "./jpeg-pdf.ts";
+import { readJpegPicture } from "./jpeg-header.ts";
 import { writePicturePdf } from "./picture-pdf.ts";
 
 const folder = join(scratchFolder, "heic");

@@ -1,65 +1,92 @@
-// Places a picture on a page: as large as the paper allows, its long side along the paper's.
-
+// Places a picture on a page: as large as the paper allows, its long side along the paper's. A long screenshot is cut
+// over several pages.
+import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
 import { usualPaperPoints } from "#words/place-usage.ts";
 import { buildPlacementMatrix, isOnItsSide } from "../orientation.ts";
-import type { PdfStream } from "../write-pdf.ts";
-import { writePicturesPdf } from "./pictures-pdf.ts";
+import { formatNumbers, type PdfStream } from "../write-pdf.ts";
+import { type PicturePage, writePicturesPdf } from "./pictures-pdf.ts";
 
-export interface PlacedPicture {
+interface Size {
   readonly width: number;
   readonly height: number;
-  /** The picture's bytes and its PDF image dictionary entries, except for the size. */
+}
+
+export interface Picture extends Size {
+  /** The picture's bytes, and the entries of its PDF dictionary for their colours and coding. */
   readonly stream: PdfStream;
-  /** Width and height of the paper in points, upright. Default: the usual paper. */
-  readonly sheet?: readonly [number, number];
+  /** Bits a sample. Default: 8. */
+  readonly bits?: number;
   /** The Exif orientation, 1 to 8; 1 is upright. */
   readonly orientation?: number;
 }
 
 /** In points. Most printers cannot print on the outer 4 mm. */
 const margin = 12;
+/** A longer picture would be narrower on one A4 sheet than on a phone. */
+const maxHeightToWidth = 4;
+/** A picture that is cut is not enlarged beyond 150 dpi, at which a phone's text is already large. */
+const maxCutScale = 72 / 150;
+/** So many points are repeated on the next page, so that a line of text at the cut is whole on one of them. */
+const overlap = 24;
 
-/** The long side of A0, in points. */
-export const maxPaperPoints = 3371;
+/** Returns the size of a picture once it is turned upright. */
+export const turnUpright = ({ width, height, orientation = 1 }: Omit<Picture, "stream">): Size =>
+  isOnItsSide(orientation) ? { width: height, height: width } : { width, height };
 
-/** Returns the sheet, rotated to match the picture, and the box on it that a picture of this size fills. */
-export function fitPictureOnSheet(
-  width: number,
-  height: number,
-  sheet: readonly [number, number] = usualPaperPoints(),
-) {
-  const [sheetWidth, sheetHeight] = width > height ? [sheet[1], sheet[0]] : sheet;
-  const scale = Math.min((sheetWidth - 2 * margin) / width, (sheetHeight - 2 * margin) / height);
-  const boxWidth = width * scale;
-  const boxHeight = height * scale;
+export const isLong = ({ width, height }: Size): boolean => height > maxHeightToWidth * width;
+
+const toImageObject = ({ width, height, bits = 8, stream }: Picture): PdfStream => ({
+  about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent ${bits}${stream.about}`,
+  bytes: stream.bytes,
+});
+
+/** Puts a picture of `size` points in the middle of a page, which by default it fills. */
+export function placePicture(picture: Picture, size: Size, page = size): PicturePage {
+  const box = { left: (page.width - size.width) / 2, bottom: (page.height - size.height) / 2, ...size };
   return {
-    sheet: [sheetWidth, sheetHeight],
-    box: {
-      left: (sheetWidth - boxWidth) / 2,
-      bottom: (sheetHeight - boxHeight) / 2,
-      width: boxWidth,
-      height: boxHeight,
-    },
-  } as const;
+    ...page,
+    picture: toImageObject(picture),
+    matrix: buildPlacementMatrix(picture.orientation ?? 1, box),
+  };
 }
 
-/** Writes a PDF of one page with this picture, turned by its orientation. */
-export function writePicturePdf({
-  width,
-  height,
-  stream,
-  sheet,
-  orientation = 1,
-}: PlacedPicture): Generator<Uint8Array> {
-  const turned = isOnItsSide(orientation) ? ([height, width] as const) : ([width, height] as const);
-  const place = fitPictureOnSheet(...turned, sheet);
-  const dictionary = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
-  return writePicturesPdf([
-    {
-      picture: { about: dictionary, bytes: stream.bytes },
-      width: place.sheet[0],
-      height: place.sheet[1],
-      matrix: buildPlacementMatrix(orientation, place.box),
-    },
-  ]);
+/** Scales a picture of these proportions to the sheet, which is turned to match it. */
+export function fitPicture(
+  picture: Picture,
+  { width, height }: Size,
+  sheet = usualPaperPoints(),
+): PicturePage {
+  const page = width > height ? { width: sheet[1], height: sheet[0] } : { width: sheet[0], height: sheet[1] };
+  const scale = Math.min((page.width - 2 * margin) / width, (page.height - 2 * margin) / height);
+  return placePicture(picture, { width: width * scale, height: height * scale }, page);
 }
+
+/** Each page shows its part of the whole picture, which is scaled so that it fills the last page too. */
+function* placeOnPages(picture: Picture, sheet: PaperSize): Generator<PicturePage> {
+  const size = turnUpright(picture);
+  const [width, height] = sheet;
+  const room = height - 2 * margin;
+  const step = room - overlap;
+  const maxScale = Math.min(maxCutScale, (width - 2 * margin) / size.width);
+  const pages = Math.floor((size.height * maxScale - overlap) / step);
+  if (!isLong(size) || pages < 2) return yield fitPicture(picture, size, sheet);
+  const length = pages * step + overlap;
+  const across = (length * size.width) / size.height;
+  const image = toImageObject(picture);
+  for (let page = 1; page <= pages; page++) {
+    const box = {
+      left: (width - across) / 2,
+      bottom: margin - (pages - page) * step,
+      width: across,
+      height: length,
+    };
+    const matrix = buildPlacementMatrix(picture.orientation ?? 1, box);
+    yield { picture: image, width, height, matrix, clip: formatNumbers(0, margin, width, room) };
+  }
+}
+
+/** Writes a PDF with this picture, turned by its orientation. `sheet` is upright, in points. */
+export const writePicturePdf = (
+  picture: Picture,
+  sheet: PaperSize = usualPaperPoints(),
+): Generator<Uint8Array> => writePicturesPdf(placeOnPages(picture, sheet));

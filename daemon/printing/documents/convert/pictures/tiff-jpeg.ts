@@ -1,8 +1,11 @@
 // Joins the JPEG strips of a TIFF page (compression 7, TIFF Technical Note 2) into one JPEG without decoding
 // them, so that a colour scan does not grow. Each strip becomes a restart interval (ITU T.81 §B.2.4.4).
 import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
+import { jpegBits, jpegMarkers, listJpegSegments, readJpegPicture } from "./jpeg-header.ts";
+import type { Picture } from "./picture-pdf.ts";
 import { firstTagValue, type TiffPage, tiffTags } from "./tiff-pages.ts";
 
+const oldJpegCompression = 6;
 const jpegCompression = 7;
 /** Maps TIFF's PhotometricInterpretation to the samples per pixel and Adobe's colour transform code. */
 const colorLayouts: Readonly<Record<number, readonly [samples: number, transform: number]>> = {
@@ -11,18 +14,9 @@ const colorLayouts: Readonly<Record<number, readonly [samples: number, transform
   6: [3, 1],
 };
 
-const quantization = 0xdb;
-const huffman = 0xc4;
-const restart = 0xdd;
-const scan = 0xda;
-/** Markers of the sequential Huffman-coded frame types, in which a strip has a single scan. */
-const baseline = 0xc0;
-const extended = 0xc1;
+const { baseline, extended, huffman, quantization, restart, scan } = jpegMarkers;
 
 const maxRestartInterval = 65_535;
-
-/** Bits per sample. Hardly any reader supports 12-bit JPEG. */
-const supportedBits = 8;
 
 interface Strip {
   /** The strip's quantisation and Huffman table segments. */
@@ -33,11 +27,23 @@ interface Strip {
   readonly data: Buffer;
 }
 
-/**
- * Joins the strips of a page into one JPEG. Returns undefined if that is impossible and the page must be
- * decoded.
- */
-export function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | undefined {
+/** Returns a page as one JPEG, or undefined if that is impossible and the page must be decoded. */
+export function readJpegPage(page: TiffPage, document: ByteSource): Picture | undefined {
+  const isOld = firstTagValue(page, tiffTags.compression, 1) === oldJpegCompression;
+  const jpeg = isOld ? cutOldJpeg(page, document) : joinJpegStrips(page, document);
+  return jpeg && readJpegPicture(jpeg);
+}
+
+/** In the obsolete scheme of TIFF 6.0 §22, which sharp lacks, a JPEG file runs to the end of the only strip. */
+function cutOldJpeg(page: TiffPage, document: ByteSource): Uint8Array | undefined {
+  const [strip = 0, ...others] = page.numbers(tiffTags.stripOffsets);
+  const end = strip + firstTagValue(page, tiffTags.stripBytes, 0);
+  return others.length > 0
+    ? undefined
+    : document.slice(firstTagValue(page, tiffTags.oldJpegOffset, strip), end);
+}
+
+function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | undefined {
   const [samples, transform] = colorLayouts[firstTagValue(page, tiffTags.photometric, 0)] ?? [0, 0];
   if (
     firstTagValue(page, tiffTags.compression, 1) !== jpegCompression ||
@@ -110,26 +116,9 @@ function restartIntervalOf(frame: Buffer, width: number, rows: number): number |
   return rows % down === 0 ? Math.ceil(width / across) * (rows / down) : undefined;
 }
 
-function* segmentsOf(
-  jpeg: Buffer,
-): Generator<{ readonly marker: number; readonly segment: Buffer; readonly end: number }> {
-  if (jpeg.length < 4 || jpeg.readUInt16BE(0) !== 0xffd8) return;
-  for (let at = 2; at + 4 <= jpeg.length && jpeg[at] === 0xff;) {
-    const marker = jpeg[at + 1] ?? 0;
-    if (marker === 0xff) {
-      at += 1; // fill byte
-      continue;
-    }
-    if (marker === 0xd9) return;
-    const end = at + 2 + jpeg.readUInt16BE(at + 2);
-    yield { marker, segment: jpeg.subarray(at, end), end };
-    at = end;
-  }
-}
-
 const extractTables = (jpeg: Buffer): Buffer =>
   Buffer.concat(
-    [...segmentsOf(jpeg)]
+    [...listJpegSegments(jpeg)]
       .filter(({ marker }) => marker === quantization || marker === huffman)
       .map(({ segment }) => segment),
   );
@@ -137,15 +126,15 @@ const extractTables = (jpeg: Buffer): Buffer =>
 function readStrip(jpeg: Buffer): Strip | undefined {
   const found: Buffer[] = [];
   let frame: Buffer | undefined;
-  for (const { marker, segment, end } of segmentsOf(jpeg)) {
+  for (const { marker, segment, end } of listJpegSegments(jpeg)) {
     if (marker === quantization || marker === huffman) found.push(segment);
     else if (marker === baseline || marker === extended) frame = segment;
-    else if (marker === restart && segment.readUInt16BE(4) !== 0)
+    else if (marker === restart && (segment[4] || segment[5]))
       return undefined; // the strip has its own restart intervals
     else if (marker === scan) {
       const last = endOfScan(jpeg, end);
       const isWhole =
-        frame !== undefined && frame.length >= 11 && frame[4] === supportedBits && segment[4] === frame[9];
+        frame !== undefined && frame.length >= 11 && frame[4] === jpegBits && segment[4] === frame[9];
       return isWhole && frame && last !== undefined
         ? { tables: Buffer.concat(found), frame, header: segment, data: jpeg.subarray(end, last) }
         : undefined;

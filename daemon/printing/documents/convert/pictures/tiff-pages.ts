@@ -27,6 +27,7 @@ export const tiffTags = {
   resolutionUnit: 296,
   extraSamples: 338,
   jpegTables: 347,
+  oldJpegOffset: 513,
 } as const;
 
 /** The first value of a page's tag, or `fallback` if the tag is absent. */

@@ -60,7 +60,7 @@ async function deliverFixture(
 }
 
 test("PostScript and TIFF come to the printer as PDF, with the pages that were priced", {
-  skip: needs("gs", "tiff2pdf"),
+  skip: needs("gs"),
 }, async () => {
   for (const name of ["document-a4.ps", "scan-color.tiff"]) {
     const { facts } = await fixture(name);

@@ -131,9 +131,7 @@ const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly
   },
   "image/pwg-raster": { "PWG raster": { pages: 2, bytes: () => pwgFile([raster, raster]) } },
   "image/urf": { "Apple raster": { pages: 2, bytes: () => urfFile([raster, raster]) } },
-  "image/tiff": Object.fromEntries(
-    Object.entries(tiffKinds).map(([name, kind]) => [`TIFF, ${name}`, { ...kind, skip: needs("tiff2pdf") }]),
-  ),
+  "image/tiff": Object.fromEntries(Object.entries(tiffKinds).map(([name, kind]) => [`TIFF, ${name}`, kind])),
   "text/plain": { text: { bytes: text, gray: true } },
 };
 

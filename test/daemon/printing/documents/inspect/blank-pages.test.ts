@@ -15,8 +15,8 @@ const white = jpegOf(
   80,
 );
 
-test("a page with an unreadable image is not mistaken for a blank page", () => {
-  const hides = (about: string, bytes: Uint8Array): boolean => {
+test("a page with an unreadable image is not mistaken for a blank page", async () => {
+  const hides = (about: string, bytes: Uint8Array): Promise<boolean> => {
     const pdf = Buffer.concat([...writePicturePdf({ width: side, height: side, stream: { about, bytes } })]);
     return hasUnrenderedPicture(
       { length: pdf.length, slice: (start, end) => pdf.subarray(start, end) },
@@ -26,14 +26,14 @@ test("a page with an unreadable image is not mistaken for a blank page", () => {
   };
   const colours = "/ColorSpace/DeviceRGB/Filter/FlateDecode";
   const samples = Buffer.alloc(side * side * 3, 255);
-  assert.equal(hides(jpeg, white), false);
-  assert.equal(hides(jpeg, jpegOf(photo(), 80)), true);
-  assert.equal(hides(jpeg, white.subarray(0, 100)), true, "damaged: nobody can say that it is white");
-  assert.equal(hides(colours, compressStream(samples).bytes), false);
+  assert.equal(await hides(jpeg, white), false);
+  assert.equal(await hides(jpeg, jpegOf(photo(), 80)), true);
+  assert.equal(await hides(jpeg, white.subarray(0, 100)), true, "damaged: nobody can say that it is white");
+  assert.equal(await hides(colours, compressStream(samples).bytes), false);
   assert.equal(
-    hides(colours, compressStream(Buffer.from(samples).fill(0, 0, 3)).bytes),
+    await hides(colours, compressStream(Buffer.from(samples).fill(0, 0, 3)).bytes),
     false,
     "a speck of dust",
   );
-  assert.equal(hides(colours, compressStream(samples.fill(0, 0, 300)).bytes), true);
+  assert.equal(await hides(colours, compressStream(samples.fill(0, 0, 300)).bytes), true);
 });

@@ -52,7 +52,6 @@ const makers: Readonly<Record<string, string | false>> = {
   ".rtf": office,
   ".heic": needs("heif-convert"),
   ".ps": needs("gs"),
-  ".tiff": needs("tiff2pdf"),
 };
 const skipReasonFor = (name: string): string | false => makers[name.slice(name.lastIndexOf("."))] ?? false;
 

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { isRefusal } from "#domain/refusal.ts";
-import { readPng } from "#printing/documents/convert/pictures/read-png.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { systemClock } from "#runtime/clock.ts";
@@ -52,7 +51,7 @@ test("the thumbnail of a large photo shows its colours in their places", { skip:
     undefined,
     (made) => (png = made),
   );
-  const thumbnail = await readPng(png);
+  const thumbnail = await inspection.shrink(png, { width: 500, height: 500, maxPixels: 1e6 });
   assert.ok(!isRefusal(thumbnail));
   const readColor = (y: number) =>
     [0, 1, 2].map((i) => Math.round((thumbnail.rgb[(y * thumbnail.width + 100) * 3 + i] ?? 0) / 255));

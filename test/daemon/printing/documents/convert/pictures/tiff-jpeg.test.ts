@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import jpeg from "jpeg-js";
-import { joinJpegStrips } from "#printing/documents/convert/pictures/tiff-jpeg.ts";
+import { readJpegPage } from "#printing/documents/convert/pictures/tiff-jpeg.ts";
 import { readTiffPages } from "#printing/documents/convert/pictures/tiff-pages.ts";
 import { blocks, readBlocks } from "#test/fixtures/blocks.ts";
 import { tiffKinds } from "#test/fixtures/tiff-kinds.ts";
@@ -12,7 +12,7 @@ const scan = (): Buffer => (tiffKinds["JPEG in BigTIFF"] as { bytes: () => Buffe
 
 const extractJpegs = (tiff: Buffer): readonly (Uint8Array | undefined)[] => {
   const document = { length: tiff.length, slice: (start: number, end: number) => tiff.subarray(start, end) };
-  return (readTiffPages(document, 10) ?? []).map((page) => joinJpegStrips(page, document));
+  return (readTiffPages(document, 10) ?? []).map((page) => readJpegPage(page, document)?.stream.bytes);
 };
 
 test("a TIFF's fourteen JPEG strips are joined into one standard JPEG", () => {

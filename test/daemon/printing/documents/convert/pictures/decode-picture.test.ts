@@ -1,13 +1,15 @@
-// Tests decoding every pixel of a PNG, composited onto white.
+// Tests decoding pictures onto white, and refusing those that are damaged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deflateSync } from "node:zlib";
+import sharp from "sharp";
 import { isRefusal } from "#domain/refusal.ts";
-import { readPng } from "#printing/documents/convert/pictures/read-png.ts";
+import { shrinkPicture } from "#printing/documents/convert/pictures/decode-picture.ts";
 import { type PngToWrite, pngFile } from "#test/fixtures/png-bytes.ts";
 
+const decode = (file: Uint8Array) => shrinkPicture(file, { width: 200, height: 200, maxPixels: 1e6 });
+
 const pixelOf = async (drawn: PngToWrite, x: number, y: number): Promise<number[]> => {
-  const picture = await readPng(pngFile(drawn));
+  const picture = await decode(pngFile(drawn));
   assert.ok(!isRefusal(picture));
   const at = (y * picture.width + x) * 3;
   return [...picture.rgb.subarray(at, at + 3)];
@@ -47,26 +49,20 @@ test("transparent PNG pixels are composited onto white", async () => {
   assert.deepEqual(await pixelOf({ type: "rgba", pixel: () => [0, 0, 0, 51] }, 5, 5), [204, 204, 204]);
 });
 
-/** A PNG of one bit a pixel whose columns are in turn white and black, without checksums. */
-function drawStripes(width: number, height: number, lines = height): Buffer {
-  const start = pngFile({ type: "gray", pixel: () => [0] }).subarray(0, 41);
-  const line = Buffer.alloc(1 + Math.ceil(width / 8), 0b10101010).fill(0, 0, 1);
-  const data = deflateSync(Buffer.alloc(line.length * lines, line));
-  start.writeUInt32BE(width, 16);
-  start.writeUInt32BE(height, 20);
-  start.writeUInt8(1, 24);
-  start.writeUInt32BE(data.length, 33);
-  return Buffer.concat([start, data, Buffer.alloc(4)]);
-}
-
-test("a PNG of over 20 million pixels is decoded at half its size, with white beyond an odd edge", async () => {
-  const picture = await readPng(drawStripes(5_001, 4_000));
-  assert.ok(!isRefusal(picture));
-  const { width, height, rgb } = picture;
-  assert.deepEqual([width, height, rgb[0], rgb.at(-4), rgb.at(-1)], [2_501, 2_000, 127, 127, 255]);
+test("a picture that is cut short is refused as damaged, in every format", async () => {
+  const png = pngFile({ type: "rgb", pixel: (x, y) => [x, y, x ^ y] });
+  for (const format of ["png", "jpeg", "gif", "webp"] as const) {
+    const file = await sharp(png).toFormat(format).toBuffer();
+    assert.partialDeepStrictEqual(await decode(file), { width: 200, height: 200 }, format);
+    assert.deepEqual(
+      await decode(file.subarray(0, file.length / 2)),
+      { refused: "document-damaged" },
+      format,
+    );
+  }
 });
 
-test("a PNG that lacks lines is refused as damaged", async () => {
-  assert.ok(!isRefusal(await readPng(drawStripes(8, 8))));
-  assert.deepEqual(await readPng(drawStripes(8, 8, 7)), { refused: "document-damaged" });
+test("an SVG is not decoded, although libvips can", async () => {
+  const svg = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>');
+  assert.deepEqual(await decode(svg), { refused: "document-damaged" });
 });
