@@ -80,9 +80,10 @@ async function listProductPackages(): Promise<readonly string[]> {
   const lock = JSON.parse(await readFile(join(project, "node_modules/.package-lock.json"), "utf8")) as {
     readonly packages: Readonly<Record<string, LockedPackage>>;
   };
-  // The card reader libraries are optional in a checkout. The Debian package requires them all, because a box
-  // could never install a missing one later.
-  const missing = Object.keys(about.optionalDependencies).filter(
+  // npm takes the card reader libraries and the binaries of sharp for optional. The Debian package requires them
+  // all, because a box could never install a missing one later.
+  const sharpBinaries = ["sharp", "sharp-libvips"].map((name) => `@img/${name}-linux-${architecture.node}`);
+  const missing = [...Object.keys(about.optionalDependencies), ...sharpBinaries].filter(
     (name) => lock.packages[`node_modules/${name}`] === undefined,
   );
   if (missing.length > 0)
@@ -110,11 +111,13 @@ const unusedFilePattern =
   /\.(map|[mc]?ts|md|markdown|c|cc|cpp|h|hh|musl\.node)$|\.(base64-[\w-]+|standalone|bc)\.js$|jschardet\/dist\/|roboto\/(.*\.png$|(?!(400Regular|500Medium)\b)\d)|koffi\/(lib|vendor|src\/abi)\/|\/musl_\w+\//;
 const unusedFolders = new Set(["test", "tests", "docs", "examples", "example", "benchmark", "benchmarks"]);
 const licence = /licen[cs]e|copying|notice/i;
+/** The licences of libvips and of the libraries inside it are named only here. */
+const libvipsNotice = /\/sharp-libvips-[\w-]+\/README\.md$/;
 
 /** Says whether a box may need this file of the package in `packageFolder`. */
 function isNeeded(file: string, packageFolder: string): boolean {
   const path = relative(packageFolder, file);
-  if (licence.test(basename(path))) return true;
+  if (licence.test(basename(path)) || libvipsNotice.test(file)) return true;
   const abi = /\.abi(\d+)\./.exec(path)?.[1];
   return (
     !unusedFilePattern.test(file) &&

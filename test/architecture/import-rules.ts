@@ -367,6 +367,13 @@ const startupRules: readonly IForbiddenRuleType[] = [
     to: { path: ldapServerFiles, dynamic: false, ...valuesOnly },
   },
   {
+    name: "sharp-is-loaded-on-demand",
+    comment:
+      "sharp is native code that reads hostile files. Only decode-picture.ts imports it, for the inspector.",
+    from: { path: product, pathNot: "^daemon/printing/documents/convert/pictures/decode-picture\\.ts$" },
+    to: { path: "^node_modules/sharp/", ...valuesOnly },
+  },
+  {
     name: "hardware-is-loaded-on-demand",
     comment:
       "node-hid, serialport and koffi are optional native packages. Import them dynamically, so that a box starts without them.",

@@ -16,12 +16,12 @@ const packages: Files = {
   "package.json": JSON.stringify({
     name: "planted",
     type: "module",
-    dependencies: { zod: "1.0.0", yargs: "1.0.0" },
+    dependencies: { zod: "1.0.0", yargs: "1.0.0", sharp: "1.0.0" },
     optionalDependencies: { "node-hid": "1.0.0", serialport: "1.0.0" },
     devDependencies: { "fast-check": "1.0.0" },
   }),
   ...Object.fromEntries(
-    ["zod", "yargs", "node-hid", "serialport", "fast-check", "stray"].flatMap((name) => [
+    ["zod", "yargs", "sharp", "node-hid", "serialport", "fast-check", "stray"].flatMap((name) => [
       [
         `node_modules/${name}/package.json`,
         JSON.stringify({ name, version: "1.0.0", type: "module", exports: "./index.js" }),
@@ -349,6 +349,13 @@ const planted: Readonly<Record<string, PlantedImports>> = {
         "daemon/features/copiers/panel/panels.ts",
         "daemon/features/copiers/panel/panel-server.ts",
       ),
+    ],
+  },
+  "sharp-is-loaded-on-demand": {
+    forbidden: [valueImport("daemon/features/settings/logo.ts", "sharp")],
+    allowed: [
+      dynamicImport("daemon/printing/documents/convert/pictures/decode-picture.ts", "sharp"),
+      typeImport("daemon/printing/documents/convert/pictures/pack-picture.ts", "sharp"),
     ],
   },
   "hardware-is-loaded-on-demand": {
