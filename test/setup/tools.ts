@@ -69,7 +69,7 @@ export const debianPackages = {
   tcpdump: "tcpdump", // shows what crosses a cable
   tesseract: "tesseract-ocr", // recognises the text of scans
   "tessdata/fra.traineddata": "tesseract-ocr-fra",
-  tiff2pdf: "libtiff-tools", // converts multi-page scans
+  tiff2pdf: "libtiff-tools", // converts scans for text recognition
   tinyproxy: "tinyproxy-bin", // an HTTP proxy; this package does not start a service
   tar: "tar", // unpacks the diagnostics archive
   unshare: "util-linux", // gives helper programs their own network namespace

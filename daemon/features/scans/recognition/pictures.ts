@@ -2,8 +2,8 @@
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { runConverter } from "#printing/documents/convert/converter-program.ts";
-import type { Picture } from "#printing/documents/convert/pictures/picture-pdf.ts";
 import { writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
+import { readFaxPage } from "#printing/documents/convert/pictures/tiff-fax.ts";
 import { readJpegPage } from "#printing/documents/convert/pictures/tiff-jpeg.ts";
 import {
   defaultDpi,
@@ -79,32 +79,3 @@ const survivesConversion = (page: TiffPage): boolean =>
   firstTagValue(page, tiffTags.bits, 1) <= 8 &&
   page.numbers(tiffTags.extraSamples).length === 0 &&
   screenColors.includes(firstTagValue(page, tiffTags.photometric, 0));
-
-const group4 = 4;
-const fillOrderTag = 266;
-const group4OptionsTag = 293;
-
-/** Takes over the bytes of a page that is one strip of CCITT Group 4, which PDF knows too. */
-function readFaxPage(page: TiffPage, scan: HeldDocument): Picture | undefined {
-  const [start, ...otherStrips] = page.numbers(tiffTags.stripOffsets);
-  const length = firstTagValue(page, tiffTags.stripBytes, 0);
-  const photometric = firstTagValue(page, tiffTags.photometric, 0);
-  const isPlain =
-    firstTagValue(page, tiffTags.compression, 1) === group4 &&
-    firstTagValue(page, fillOrderTag, 1) === 1 &&
-    firstTagValue(page, group4OptionsTag, 0) === 0 &&
-    photometric <= 1;
-  if (
-    !isPlain ||
-    start === undefined ||
-    otherStrips.length > 0 ||
-    length === 0 ||
-    start + length > scan.length
-  )
-    return undefined;
-  const width = firstTagValue(page, tiffTags.width, 0);
-  const height = firstTagValue(page, tiffTags.height, 0);
-  const coding = `/Filter/CCITTFaxDecode/DecodeParms<</K -1/Columns ${width}/Rows ${height}/BlackIs1 ${photometric === 1}>>`;
-  const stream = { about: `/ColorSpace/DeviceGray${coding}`, bytes: scan.slice(start, start + length) };
-  return { width, height, bits: 1, stream };
-}

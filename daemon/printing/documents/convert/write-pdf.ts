@@ -5,6 +5,8 @@ export interface PdfStream {
   /** The entries of the stream's dictionary, except `/Length`. */
   readonly about: string;
   readonly bytes: Uint8Array;
+  /** Frees the bytes once they are written. Whoever takes the pieces must then copy each at once. */
+  readonly free?: () => void;
 }
 
 /**
@@ -33,6 +35,7 @@ export function* writePdf(
     yield emit(`${offsets.length} 0 obj\n<<${object.about}/Length ${object.bytes.length}\n>>\nstream\n`);
     yield object.bytes;
     at += object.bytes.length;
+    object.free?.();
     yield emit("\nendstream\nendobj\n");
   }
   const start = at;

@@ -40,6 +40,7 @@ import {
   encodeFrameHeader,
   encodeJsonFrame,
   type Frame,
+  type FrameKind,
   frameKinds,
   maxFramePayloadBytes,
 } from "./frames.ts";
@@ -113,6 +114,11 @@ export const answerDescriptor = 3;
 
 /** Blocks until the daemon has room. A socket would need Node's permission to use the network. */
 const send = (bytes: Uint8Array): void => writeFileSync(answerDescriptor, bytes);
+
+function sendBytes(bytes: Uint8Array, kind: FrameKind = frameKinds.bytes): void {
+  send(encodeFrameHeader(kind, bytes.length));
+  send(bytes);
+}
 
 class InspectionAborted extends Error {}
 
@@ -255,7 +261,7 @@ class InspectorProcess {
         : (driver?.describe(facts, requests, blank) ?? facts),
     );
     if (isRefusal(found)) return found;
-    if (request.pdf) await this.#sendPdf(pdf);
+    if (request.pdf) for await (const piece of streamHeldDocument(pdf)) sendBytes(piece);
     return addReflow(found, layout);
   }
 
@@ -293,13 +299,6 @@ class InspectorProcess {
     return document;
   }
 
-  async #sendPdf(pdf: HeldDocument): Promise<void> {
-    for await (const piece of streamHeldDocument(pdf)) {
-      send(encodeFrameHeader(frameKinds.bytes, piece.length));
-      send(piece);
-    }
-  }
-
   async #inspectJpeg(
     request: InspectionRequest,
     document: HeldDocument,
@@ -329,8 +328,7 @@ class InspectorProcess {
   ): Promise<void> {
     const tools = { pdfium: await this.#getPdfium(), converters: makers };
     const png = await drawPreview(pdf, order, tools, { side, dpi, maxPixels: maxPreviewPixels });
-    if (png && png.length <= maxFramePayloadBytes)
-      send(Buffer.concat([encodeFrameHeader(frameKinds.picture, png.length), png]));
+    if (png && png.length <= maxFramePayloadBytes) sendBytes(png, frameKinds.picture);
   }
 
   #getPdfium(): Promise<Pdfium> {
@@ -341,20 +339,13 @@ class InspectorProcess {
 async function sendPixels(document: HeldDocument, order: ShrinkOrder): Promise<DocumentFacts | Refusal> {
   const pixels = await shrinkPicture(document, order);
   if (isRefusal(pixels)) return pixels;
-  const { width, rgb } = pixels;
-  send(
-    Buffer.concat([encodeFrameHeader(frameKinds.picture, 2 + rgb.length), Buffer.of(width >> 8, width), rgb]),
-  );
+  sendBytes(Buffer.concat([Buffer.of(pixels.width >> 8, pixels.width), pixels.rgb]), frameKinds.picture);
   return withoutFacts;
 }
 
 function createSidesOutput(): SidesOutput & { flush(): void } {
   const block = new Uint8Array(blockBytes);
   let filled = 0;
-  const sendBytes = (bytes: Uint8Array): void => {
-    send(encodeFrameHeader(frameKinds.bytes, bytes.length));
-    send(bytes);
-  };
   const flush = (): void => {
     if (filled > 0) sendBytes(block.subarray(0, filled));
     filled = 0;

@@ -1,6 +1,7 @@
 // Compresses a decoded picture for a PDF, without loss. libvips does so line by line, so that the picture is never
 // in memory unpacked.
 import type { Metadata, Sharp } from "sharp";
+import { freeBuffer } from "#runtime/memory.ts";
 import { compressStream } from "../write-pdf.ts";
 import { readPixels } from "./decode-picture.ts";
 import type { Picture } from "./picture-pdf.ts";
@@ -37,5 +38,5 @@ async function packBytes(picture: Sharp): Promise<Picture> {
   }
   const coding = `/Filter/FlateDecode/DecodeParms<</Predictor 15/Colors ${channels}/Columns ${width}>>`;
   const about = `/ColorSpace/Device${channels === 1 ? "Gray" : "RGB"}${coding}`;
-  return { width, height, stream: { about, bytes: data.subarray(0, length) } };
+  return { width, height, stream: { about, bytes: data.subarray(0, length), free: () => freeBuffer(data) } };
 }

@@ -36,8 +36,8 @@ export const turnUpright = ({ width, height, orientation = 1 }: Omit<Picture, "s
 export const isLong = ({ width, height }: Size): boolean => height > maxHeightToWidth * width;
 
 const toImageObject = ({ width, height, bits = 8, stream }: Picture): PdfStream => ({
+  ...stream,
   about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent ${bits}${stream.about}`,
-  bytes: stream.bytes,
 });
 
 /** Puts a picture of `size` points in the middle of a page, which by default it fills. */

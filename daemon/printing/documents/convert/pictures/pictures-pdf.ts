@@ -7,8 +7,8 @@ export interface PicturePage {
   /** Width of the page in points. */
   readonly width: number;
   readonly height: number;
-  /** The operands of `cm` that place the picture. Default: over the whole page. */
-  readonly matrix?: string;
+  /** The operands of `cm` that place the picture. */
+  readonly matrix: string;
   /** The operands of `re` for the part of the page on which the picture shows. Default: all of it. */
   readonly clip?: string;
 }
@@ -44,16 +44,14 @@ function* generateObjects(pictures: Iterable<PicturePage>): Generator<string | P
   const numbers = new WeakMap<PdfStream, number>();
   let objects = 0;
   for (const { picture, width, height, matrix, clip } of pictures) {
-    const wide = width.toFixed(3);
-    const high = height.toFixed(3);
     if (!numbers.has(picture)) {
       numbers.set(picture, ++objects);
       yield picture;
     }
-    const content = `${clip ? `${clip} re W n ` : ""}${matrix ?? `${wide} 0 0 ${high} 0 0`} cm /P Do`;
+    const content = `${clip ? `${clip} re W n ` : ""}${matrix} cm /P Do`;
     yield { about: "", bytes: Buffer.from(content) };
     entries.push(
-      `/MediaBox[0 0 ${wide} ${high}]/Resources<</XObject<</P ${numbers.get(picture)} 0 R>>>>/Contents ${++objects} 0 R`,
+      `/MediaBox[0 0 ${width.toFixed(3)} ${height.toFixed(3)}]/Resources<</XObject<</P ${numbers.get(picture)} 0 R>>>>/Contents ${++objects} 0 R`,
     );
   }
   const pages = objects + 1;

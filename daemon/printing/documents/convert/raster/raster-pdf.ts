@@ -1,35 +1,31 @@
 // Converts PWG and Apple raster to PDF, for printers that accept neither. Each page becomes one image,
 // compressed while it is decoded so that only compressed data is in memory.
+import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 import type {
   LineSinkFactory,
   RasterColor,
   RasterDecoder,
   RasterPage,
 } from "#printing/documents/inspect/raster/raster.ts";
+import { placePicture } from "../pictures/picture-pdf.ts";
 import { type PicturePage, writePicturesPdf } from "../pictures/pictures-pdf.ts";
-import type { PdfStream } from "../write-pdf.ts";
 import { PackedLines } from "./packed-lines.ts";
 import { LineAssembler } from "./raster-lines.ts";
 
 /** Size of the pieces fed to the decoder. A blank page takes at most a thousand bytes. */
 const pieceBytes = 64 * 1024;
 
-interface Source {
-  readonly length: number;
-  slice(start: number, end: number): Uint8Array;
-}
-
 /**
  * Converts a raster. A page that cannot be decoded ends the document, and the caller notices the missing
  * pages.
  */
 export const convertRasterToPdf = (
-  document: Source,
+  document: ByteSource,
   createDecoder: (drawing: LineSinkFactory) => RasterDecoder,
 ): Generator<Uint8Array> => writePicturesPdf(decodePages(document, createDecoder));
 
 function* decodePages(
-  document: Source,
+  document: ByteSource,
   createDecoder: (drawing: LineSinkFactory) => RasterDecoder,
 ): Generator<PicturePage> {
   const finishedPages: PicturePage[] = [];
@@ -37,7 +33,7 @@ function* decodePages(
     const packed = new PackedLines(page.unitsPerLine * page.unitBytes);
     return new LineAssembler(page, (line, repeat, isLast) => {
       packed.add(line, repeat);
-      if (isLast) finishedPages.push(placePicture(page, packed.end()));
+      if (isLast) finishedPages.push(toPage(page, packed.end()));
     });
   });
   for (let at = 0; at < document.length; at += pieceBytes) {
@@ -58,16 +54,12 @@ const colorSpaces: Readonly<Record<RasterColor, { name: string; samples: number 
  * Builds a PDF page from a raster page's compressed lines, undoing any flip that the client applied to a back
  * side.
  */
-function placePicture(page: RasterPage, bytes: PdfStream["bytes"]): PicturePage {
+function toPage(page: RasterPage, bytes: Uint8Array): PicturePage {
   const { name, samples } = colorSpaces[page.color];
   const decode = page.isInk && page.color !== "cmyk" ? `/Decode[${"1 0 ".repeat(samples)}]` : "";
-  const dictionary = `/Type/XObject/Subtype/Image/Width ${page.width}/Height ${page.height}/ColorSpace/${name}/BitsPerComponent ${page.bits}${decode}/Filter/FlateDecode`;
-  const width = (page.width * 72) / page.dpiX;
-  const height = (page.height * 72) / page.dpiY;
-  if (!page.transform) return { picture: { about: dictionary, bytes }, width, height };
-  const [across, down] = page.transform;
-  const matrix = [across * width, 0, 0, down * height, across < 0 ? width : 0, down < 0 ? height : 0].map(
-    (each) => each.toFixed(3),
-  );
-  return { picture: { about: dictionary, bytes }, width, height, matrix: matrix.join(" ") };
+  const { width, height, bits, dpiX, dpiY, transform: [across, down] = [1, 1] } = page;
+  const stream = { about: `/ColorSpace/${name}${decode}/Filter/FlateDecode`, bytes };
+  const orientation = down < 0 ? (across < 0 ? 3 : 4) : across < 0 ? 2 : 1;
+  const size = { width: (width * 72) / dpiX, height: (height * 72) / dpiY };
+  return placePicture({ width, height, bits, stream, orientation }, size);
 }

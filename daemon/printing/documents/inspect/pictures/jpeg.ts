@@ -16,8 +16,6 @@ import { maxPictureBytes } from "../pdf/pdf-pictures.ts";
 
 /** 20 000 × 15 000 is more than any office camera or scanner produces. */
 const maxPixels = 300_000_000;
-/** PDFium unpacks a whole picture to draw it, however small the result is. */
-const maxThumbnailSourcePixels = 4_000_000;
 /** A4 in inches. */
 const paperInches = [8.27, 11.69] as const;
 const endOfImage = Buffer.of(0xff, 0xd9);
@@ -27,7 +25,7 @@ export interface InspectedJpeg {
   /** The picture at the inspection's resolution. */
   readonly pixels: Pixels;
   readonly pdf: Iterable<Uint8Array>;
-  /** Like `pdf`, but a large photo is replaced by `pixels`. */
+  /** Has `pixels` instead of the JPEG, which PDFium would unpack whole. */
   readonly thumbnailPdf: Iterable<Uint8Array>;
 }
 
@@ -48,11 +46,10 @@ export async function inspectJpeg(bytes: Uint8Array, rule: ColorRule): Promise<I
   const color = new ColorSurvey(rule, pixels.width).addPixels(rgb, pixels.width).hasColor();
   const size = findJpegPaper(picture);
   const small = { ...picture, ...smallSize, stream: { about: "/ColorSpace/DeviceRGB", bytes: rgb } };
-  const isLarge = picture.width * picture.height > maxThumbnailSourcePixels;
   return {
     facts: { pages: [{ color, size }], copiesInside: 1, engine: "jpeg" },
     pixels,
     pdf: writePicturePdf(picture, paperSizes[size]),
-    thumbnailPdf: writePicturePdf(isLarge ? small : picture, paperSizes[size]),
+    thumbnailPdf: writePicturePdf(small, paperSizes[size]),
   };
 }
