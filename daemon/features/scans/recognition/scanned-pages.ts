@@ -38,11 +38,7 @@ export function openScan(source: ByteSource): PdfFile {
     const file = new PdfFile(source);
     const root = file.xref.trailer.get("Root");
     const fields = file.lookUp(root, "AcroForm", "Fields");
-    if (
-      file.xref.trailer.has("Encrypt") ||
-      file.lookUp(root, "Perms") !== null ||
-      (isArray(fields) && fields.length > 0)
-    )
+    if (file.lookUp(root, "Perms") !== null || (isArray(fields) && fields.length > 0))
       throw new NotRecognized("protected");
     return file;
   } catch (error) {

@@ -281,14 +281,14 @@ class InspectorProcess {
     return found;
   }
 
-  async #prepare(pdf: HeldDocument, { settings }: InspectorSetup, mustDecrypt = false): Promise<PreparedPdf> {
-    return preparePdf(pdf, settings, await this.#getPdfium(), { mustDecrypt });
+  async #prepare(pdf: HeldDocument, { settings }: InspectorSetup): Promise<PreparedPdf> {
+    return preparePdf(pdf, settings, await this.#getPdfium());
   }
 
   async #sendSides(pdf: HeldDocument, order: SidesOrder, setup: InspectorSetup): Promise<DocumentFacts> {
     const tools = { pdfium: await this.#getPdfium(), converters: setup.makers };
     const output = createSidesOutput();
-    await writeSides(await this.#prepare(pdf, setup, true), order, tools, output);
+    await writeSides(await this.#prepare(pdf, setup), order, tools, output);
     output.flush();
     return withoutFacts;
   }

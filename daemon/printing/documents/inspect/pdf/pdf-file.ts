@@ -2,7 +2,6 @@
 // §7.5) and its object streams, or by searching the whole file if those are broken. It reads only what the
 // page tree needs; an engine renders the pages.
 import { inflateSync } from "node:zlib";
-import { openWithoutPassword, type StreamDecryptor } from "./pdf-crypt.ts";
 import { decodeStreamFilters } from "./pdf-filters.ts";
 import {
   type ByteSource,
@@ -15,7 +14,6 @@ import {
   type PdfDict,
   PdfLocked,
   PdfProtected,
-  type PdfRef,
   PdfScanner,
   PdfTooLarge,
   type PdfValue,
@@ -51,7 +49,6 @@ const keywordBytes = 16;
 export class PdfFile implements ObjectReader {
   readonly source: ByteSource;
   xref: Xref = { kind: "searched", entries: new Map(), trailer: new Map(), startxref: 0, base: 0 };
-  #decrypt: StreamDecryptor | undefined;
   #unpacked = 0;
   readonly #objectStreams = new Map<number, ObjectStream>();
 
@@ -69,7 +66,7 @@ export class PdfFile implements ObjectReader {
   /** The root of the page tree. */
   pages(): PdfDict | undefined {
     try {
-      this.#unlock();
+      this.#refuseEncrypted();
       const catalog = this.resolve(this.xref.trailer.get("Root"));
       const pages = isDict(catalog) ? this.resolve(catalog.get("Pages")) : null;
       return isDict(pages) ? pages : undefined;
@@ -79,16 +76,10 @@ export class PdfFile implements ObjectReader {
     }
   }
 
-  #unlock(): void {
+  #refuseEncrypted(): void {
     const encrypt = this.resolve(this.xref.trailer.get("Encrypt"));
-    this.#decrypt = undefined;
     if (!isDict(encrypt)) return;
-    if (!isName(this.resolve(encrypt.get("Filter")), "Standard")) throw new PdfProtected();
-    const ids = this.resolve(this.xref.trailer.get("ID"));
-    const id = isArray(ids) && ids[0] instanceof Uint8Array ? ids[0] : new Uint8Array(0);
-    const result = openWithoutPassword(encrypt, id, (value) => this.resolve(value));
-    if (result === "password") throw new PdfLocked();
-    if (result !== "unknown") this.#decrypt = result;
+    throw isName(this.resolve(encrypt.get("Filter")), "Standard") ? new PdfLocked() : new PdfProtected();
   }
 
   /** Follows a reference to its value; null if the object does not exist (§7.3.10). */
@@ -115,17 +106,6 @@ export class PdfFile implements ObjectReader {
       if (error instanceof PdfDamage) return null;
       throw error;
     }
-  }
-
-  /**
-   * Decrypts a string of the object `holder`. Strings in object streams were already decrypted with their
-   * stream (§7.6.1).
-   */
-  decryptString(bytes: Uint8Array, holder: PdfRef | undefined): Uint8Array {
-    const entry = holder && this.xref.entries.get(holder.ref);
-    return this.#decrypt && holder && entry && entry.pack === undefined
-      ? this.#decrypt(holder.ref, entry.gen, bytes)
-      : bytes;
   }
 
   #load(ref: number): PdfValue {
@@ -165,16 +145,12 @@ export class PdfFile implements ObjectReader {
     }
   }
 
-  /**
-   * Returns the decompressed bytes of a stream. Pass `encryptedAs` for an object stream, which may be
-   * encrypted; cross-reference streams never are.
-   */
-  streamBytes(dict: PdfDict, streamAt: number, encryptedAs?: { ref: number; gen: number }): Uint8Array {
+  /** Returns the decompressed bytes of a stream. */
+  streamBytes(dict: PdfDict, streamAt: number): Uint8Array {
     const length = this.resolve(dict.get("Length"));
     if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
       throw new PdfDamage("stream length");
-    let bytes = this.source.slice(streamAt, streamAt + length);
-    if (encryptedAs && this.#decrypt) bytes = this.#decrypt(encryptedAs.ref, encryptedAs.gen, bytes);
+    const bytes = this.source.slice(streamAt, streamAt + length);
     const filter = this.resolve(dict.get("Filter"));
     const filters = isArray(filter) ? filter : filter === null ? [] : [filter];
     const first = this.resolve(filters[0]);
@@ -199,7 +175,7 @@ export class PdfFile implements ObjectReader {
     return unpredict(decodeStreamFilters(bytes, names, maxBytes), this.resolve(parameters));
   }
 
-  /** Returns the bytes of a stream, decrypted but with its filters still applied. */
+  /** Returns the bytes of a stream, with its filters still applied. */
   readEncodedStream(ref: number): Uint8Array {
     return this.#stream(ref).bytes;
   }
@@ -233,7 +209,7 @@ export class PdfFile implements ObjectReader {
     const { value, streamAt } = this.objectAt(entry.at, ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("no stream");
     const bytes = this.source.slice(streamAt, this.#findStreamEnd(streamAt, this.lookUp(value, "Length")));
-    return { value, bytes: this.#decrypt ? this.#decrypt(ref, entry.gen, bytes) : bytes };
+    return { value, bytes };
   }
 
   #inflate(bytes: Uint8Array): Uint8Array {
@@ -257,15 +233,15 @@ export class PdfFile implements ObjectReader {
     if (cached) return cached;
     const entry = this.xref.entries.get(ref);
     if (entry === undefined || entry.pack !== undefined) throw new PdfDamage("object stream missing");
-    const pack = this.readPack(entry.at, ref, entry.gen);
+    const pack = this.readPack(entry.at, ref);
     this.#objectStreams.set(ref, pack);
     return pack;
   }
 
-  readPack(offset: number, ref: number, gen: number): ObjectStream {
+  readPack(offset: number, ref: number): ObjectStream {
     const { value, streamAt } = this.objectAt(offset, ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("object stream is none");
-    const bytes = this.streamBytes(value, streamAt, { ref, gen });
+    const bytes = this.streamBytes(value, streamAt);
     const first = this.resolve(value.get("First"));
     const count = this.resolve(value.get("N"));
     if (typeof first !== "number" || typeof count !== "number" || first > bytes.length)

@@ -39,7 +39,7 @@ export function buildPdfUpdate(
   }
   const at = source.length + text.length;
   const trailer = new Map<string, PdfValue>();
-  for (const key of ["Root", "Encrypt", "ID", "Info"])
+  for (const key of ["Root", "ID", "Info"])
     if (xref.trailer.has(key)) trailer.set(key, xref.trailer.get(key) ?? null);
   const size = xref.trailer.get("Size");
   // Take an unused object number, because a cross-reference stream is itself an object.

@@ -18,7 +18,7 @@ export interface ByteSource {
   slice(start: number, end: number): Uint8Array;
 }
 
-/** Thrown when the document opens only with a password. */
+/** Thrown for an encrypted document, which only PDFium can open. */
 export class PdfLocked extends Error {}
 
 /** Thrown when no password opens the document, because it needs a certificate or a rights server. */

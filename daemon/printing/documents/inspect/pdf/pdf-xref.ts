@@ -42,8 +42,7 @@ export interface ObjectReader {
   xref: Xref;
   objectAt(offset: number, ref?: number): PdfObject;
   streamBytes(dict: PdfDict, streamAt: number): Uint8Array;
-  readPack(offset: number, ref: number, gen: number): ObjectStream;
-  pages(): PdfDict | undefined;
+  readPack(offset: number, ref: number): ObjectStream;
 }
 
 export interface Xref {
@@ -277,7 +276,7 @@ export function searchXref(file: ObjectReader): Xref {
   const { source } = file;
   const entries = new Map<number, XrefEntry>();
   const trailer = new Map<string, PdfValue>();
-  const objectStreams: { ref: number; at: number; gen: number }[] = [];
+  const objectStreams: { ref: number; at: number }[] = [];
   let catalog: PdfValue | undefined;
   file.xref = { kind: "searched", entries, trailer, startxref: 0, base: 0 };
   const takeTrailer = (dict: PdfValue): void => {
@@ -299,16 +298,15 @@ export function searchXref(file: ObjectReader): Xref {
       const type = isDict(value) ? value.get("Type") : undefined;
       if (isName(type, "Catalog")) catalog = { ref: found.ref, gen: found.gen };
       else if (isName(type, "XRef")) takeTrailer(value);
-      else if (isName(type, "ObjStm")) objectStreams.push({ ref: found.ref, at: found.at, gen: found.gen });
+      else if (isName(type, "ObjStm")) objectStreams.push({ ref: found.ref, at: found.at });
     } catch (error) {
       if (!(error instanceof PdfDamage)) throw error;
     }
   }
   if (catalog && !trailer.has("Root")) trailer.set("Root", catalog);
-  file.pages(); // for its side effect: sets up decryption of object streams, if already possible
   for (const pack of objectStreams) {
     try {
-      const refs = [...file.readPack(pack.at, pack.ref, pack.gen).offsets.keys()];
+      const refs = [...file.readPack(pack.at, pack.ref).offsets.keys()];
       for (const [index, ref] of refs.entries())
         if (!entries.has(ref)) entries.set(ref, { at: 0, gen: 0, pack: pack.ref, index });
     } catch (error) {

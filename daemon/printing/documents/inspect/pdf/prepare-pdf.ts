@@ -1,5 +1,6 @@
 // Brings a PDF into the one form in which it is priced, shown and printed. Our own parser decides which pages,
-// layers and annotations count. PDFium repairs a damaged file, and draws fields and annotations into their pages.
+// layers and annotations count. PDFium repairs a damaged file, decrypts one that needs no password, and draws
+// fields and annotations into their pages.
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { createHeldDocument, type HeldDocument } from "../held-document.ts";
 import { type InspectSettings, minBannerDpi, refuseLargePage } from "../inspection-limits.ts";
@@ -28,20 +29,14 @@ export interface PreparedPdf {
 }
 
 /** Changes `document` in its place. Throws PdfRefused. */
-export function preparePdf(
-  document: HeldDocument,
-  settings: InspectSettings,
-  pdfium: Pdfium,
-  { mustDecrypt = false } = {},
-): PreparedPdf {
+export function preparePdf(document: HeldDocument, settings: InspectSettings, pdfium: Pdfium): PreparedPdf {
   const rewrite = (flattened: readonly number[]): ParsedPdf => {
     rewritePdf(pdfium, document, { flattened });
     return parsePdf(document, settings) ?? throwRefusal(refuse("document-damaged"));
   };
   const asSent = parsePdf(document, settings);
   const { tree, file } = asSent ?? rewrite([]);
-  const isRewritten = tree.annotatedPages.length > 0 || (mustDecrypt && file.xref.trailer.has("Encrypt"));
-  const final = isRewritten ? rewrite(tree.annotatedPages) : { tree, file };
+  const final = tree.annotatedPages.length > 0 ? rewrite(tree.annotatedPages) : { tree, file };
   return {
     document,
     file: final.file,
@@ -82,8 +77,8 @@ interface ParsedPdf {
 }
 
 /**
- * Reads a PDF's page tree, and appends corrections to the file. Returns undefined if the tree is damaged. That is
- * no reason to refuse the file, because PDFium can often still open it.
+ * Reads a PDF's page tree, and appends corrections to the file. Returns undefined if the file is damaged or
+ * encrypted. That is no reason to refuse the file, because PDFium can often still open it.
  */
 function parsePdf(document: HeldDocument, settings: InspectSettings): ParsedPdf | undefined {
   try {
@@ -100,12 +95,11 @@ function parsePdf(document: HeldDocument, settings: InspectSettings): ParsedPdf 
     return { tree, file: new PdfFile(document) };
   } catch (error) {
     if (error instanceof PdfProtected) throwRefusal(refuse("document-protected"));
-    if (error instanceof PdfLocked) throwRefusal(refuse("document-password-error"));
     if (error instanceof PdfTooLarge || error instanceof PdfOvergrown)
       throwRefusal(refuse("document-too-large"));
     if (error instanceof PdfContradiction || error instanceof PdfEndless)
       throwRefusal(refuse("document-damaged"));
-    if (error instanceof PdfDamage) return undefined;
+    if (error instanceof PdfDamage || error instanceof PdfLocked) return undefined;
     throw error;
   }
 }

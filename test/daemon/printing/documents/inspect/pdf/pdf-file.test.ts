@@ -159,14 +159,8 @@ test("a PDF's counted pages are never fewer than Ghostscript prints", async (t) 
   }
 });
 
-test("encrypted PDFs that need no password are read, including their object streams", async () => {
-  for (const name of ["owner-aes256.pdf", "owner-aes128.pdf", "owner-rc4-128.pdf", "owner-rc4-40.pdf"]) {
-    const bytes = readFileSync((await fixture(name)).path);
-    const file = new PdfFile(sourceOf(bytes));
-    assert.notEqual(file.xref.kind, "searched", name);
-    assert.equal(pagesIn(bytes), 3, name);
-  }
-  for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
+test("an encrypted PDF is left to PDFium, whether or not it needs a password", async () => {
+  for (const name of ["owner-aes256.pdf", "owner-rc4-40.pdf", "user-aes128.pdf"]) {
     const bytes = readFileSync((await fixture(name)).path);
     assert.throws(() => new PdfFile(sourceOf(bytes)), PdfLocked, name);
   }
