@@ -17,12 +17,12 @@ const ghostscriptBytes = 140 * mebibyte;
 const unpackedFormats: readonly DocumentFormat[] = [...officeFormats, xpsFormat, "image/heic", "image/tiff"];
 const unpackedBytes = 200 * mebibyte;
 
-/** Bytes for each pixel of the formats whose first bytes state their size. GraphicsMagick takes the most. */
+/** Bytes for each pixel of the formats whose first bytes state their size. */
 const pixelBytes: Readonly<Partial<Record<DocumentFormat, number>>> = {
   "image/bmp": 8,
-  "image/gif": 11,
+  "image/gif": 6,
   "image/png": 5,
-  "image/webp": 11,
+  "image/webp": 6,
 };
 /** How much of a picture is read to find its width and height. In a JPEG, Exif data and a thumbnail come first. */
 const headerBytes = 256 * 1024;

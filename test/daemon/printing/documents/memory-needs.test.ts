@@ -52,5 +52,5 @@ test("a GIF asks for memory by its pixels, however short its file is", async () 
   const gif = Buffer.from("GIF89a".padEnd(32));
   gif.writeUInt16LE(6_000, 6);
   gif.writeUInt16LE(4_000, 8);
-  assert.ok((await estimatePixels("image/gif", () => asSingleChunk(gif))) > 250e6);
+  assert.ok((await estimatePixels("image/gif", () => asSingleChunk(gif))) > 140e6);
 });
