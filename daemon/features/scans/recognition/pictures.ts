@@ -2,6 +2,7 @@
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { runConverter } from "#printing/documents/convert/converter-program.ts";
+import type { Picture } from "#printing/documents/convert/pictures/picture-pdf.ts";
 import { writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
 import { readFaxPage } from "#printing/documents/convert/pictures/tiff-fax.ts";
 import { readJpegPage } from "#printing/documents/convert/pictures/tiff-jpeg.ts";
@@ -21,6 +22,7 @@ import { type HeldDocument, holdDocument } from "#printing/documents/inspect/hel
 import { scratchFolder } from "#runtime/sandbox.ts";
 import { maxRecognizedBytes, maxRecognizedPages } from "../rules/scan-recognition.ts";
 import { toPicturePage } from "../scan-pdf.ts";
+import { openDecodedPages } from "./decoded-pages.ts";
 import { programLimits } from "./programs.ts";
 import { NotRecognized, type PictureTools } from "./protocol.ts";
 
@@ -60,15 +62,18 @@ async function wrapTiff(scan: HeldDocument, { tiff2pdf, sandbox }: PictureTools)
   if (!pages.every(survivesConversion)) throw new NotRecognized("format");
   if (!pages.some(isPage) || !pages.every((page) => isWithinFile(page, scan)))
     throw new NotRecognized("failed", "document-damaged");
-  const copied = pages.filter(isPage).map((page) => {
-    const picture = readFaxPage(page, scan) ?? readJpegPage(page, scan);
-    return picture && placeOnPage(page, picture);
-  });
-  if (copied.every((page) => page !== undefined)) return holdWhole(writePicturesPdf(copied));
+  const sheets = pages.filter(isPage);
+  const copied = sheets.map((page) => readFaxPage(page, scan) ?? readJpegPage(page, scan));
+  const write = (pictures: readonly Picture[]): Promise<HeldDocument> =>
+    holdWhole(writePicturesPdf(pictures.map((picture, i) => placeOnPage(sheets[i] as TiffPage, picture))));
+  if (copied.every((picture) => picture !== undefined)) return write(copied);
   if (tiff2pdf === undefined) throw new NotRecognized("no-program", "tiff2pdf");
   const pdf = await runConverter(sandbox, tiff2pdf, tiff2pdfArguments, scan, programLimits);
   if (isRefusal(pdf)) throw toError(pdf);
-  return pdf;
+  if (!copied.some(Boolean)) return pdf;
+  const readDecoded = openDecodedPages(pdf, sheets);
+  const mixed = copied.map((picture, i) => picture ?? readDecoded(i));
+  return mixed.every((picture) => picture !== undefined) ? write(mixed).finally(() => pdf.close()) : pdf;
 }
 
 /** PhotometricInterpretation of grey (both ways round), RGB, a palette and YCbCr (TIFF 6.0). */
