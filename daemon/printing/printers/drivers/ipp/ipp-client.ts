@@ -1,7 +1,7 @@
 // The client for one IPP printer. Every request to the printer goes through it.
 import { defined } from "#domain/defined.ts";
 import { createPassingHabits, type KnownHabits } from "#domain/printers/printer-habits.ts";
-import { HttpRefusal, type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
+import { type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
 import { isSuccess, operations, statuses } from "#ipp-protocol/codes.ts";
 import { LineDropped } from "#ipp-protocol/connection.ts";
 import { type Credentials, HttpLogin } from "#ipp-protocol/http-login.ts";
