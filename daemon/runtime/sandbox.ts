@@ -73,6 +73,8 @@ export interface ConfinedOptions {
   readonly scratchBytes?: number;
   /** True for long work that nobody stands and waits for: it gets the lowest priority, and one thread. */
   readonly isBackground?: boolean | undefined;
+  /** Further environment variables. Unlike arguments, they are hidden from other users and other sandboxes. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Helpers' temporary files hold unencrypted documents, so they stay in memory. */
@@ -323,7 +325,7 @@ export function startConfined(
   const [command = program, ...rest] = buildConfinedCommand(sandbox, program, args, options);
   const child = spawn(command, rest, {
     stdio: options.stdio,
-    env: options.isBackground ? { ...helperEnvironment, OMP_THREAD_LIMIT: "1" } : helperEnvironment,
+    env: { ...helperEnvironment, ...(options.isBackground && { OMP_THREAD_LIMIT: "1" }), ...options.env },
     cwd: "/",
     detached: true,
   });

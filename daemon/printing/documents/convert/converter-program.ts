@@ -12,6 +12,7 @@ export interface ConverterLimits {
   readonly cpuSeconds: number;
   readonly addressBytes?: number;
   readonly isBackground?: boolean;
+  readonly env?: Readonly<Record<string, string>>;
   /** Called with the end of the program's stderr, if the program succeeded. */
   readonly onStderr?: (stderrTail: string) => void;
 }
@@ -46,7 +47,7 @@ export async function runConverter(
   program: string,
   args: readonly string[],
   document: HeldDocument,
-  { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr, isBackground }: ConverterLimits,
+  { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr, isBackground, env }: ConverterLimits,
   codes: Readonly<Record<number, DocumentCode>> = {},
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {
@@ -54,6 +55,7 @@ export async function runConverter(
     stdio: ["ignore", "pipe", "pipe", document.file()],
     nested: true,
     isBackground,
+    env,
   });
   let stderrTail = "";
   child.stderr

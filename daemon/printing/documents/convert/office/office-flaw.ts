@@ -12,10 +12,7 @@ import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
  */
 const rightsEntries = ["\tDRMContent", "\tDRMDataSpace", "DRMEncryptedDataSpace", "DRMEncryptedTransform"];
 
-/**
- * Finds a password or rights management on an Office document (of either the binary or the XML generation),
- * without starting LibreOffice.
- */
+/** Finds a password or rights management on a binary or XML Office document, without starting LibreOffice. */
 export function detectOfficeProtection(document: HeldDocument): DocumentCode | undefined {
   const file = openCompoundFile(document);
   if (file === undefined) return undefined;

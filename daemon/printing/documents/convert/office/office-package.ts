@@ -7,7 +7,7 @@ const maxPartBytes = 64 * 1024 * 1024;
 const deflated = 8;
 const zipVersion = 20;
 
-/** Parts are read as Latin-1, which leaves every byte as it is. Text that is put in must pass `escapeXml`. */
+/** Parts are read as Latin-1, which leaves every byte as it is. */
 export class OfficePackage {
   readonly #entries: Map<string, ListedEntry>;
   #isChanged = false;
@@ -90,6 +90,3 @@ function describeEntry({ method, crc, packed, size }: ListedEntry, nameBytes: nu
 /** Matches every element of a name, with its content and whatever its prefix. It must not contain its like. */
 export const matchElements = (name: string): RegExp =>
   new RegExp(`<((?:\\w+:)?${name})(?:\\s[^<>]*?)?(?:/>|>[^]*?</\\1>)`, "g");
-
-export const escapeXml = (text: string): string =>
-  text.replace(/[\p{Cc}\p{Cs}\p{NChar}]/gu, " ").replace(/[^\w .]/gu, (sign) => `&#${sign.codePointAt(0)};`);

@@ -1,12 +1,12 @@
 // Converts text documents, spreadsheets and slides to PDF with LibreOffice, if it is installed. Each run has
 // a throwaway profile, no macros and a bubblewrap sandbox, because a document can include any file that
 // LibreOffice is able to read.
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { type Sandbox, scratchFolder } from "#runtime/sandbox.ts";
-import type { OfficeLayout, PdfLimits } from "../converter-interface.ts";
+import type { OfficePlace, PdfLimits } from "../converter-interface.ts";
 import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import { blankProperties } from "../pdf-properties.ts";
@@ -24,35 +24,33 @@ import { readStatedPages } from "./stated-pages.ts";
 
 const folder = join(scratchFolder, "office");
 const profile = join(folder, "profile");
-/** The file is not named after its title, because other processes can read a command line. */
-const source = join(folder, "document");
+const output = join(folder, "output");
 
 /** LibreOffice needs this much for a long spreadsheet. */
 const limits = { addressBytes: 2 * 1024 * 1024 * 1024, cpuSeconds: 60 };
 
 const defaultPlace = { locale: "en-GB", zone: "UTC" };
 
-/** Writes the profile and the file that LibreOffice opens. Returns its arguments, and what the file says of its layout. */
-function prepareRun(
-  bytes: Uint8Array,
-  locale: string,
-  title: string,
-): { args: string[]; layout: OfficeLayout } {
-  const { bytes: printable, ...habits } = preparePrintableFile(bytes, title);
+/**
+ * Names the file after the job, for the fields that show its name. An invisible ending spoils the title's extension,
+ * so that the content decides the format. A lock file's name is 8 bytes longer.
+ */
+function nameFile(title: string, ending = "\u200b"): string {
+  const name = (title || "document").replace(/^.*[/\\](?=.+\.\w+$)/, "").replace(/[/\p{Cc}]/gu, "-");
+  const start = new TextDecoder().decode(Buffer.from(name).subarray(0, 240), { stream: true });
+  return start.endsWith(ending) ? start : start + ending;
+}
+
+/** Writes the profile and the file that LibreOffice opens. */
+function prepareRun(bytes: Uint8Array, { locale, zone }: OfficePlace, title: string) {
+  const { bytes: printable, extension, ...habits } = preparePrintableFile(bytes);
   const options = writeOfficeProfile(profile, locale, habits);
-  writeFileSync(source, printable);
+  const name = nameFile(title, extension);
+  writeFileSync(join(folder, name), printable);
   return {
-    args: [
-      "--headless",
-      "--norestore",
-      "--nologo",
-      ...options,
-      "--convert-to",
-      "pdf",
-      "--outdir",
-      folder,
-      source,
-    ],
+    // Others can read a command line, so it names only ".", which LibreOffice resolves against OOO_CWD.
+    args: [...options, "--convert-to", "pdf", "--outdir", output, "."],
+    env: { TZ: zone, OOO_CWD: `1file://${folder}/${encodeURIComponent(name)}` },
     layout: { statedPages: readStatedPages(bytes), linkedPicture: hasLinkedPicture(bytes) },
   };
 }
@@ -70,14 +68,11 @@ export async function convertOfficeToPdf(
   if (lacksMath && hasEquations(document.slice(0, document.length)))
     return refuse("document-format-not-supported");
   try {
-    const { args, layout } = prepareRun(document.slice(0, document.length), place.locale, title);
-    const output = await runConverter(sandbox, "env", [`TZ=${place.zone}`, program, ...args], document, {
-      ...limits,
-      maxBytes,
-    });
-    if (isRefusal(output)) return output;
-    output.close();
-    const pdf = readFileSync(`${source}.pdf`);
+    const { args, env, layout } = prepareRun(document.slice(0, document.length), place, title);
+    const messages = await runConverter(sandbox, program, args, document, { ...limits, maxBytes, env });
+    if (isRefusal(messages)) return messages;
+    messages.close();
+    const pdf = readFileSync(join(output, readdirSync(output)[0] ?? "none"));
     onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) || hasMissingGlyph(pdf, sandbox) });
     blankProperties(pdf);
     return [pdf];

@@ -41,7 +41,7 @@ const listSettings = (locale: string, { printsBlankPages, printsPageColor }: Pri
   "Office.Writer/Revision/TextDisplay/ChangedAttribute": { Color: black },
 });
 
-/** Returns the arguments that make LibreOffice use the profile. */
+/** Returns the arguments that start LibreOffice with the profile. */
 export function writeOfficeProfile(folder: string, locale: string, habits: PrintHabits): string[] {
   const user = join(folder, "user");
   const items = Object.entries(listSettings(locale, habits)).flatMap(([path, values]) =>
@@ -57,5 +57,11 @@ export function writeOfficeProfile(folder: string, locale: string, habits: Print
     `<oor:items xmlns:oor="http://openoffice.org/2001/registry">${items.join("")}</oor:items>`,
   );
   writeOfficeFonts(join(user, "fonts"));
-  return [`-env:UserInstallation=file://${folder}`, `-env:buildid=${buildId}`];
+  return [
+    "--headless",
+    "--norestore",
+    "--nologo",
+    `-env:UserInstallation=file://${folder}`,
+    `-env:buildid=${buildId}`,
+  ];
 }

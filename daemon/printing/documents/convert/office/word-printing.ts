@@ -1,40 +1,35 @@
 // Makes LibreOffice export what Word would print: its fields, and its blank pages before sections.
 import type { CompoundFile } from "./compound-file.ts";
-import { escapeXml, type OfficePackage } from "./office-package.ts";
+import type { OfficePackage } from "./office-package.ts";
 
-/** Matches the name of a field, at the start of its instruction. */
-const matchFields = (names: string): RegExp =>
-  new RegExp(`(<w:instrText\\b[^<>]*>\\s*|\\bw:instr="\\s*)(?:${names})\\b`, "gi");
+/** A field FILENAME up to its switch `\p`, in DOCX, RTF or DOC. The last may have its text in UTF-16. */
+const fieldWithFolder =
+  /((?:\x13|fldinst|w:instr).{0,200}?F\0?I\0?L\0?E\0?N\0?A\0?M\0?E(?:(?!\x14|fldrslt|fldChar).){0,400}?\\\0?)p(?![a-z])/gs;
 
-/** LibreOffice shows the stored result of a field whose name it does not know. */
-const keepResults = (xml: string, names: string): string => xml.replace(matchFields(names), "$1STORED");
+/** Turns the switch into one without meaning, because the folder is a temporary one. */
+const dropFolders = (text: string): string => text.replace(fieldWithFolder, "$1z");
 
-const fileNameField = new RegExp(
-  `${matchFields("FILENAME").source}[^]*?(?:w:fldCharType="end"|</w:fldSimple>)`,
-  "gi",
-);
+const asBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
-/** Replaces the stored name, which is that of the field's last update. A stored path is kept: the box knows none. */
-const fillFileName = (xml: string, title: string): string =>
-  xml.replace(fileNameField, (field) => {
-    if (/\\p/i.test(field) || !/\.do[ct][xm]?$/i.test(title)) return field;
-    const texts = [escapeXml(title)];
-    return field.replace(/(<w:t(?:\s[^<>]*)?>)[^<]*/g, (_, start) => start + (texts.pop() ?? ""));
-  });
+export function dropFieldFolders(bytes: Uint8Array): Uint8Array {
+  const file = asBuffer(bytes);
+  const hasField = file.includes("FILENAME") || file.includes(Buffer.from("FILENAME", "utf16le"));
+  return hasField ? Buffer.from(dropFolders(file.toString("latin1")), "latin1") : bytes;
+}
 
 /**
- * When it prints, Word updates the date of printing and the fields of headers and footers. LibreOffice keeps the date
- * of the last print, names its temporary file, and replaces a reference whose bookmark is gone with an error.
+ * LibreOffice keeps the date of the last print, and replaces a reference whose bookmark is gone with an error. It shows
+ * the stored result of a field whose name it does not know.
  */
-export function prepareWordFields(document: OfficePackage, title: string): void {
+export function prepareWordFields(document: OfficePackage): void {
   for (const name of document.list(/^word\/(?:document|header|footer|footnotes|endnotes)\d*\.xml$/))
-    document.edit(name, (original) => {
-      const xml = original.replace(matchFields("PRINTDATE"), "$1DATE");
-      return /header|footer/.test(name)
-        ? keepResults(fillFileName(xml, title), "FILENAME")
-        : keepResults(xml, "FILENAME|REF");
-    });
+    document.edit(name, (xml) =>
+      renameFields(renameFields(dropFolders(xml), "PRINTDATE", "DATE"), "REF", "STORED"),
+    );
 }
+
+const renameFields = (xml: string, from: string, to: string): string =>
+  xml.replace(new RegExp(`(<w:instrText\\b[^<>]*>\\s*|\\bw:instr="\\s*)${from}\\b`, "gi"), `$1${to}`);
 
 // LibreOffice inserts a blank page wherever a page's number does not suit its side, as after a cover when the numbers
 // start again at 1. Word does so only if a section begins on an odd or even page, or if odd and even pages differ.
@@ -44,10 +39,8 @@ export const wordPrintsBlankPages = (document: OfficePackage): boolean =>
     document.read("word/settings.xml"),
   ) || /<w:type w:val="(?:odd|even)Page"/.test(document.read("word/document.xml"));
 
-export const rtfPrintsBlankPages = (bytes: Uint8Array): boolean => {
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  return ["\\sbkodd", "\\sbkeven", "\\facingp", "\\margmirror"].some((word) => text.includes(word));
-};
+export const rtfPrintsBlankPages = (bytes: Uint8Array): boolean =>
+  ["\\sbkodd", "\\sbkeven", "\\facingp", "\\margmirror"].some((word) => asBuffer(bytes).includes(word));
 
 /** The property sprmSBkc with the values for an even and an odd page ([MS-DOC] §2.6.4). */
 const sidedSectionBreaks = [Buffer.of(0x09, 0x30, 3), Buffer.of(0x09, 0x30, 4)];

@@ -56,7 +56,7 @@ async function print(document: Uint8Array, title = "Untitled") {
   const pages = text
     .split("\f")
     .slice(0, -1)
-    .map((page) => page.replace(/\s+/g, " ").trim());
+    .map((page) => page.replaceAll("\u200b", "").replace(/\s+/g, " ").trim());
   return { pages, colors: facts.pages.map(({ color }) => color), reflow: facts.reflow };
 }
 
@@ -89,13 +89,44 @@ for (const kind of ["xlsx", "xls", "ods"])
     assert.deepEqual(pages, ["Rota"]);
   });
 
-test("a footer of a sheet shows the job's title as the file's name, and no folder", { skip }, async () => {
-  const footer = "<headerFooter><oddFooter>&amp;L&amp;Z&amp;9&amp;F, R&amp;&amp;F</oddFooter></headerFooter>";
-  const workbook = excelWorkbook({ sheets: [{ xml: cell("Rota") + footer }] });
-  const title = "2027 été <Q&A> $1.xlsx";
-  assert.deepEqual((await print(workbook, title)).pages, [`Rota ${title}, R&F`]);
-  const { pages } = await print(await saveAs("ods", "footer.xlsx", workbook), "Rota.ods");
-  assert.match(pages.join(), /^Rota (?:Rota\.ods)+, R&F$/);
+test("a hidden sheet stays off the paper although it is the active one", { skip }, async () => {
+  const sheets = [{ xml: cell("Salaries"), state: "hidden" }, { xml: cell("Rota") }];
+  assert.deepEqual((await print(excelWorkbook({ sheets }))).pages, ["Rota"]);
+});
+
+const footer = "<headerFooter><oddFooter>&amp;L&amp;9&amp;Z&amp;F, R&amp;&amp;Z</oddFooter></headerFooter>";
+const footed = excelWorkbook({ sheets: [{ xml: cell("Rota") + footer }] });
+
+for (const kind of ["xlsx", "xls", "ods"])
+  test(`${kind}: a footer shows the job's title as the file's name, and no folder`, { skip }, async () => {
+    const title = `2027 été <Q&A> $HOME (1).${kind}`;
+    const { pages } = await print(
+      kind === "xlsx" ? footed : await saveAs(kind, "footer.xlsx", footed),
+      title,
+    );
+    assert.deepEqual(pages, [`Rota ${title}, R&Z`]);
+  });
+
+const rtfField = (instruction: string): string =>
+  String.raw`{\field{\*\fldinst ${instruction}}{\fldrslt\plain Old}}`;
+const minutes = Buffer.from(
+  String.raw`{\rtf1{\footer ${rtfField(String.raw`FILENAME \\* MERGEFORMAT \\p`)}\par}${rtfField("FILENAME")}\par}`,
+);
+
+for (const kind of ["rtf", "doc", "odt"])
+  test(`${kind}: fields show the job's title as the file's name, and no folder`, { skip }, async () => {
+    const file = kind === "rtf" ? minutes : await saveAs(kind, "minutes.rtf", minutes);
+    assert.deepEqual((await print(file, `Minutes.${kind}`)).pages, [`Minutes.${kind} Minutes.${kind}`]);
+  });
+
+test("a title that is a path, too long or of another format still names the file", { skip }, async () => {
+  const names = {
+    "C:\\Users\\ann\\Minutes.csv": "Minutes.csv",
+    "../1/2#%41?\n": "..-1-2#%41?-",
+    ["é".repeat(255)]: "é".repeat(120),
+  };
+  for (const [title, name] of Object.entries(names))
+    assert.equal((await print(minutes, title)).pages.join().replaceAll(" ", ""), name + name);
 });
 
 test('only the sheet with the page setting "Black and white" loses its colours', { skip }, async () => {
@@ -149,12 +180,14 @@ test("a sheet's open note, and a shape that is not to be printed, stay off the p
       `<comments ${excelNamespaces}><authors><author>Ann</author></authors><commentList><comment ref="A1" authorId="0"><text><t>Note</t></text></comment></commentList></comments>`,
     ],
   ];
-  const printWith = async (setup: string): Promise<string[]> => {
+  const printWith = async (setup: string, kind?: string): Promise<string[]> => {
     const xml = `${cell("Rota")}${setup}<drawing r:id="r0"/><legacyDrawing r:id="r1"/>`;
-    return (await print(excelWorkbook({ sheets: [{ xml }], parts }))).pages;
+    const workbook = excelWorkbook({ sheets: [{ xml }], parts });
+    return (await print(kind ? await saveAs(kind, "notes.xlsx", workbook) : workbook)).pages;
   };
   assert.deepEqual(await printWith(""), ["Rota Arrow"]);
   assert.deepEqual(await printWith('<pageSetup cellComments="asDisplayed"/>'), ["Rota Note Arrow"]);
+  assert.doesNotMatch((await printWith("", "xls")).join(), /Note/);
 });
 
 const wordNamespaces =
@@ -208,8 +241,9 @@ test("Word's fields show the file's name, today's date and their stored referenc
   ];
   const body = `<w:body>${fields.join("")}<w:sectPr><w:footerReference w:type="default" r:id="r0"/></w:sectPr></w:body>`;
   const footer = `<w:ftr>${field("FILENAME \\p", "H:\\Old.docx")}<w:p><w:fldSimple w:instr=" FILENAME ">${text("Document1")}</w:fldSimple></w:p></w:ftr>`;
-  const { pages } = await print(wordWith(body, { footer }), "Procès-verbal.docx");
-  assert.match(pages.join(), /^Table 2 (2\d{3}) \1 H:\\Old\.docx Procès-verbal\.docx$/);
+  const { pages, reflow } = await print(wordWith(body, { footer }), "Procès-verbal.docx");
+  assert.equal(reflow, undefined);
+  assert.match(pages.join(), /^Table 2 (2\d{3}) \1 Procès-verbal\.docx Procès-verbal\.docx$/);
 });
 
 test("tracked changes print in black unless hidden; hidden text, comments and the page's colour do not print", {
@@ -276,5 +310,5 @@ test("plain text is not set in the emoji font, which has no outlines", { skip: s
 
 test("a file that needs no change, or is cut short, reaches LibreOffice as it is", () => {
   for (const file of [reports, rota.subarray(0, -30), rota.subarray(0, 100), Buffer.alloc(0)])
-    assert.equal(preparePrintableFile(file, "Title").bytes, file);
+    assert.equal(preparePrintableFile(file).bytes, file);
 });
