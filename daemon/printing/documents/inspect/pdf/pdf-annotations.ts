@@ -39,10 +39,23 @@ export function readAnnotations(
     needsCorrection = true;
     if (!layers.isPrinted(dict.get("OC")) || (appearance === undefined && isTransparent(file, dict)))
       continue;
-    if (!lacksState(file, dict)) printed.push(annotation);
+    const marked = appearance === undefined && findMarkedArea(file, dict);
+    if (marked) printed.push(new Map([...dict, ["Rect", marked]]));
+    else if (!lacksState(file, dict)) printed.push(annotation);
     else if (appearance) printed.push(makeStamp(dict, appearance));
   }
   return { printed, needsCorrection };
+}
+
+/**
+ * Returns the rectangle around the text that a highlight or an underline marks (§12.5.6.10). Readers draw it there, but
+ * PDFium's flattening would stretch it over `Rect`, which some programs get wrong.
+ */
+function findMarkedArea(file: PdfFile, annotation: PdfDict): number[] | undefined {
+  const points = file.lookUp(annotation, "QuadPoints");
+  if (!isArray(points) || points.length < 8 || !points.every((n) => typeof n === "number")) return undefined;
+  const axes = [0, 1].map((axis) => points.filter((_, i) => i % 2 === axis));
+  return [Math.min, Math.max].flatMap((pick) => axes.map((values) => values.reduce((a, b) => pick(a, b))));
 }
 
 /** The border style (`BS`) overrides the older `Border` array, and the default width is one point (§12.5.4). */

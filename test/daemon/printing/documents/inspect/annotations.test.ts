@@ -100,6 +100,14 @@ for (const [name, document] of Object.entries(markupDocuments))
       assert.equal(printed[titles.indexOf(title)], color, title);
   });
 
+test("a highlight prints on the text that it marks, although its rectangle lies beside the page", async () => {
+  const document = await PDFDocument.create();
+  const area = { Rect: [700, 700, 850, 720], QuadPoints: [20, 80, 120, 80, 20, 20, 120, 20] };
+  const highlight = document.context.obj({ Subtype: "Highlight", F: 4, C: [1, 1, 0], ...area });
+  document.addPage().node.addAnnot(document.context.register(highlight));
+  assert.equal((await inspect(pdfium, await document.save())).pages[0]?.color, true);
+});
+
 test("red text in a PDF annotation is detected in an encrypted document too", async () => {
   for (const useObjectStreams of [true, false]) {
     const document = await PDFDocument.create();
