@@ -71,7 +71,7 @@ const records = { header: 0x14, footer: 0x15, name: 0x18, note: 0x1c, sheet: 0x8
 /** Built-in names ([MS-XLS] §2.4.150). The second has no effect on printing. */
 const builtInNames = { printArea: 0x06, consolidateArea: 0x00 };
 
-/** Does the same for a binary workbook's hidden sheets, notes and folder. Undefined if the file is no workbook. */
+/** Does the same for a binary workbook's hidden sheets, notes and folder. Undefined for other files. */
 export function prepareBinaryWorkbook(bytes: Uint8Array, file: CompoundFile): Uint8Array | undefined {
   const stream = file.read("Workbook", bytes.length);
   if (stream.length === 0) return undefined;
