@@ -100,7 +100,7 @@ export interface RasterFacts {
   readonly landscapeWidth?: number;
 }
 
-/** Signs that an office document is laid out otherwise than its author saw it. */
+/** Signs that a document prints otherwise than its author saw it. */
 export interface Reflow {
   /** Set if the box gets another number of pages than the file states. */
   readonly pages?: { readonly stated: number; readonly counted: number };
@@ -108,6 +108,8 @@ export interface Reflow {
   readonly replacedFont?: true;
   /** Set if a picture is not in the file, which only names it. */
   readonly linkedPicture?: true;
+  /** Set if a PDF has highlights, notes or drawings that lack the print flag. Never stored before level 7. */
+  readonly unprintedMarkup?: true;
 }
 
 /**

@@ -53,8 +53,9 @@ const reflow = z
     pages: z.object({ stated: z.int(), counted: z.int() }).exactOptional(),
     replacedFont: optionalFlag,
     linkedPicture: optionalFlag,
+    unprintedMarkup: optionalFlag,
   })
-  .describe("Why an office document may look different from its original.");
+  .describe("Why a printed document may look different from its original.");
 
 const listedJob = z
   .object({

@@ -344,7 +344,9 @@ export class Arrivals {
           continue;
         }
         if (picture) await spool.keepPicture(job, picture);
-        return { facts: packFacts(found), ...defined({ pdf }) };
+        const { reflow, ...withoutReflow } = found;
+        const mustWait = reflow?.unprintedMarkup && !accounting.query({ name: "every-box-updated" });
+        return { facts: packFacts(mustWait ? withoutReflow : found), ...defined({ pdf }) };
       } catch (error) {
         const isTransient = isFault(error) && error.retry !== "never";
         if (isTransient && !this.#stopped) await this.#deps.clock.sleep(retryDelayMs);

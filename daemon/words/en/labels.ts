@@ -103,6 +103,7 @@ export const labels = {
   },
   "job.reflow.font": "A font is replaced, so lines may move.",
   "job.reflow.picture": "A linked picture is not in the file and won't print.",
+  "job.reflow.markup": "Some highlights or notes in this PDF won't print.",
   "job.reflow.advice": "To keep your layout, send a PDF.",
   "refused.job-sent-twice": "You just sent the same document. Print this one only if you want it twice.",
 

@@ -106,6 +106,7 @@ export const labels: Translation<typeof english> = {
   },
   "job.reflow.font": "Une police est remplacée : des lignes peuvent bouger.",
   "job.reflow.picture": "Une image liée manque dans le fichier et ne sera pas imprimée.",
+  "job.reflow.markup": "Certains surlignages ou commentaires de ce PDF ne seront pas imprimés.",
   "job.reflow.advice": "Pour garder votre mise en page, envoyez un PDF.",
   "refused.job-sent-twice":
     "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",

@@ -19,17 +19,20 @@ export const sizeSentences = (language: Language, changes: readonly SizeChange[]
 export const sizeText = (language: Language, encoded: string): string =>
   sizeSentences(language, parseSizeChanges(encoded)).join(" ");
 
-/** Warns that an office document does not look as its author saw it, and advises a PDF. */
+/** Warns that a document does not print as its author saw it. For an office document, it advises a PDF. */
 export function reflowSentences(
   language: Language,
-  { pages, replacedFont, linkedPicture }: Reflow = {},
+  { pages, replacedFont, linkedPicture, unprintedMarkup }: Reflow = {},
 ): string[] {
   const signs = [
     ...(pages ? [fill(language, "job.reflow.pages", { n: pages.stated, counted: pages.counted })] : []),
     ...(replacedFont ? [fill(language, "job.reflow.font", {})] : []),
     ...(linkedPicture ? [fill(language, "job.reflow.picture", {})] : []),
   ];
-  return signs.length === 0 ? [] : [[...signs, fill(language, "job.reflow.advice", {})].join(" ")];
+  return [
+    ...(signs.length === 0 ? [] : [[...signs, fill(language, "job.reflow.advice", {})].join(" ")]),
+    ...(unprintedMarkup ? [fill(language, "job.reflow.markup", {})] : []),
+  ];
 }
 
 interface Differences {

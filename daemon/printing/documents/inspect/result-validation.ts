@@ -133,13 +133,14 @@ function parseFacts(value: unknown): DocumentFacts {
 }
 
 const parseReflow = (
-  { pages, replacedFont, linkedPicture }: Record<string, unknown>,
+  { pages, replacedFont, linkedPicture, unprintedMarkup }: Record<string, unknown>,
   counted: number,
 ): Reflow =>
   defined({
     pages: isObject(pages) && isCount(pages["stated"]) ? { stated: pages["stated"], counted } : undefined,
     replacedFont: replacedFont === true || undefined,
     linkedPicture: linkedPicture === true || undefined,
+    unprintedMarkup: unprintedMarkup === true || undefined,
   });
 
 /** Of a refusal's details only numbers are accepted, such as the number of a page that is too large. */

@@ -15,11 +15,18 @@ export interface PageAnnotations {
   readonly printed: readonly PdfValue[];
   /** True if the page has an annotation that some reader would print. */
   readonly needsCorrection: boolean;
+  /** True if the page shows highlights, notes or drawings on a screen that are not printed. */
+  readonly hasUnprintedMarkup: boolean;
 }
 
 /** Annotation flags (§12.5.3, table 165). */
 const hiddenFlag = 2;
 const printFlag = 4;
+const noViewFlag = 32;
+
+/** The annotations with which a reader marks up a page (§12.5.6.2). */
+const markupKinds =
+  /^(Text|FreeText|Line|Square|Circle|Polygon|PolyLine|Highlight|Underline|Squiggly|StrikeOut|Stamp|Caret|Ink)$/;
 
 /** Classifies the annotations of a page for printing; undefined if it has none. */
 export function readAnnotations(
@@ -44,7 +51,20 @@ export function readAnnotations(
     else if (!lacksState(file, dict)) printed.push(annotation);
     else if (appearance) printed.push(makeStamp(dict, appearance));
   }
-  return { printed, needsCorrection };
+  const hasUnprintedMarkup = annotations.some((each) => isUnprintedMarkup(file, file.lookUp(each), layers));
+  return { printed, needsCorrection, hasUnprintedMarkup };
+}
+
+function isUnprintedMarkup(file: PdfFile, annotation: PdfValue | undefined, layers: PdfLayers): boolean {
+  if (!isDict(annotation)) return false;
+  const kind = file.lookUp(annotation, "Subtype");
+  const flags = Number(file.lookUp(annotation, "F"));
+  if (!isName(kind) || !markupKinds.test(kind.name) || flags & (printFlag | hiddenFlag | noViewFlag))
+    return false;
+  // AutoCAD lays an invisible square over each text of a plan.
+  const isBlank =
+    isTransparent(file, annotation) || (kind.name === "Square" && isBorderless(file, annotation));
+  return layers.isPrinted(annotation.get("OC")) && (!isBlank || Boolean(findAppearance(file, annotation)));
 }
 
 /**
@@ -59,11 +79,14 @@ function findMarkedArea(file: PdfFile, annotation: PdfDict): number[] | undefine
 }
 
 /** The border style (`BS`) overrides the older `Border` array, and the default width is one point (§12.5.4). */
-const isBorderlessLink = (file: PdfFile, annotation: PdfDict): boolean => {
+const isBorderless = (file: PdfFile, annotation: PdfDict): boolean => {
   const border = file.lookUp(annotation, "Border");
   const width = file.lookUp(annotation, "BS", "W") ?? (isArray(border) ? file.lookUp(border[2]) : 1);
-  return isName(file.lookUp(annotation, "Subtype"), "Link") && width === 0;
+  return width === 0;
 };
+
+const isBorderlessLink = (file: PdfFile, annotation: PdfDict): boolean =>
+  isName(file.lookUp(annotation, "Subtype"), "Link") && isBorderless(file, annotation);
 
 function hasPrintFlag(file: PdfFile, annotation: PdfDict): boolean {
   const flags = file.lookUp(annotation, "F");

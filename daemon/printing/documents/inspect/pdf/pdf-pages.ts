@@ -43,6 +43,7 @@ export interface PdfPageTree {
   readonly corrections: readonly Correction[];
   /** True if PDF readers may differ on what the pages show. */
   readonly needsCorrection: boolean;
+  readonly hasUnprintedMarkup: boolean;
 }
 
 /** A page with annotations. */
@@ -167,6 +168,7 @@ function listCorrections(
     corrections: [...counts, ...annotations, ...layerCorrections],
     annotatedPages: changed.map(({ number }) => number),
     needsCorrection: layerCorrections.length > 0 || changed.length > 0,
+    hasUnprintedMarkup: annotated.some(({ annotations }) => annotations.hasUnprintedMarkup),
   };
 }
 

@@ -26,7 +26,7 @@ export interface InspectedPdf {
 
 /** Throws PdfRefused. */
 export function inspectPdf(
-  { document, file, pages, needsCorrection }: PreparedPdf,
+  { document, file, pages, needsCorrection, hasUnprintedMarkup }: PreparedPdf,
   tools: PdfTools,
 ): InspectedPdf {
   using opened = new PdfiumDocument(tools.pdfium, document);
@@ -49,6 +49,7 @@ export function inspectPdf(
     copiesInside: 1,
     ...(landscapes * 2 > pages.length ? { across: true } : {}),
     ...(needsCorrection ? { needsCorrection: true } : {}),
+    ...(hasUnprintedMarkup ? { reflow: { unprintedMarkup: true } } : {}),
     engine: "pdfium",
   };
   return { facts, blankPages };

@@ -26,6 +26,7 @@ export interface PreparedPdf {
   readonly pages: readonly PdfPage[];
   /** True if a printer might print the file as it came otherwise than this one. */
   readonly needsCorrection: boolean;
+  readonly hasUnprintedMarkup: boolean;
 }
 
 /** Changes `document` in its place. Throws PdfRefused. */
@@ -42,6 +43,7 @@ export function preparePdf(document: HeldDocument, settings: InspectSettings, pd
     file: final.file,
     pages: final.tree.pages,
     needsCorrection: !asSent || tree.needsCorrection,
+    hasUnprintedMarkup: tree.hasUnprintedMarkup,
   };
 }
 

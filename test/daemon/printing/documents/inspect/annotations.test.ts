@@ -20,6 +20,7 @@ import {
 import { answerQueries, partial } from "#test/fakes/partial.ts";
 import { markupDocuments, markupPdf } from "#test/fixtures/pdf-markup.ts";
 import { needs } from "#test/setup/tools.ts";
+import { reflowSentences } from "#words/printing/size-change.ts";
 import { createTestConversion, plainConversion, readConverted } from "../convert/conversion-fixture.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
@@ -188,4 +189,28 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     printed.pages.map(({ color }) => color),
     [true, false],
   );
+});
+
+test("markup that shows on a screen but does not print raises a notice, and no other annotation does", async () => {
+  const noticeOf = async (entries: string) => {
+    const pages = { only: { annotation: `/Rect [20 20 120 80] ${entries}` } };
+    return reflowSentences("en", (await inspect(pdfium, markupPdf({ catalog: "", pages }))).reflow);
+  };
+  for (const kind of ["Highlight", "Ink", "Text", "FreeText /F 16", "Square"])
+    assert.deepEqual(
+      await noticeOf(`/Subtype /${kind}`),
+      ["Some highlights or notes in this PDF won't print."],
+      kind,
+    );
+  for (const kind of [
+    "Highlight /F 4",
+    "Highlight /F 2",
+    "Highlight /F 32",
+    "Highlight /CA 0",
+    "Square /F 64 /Border [0 0 0]",
+    "Link",
+    "Popup",
+    "Widget",
+  ])
+    assert.deepEqual(await noticeOf(`/Subtype /${kind}`), [], kind);
 });
