@@ -2,6 +2,7 @@
 // (its legs) sum to zero in each currency. A row is never changed: a correction is a new row that refers to
 // the old one.
 
+import type { SideRanges } from "#domain/jobs/side-ranges.ts";
 import type { Actor } from "../access/actor.ts";
 import type {
   AccountId,
@@ -203,6 +204,8 @@ export interface JobRow extends RowBase {
   readonly ended: "completed" | "aborted" | "canceled";
   readonly impressions: number;
   readonly impressionsColor: number;
+  /** The sides that were charged as colour, if that is known. Absent in rows of releases before level 7. */
+  readonly colorSides?: SideRanges;
   /** The held job that the rest of this stopped print became. */
   readonly restJob?: JobId;
   /** Number of impressions that were to be printed, where fewer came out. */

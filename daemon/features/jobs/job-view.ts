@@ -306,6 +306,7 @@ const toEndedJobView = (
     namedActivity: row.namedActivity,
     fields: row.fields,
     expected: row.expected,
+    colorSides: row.colorSides,
     reason: row.reason,
     restJob: row.restJob,
   }),

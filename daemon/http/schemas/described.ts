@@ -1,5 +1,6 @@
 // Schemas of ledger rows and kiosk screens, for the OpenAPI description. The box sends both as they are;
 // `test/daemon/http/openapi.test.ts` holds these schemas to the same fields as their types.
+
 import { z } from "zod";
 import { jobSources } from "#domain/jobs/job.ts";
 import { senderSteps } from "#domain/jobs/sender-steps.ts";
@@ -9,6 +10,7 @@ import { paymentMeans } from "#domain/money/movement.ts";
 import { closingSpans, tillActs } from "#domain/money/till.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { savingCauses } from "#domain/reports/saving.ts";
+import { colorSides } from "./color-sides.ts";
 import { optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
 import { describedScreen } from "./described-screens.ts";
 import { meterReading } from "./meter-reading.ts";
@@ -254,6 +256,7 @@ const jobRow = z.object({
   ended: z.enum(["completed", "aborted", "canceled"]),
   impressions: z.int(),
   impressionsColor: z.int(),
+  colorSides,
   expected: optionalInt.describe(
     "Number of impressions that should have been printed; present only if fewer were.",
   ),

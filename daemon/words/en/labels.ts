@@ -97,6 +97,9 @@ export const labels = {
   "pad.unverified": "Is it yours?",
   "job.color-estimated": "The colour of these pages cannot be checked.[[ It is estimated for the price.]]",
   "job.color-estimated.short": "colour estimated",
+  "job.color-sides.single": "Colour: side {sides}",
+  "job.color-sides.several": "Colour: sides {sides}",
+  "job.color-sides.more": "Colour: sides {sides} and {n} more",
   "job.reflow.pages": {
     one: "This file says it has {n} page. Here it has {counted}.",
     other: "This file says it has {n} pages. Here it has {counted}.",

@@ -100,6 +100,9 @@ export const labels: Translation<typeof english> = {
   "job.color-estimated":
     "La couleur de ces pages ne peut pas être vérifiée.[[ Elle est estimée pour le prix.]]",
   "job.color-estimated.short": "couleur estimée",
+  "job.color-sides.single": "Couleur : face {sides}",
+  "job.color-sides.several": "Couleur : faces {sides}",
+  "job.color-sides.more": "Couleur : faces {sides} et {n} de plus",
   "job.reflow.pages": {
     one: "Ce fichier indique {n} page. Ici, il en fait {counted}.",
     other: "Ce fichier indique {n} pages. Ici, il en fait {counted}.",

@@ -17,6 +17,7 @@ import { useApi } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
 import { withPrice } from "#words/money/offered-pages.ts";
 import { purseLabel } from "#words/money/purses.ts";
+import { colorSidesSentence } from "#words/printing/color-sides.ts";
 import { phaseOfView } from "#words/printing/job-phase.ts";
 import { formatPapers } from "#words/printing/papers.ts";
 import { lacksCount } from "#words/printing/rest.ts";
@@ -155,7 +156,10 @@ function JobFacts({ job }: { readonly job: JobDetailsView }) {
         [say("admin.job.named-activity"), job.namedActivity],
         [say("acts.job.file"), job.title || undefined],
         [say("admin.job.queue"), job.queueTitle ?? job.queue],
-        [say("admin.job.pages"), formatPages(words, job)],
+        [
+          say("admin.job.pages"),
+          job.impressions === undefined ? undefined : <PageCount key="pages" job={job} />,
+        ],
         [say("admin.job.paper"), formatPapers(language, job.printedPapers) || undefined],
         [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
         [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
@@ -226,13 +230,18 @@ function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readon
   );
 }
 
-function formatPages({ say, count }: Words, job: JobView): string | undefined {
-  const { impressions, expected, impressionsColor = 0, unproven } = job;
-  if (impressions === undefined) return undefined;
+function PageCount({ job }: { readonly job: JobView }) {
+  const { say, count, language } = useWords();
+  const { impressions = 0, expected, impressionsColor = 0, colorSides, unproven } = job;
   const known = lacksCount(job) ? "?" : count(impressions);
   const doubt = unproven && expected !== undefined ? ` · ${say("admin.job.unproven")}` : "";
   const inColor = impressionsColor > 0 ? ` · ${say("admin.job.in-color", { n: impressionsColor })}` : "";
-  return `${known}${expected === undefined ? "" : ` / ${count(expected)}`}${inColor}${doubt}`;
+  return (
+    <>
+      {`${known}${expected === undefined ? "" : ` / ${count(expected)}`}${inColor}${doubt}`}
+      {colorSides && <div>{colorSidesSentence(language, colorSides)}</div>}
+    </>
+  );
 }
 
 /**

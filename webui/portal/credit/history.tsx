@@ -1,5 +1,6 @@
 // The user's history, in two views with their own URLs: ended jobs, and ledger entries. Both can be
 // downloaded as CSV.
+
 import { Anchor, Button, Card, Group, SegmentedControl, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconDownload, IconSearch } from "@tabler/icons-react";
@@ -22,6 +23,7 @@ import { derivedKey, useApi } from "#shared/queries.ts";
 import { firstPartOf } from "#words/index.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 import { costToPayer, purseLabel } from "#words/money/purses.ts";
+import { colorSidesSentence } from "#words/printing/color-sides.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
@@ -223,6 +225,11 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
         </Text>
       )}
       {showsMoney && <PriceLines lines={job.lines} refunded={job.refunded} />}
+      {job.colorSides && (
+        <Text size="sm" className="figures">
+          {colorSidesSentence(language, job.colorSides)}
+        </Text>
+      )}
       {job.part && <Text size="sm">{say(job.part === "late" ? "rest.late" : restText)}</Text>}
       {job.activityLabel && impressions > 0 && (
         <Text size="sm">{say("portal.history.activity", { activity: job.activityLabel })}</Text>

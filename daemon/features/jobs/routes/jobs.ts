@@ -12,6 +12,7 @@ import { savingCauses, savingFilters } from "#domain/reports/saving.ts";
 import { jobMoney, movedCharge, plannedMove } from "#features/credit/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
+import { colorSides } from "#http/schemas/color-sides.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
 import { printedPaper } from "#http/schemas/printed-paper.ts";
@@ -102,6 +103,7 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
+    colorSides,
     printedPapers: z
       .array(printedPaper)
       .exactOptional()

@@ -62,6 +62,7 @@ export interface Ending {
     | "service"
     | "impressions"
     | "impressionsColor"
+    | "colorSides"
     | "expected"
     | "sheets"
     | "blankBacks"

@@ -101,7 +101,7 @@ function bookLatePages(command: Command, view: View, row: JobRow, settlement: Se
   const { ticket, attempt } = settled;
   view.put(keys.job(id), { ...toJobOfRow(id, row), ticket, attempt, reservation: reservation.id });
   if (row.user) correctStopMessage(view, row.user, row, row.impressions + settlement.impressions);
-  bookSettlement(view, { reservation, settlement });
+  bookSettlement(view, { reservation, settlement, paidBefore: row.impressions });
 }
 
 /** Lifts the warning from a rest that still waits, and takes out of it what the printer has counted. */

@@ -4,6 +4,7 @@
 
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
+import { findColorSides } from "#domain/jobs/charges/color-sides.ts";
 import { computeSettlement, isLockedPrint, type Settlement } from "#domain/jobs/charges/final-charge.ts";
 import {
   canceledByUserReason,
@@ -27,6 +28,7 @@ import { listCauses } from "#domain/printers/state-reasons.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { savingsOfPart } from "#domain/reports/saving.ts";
 import { totalAmount } from "#domain/sum.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { Stamp, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done } from "../command-table.ts";
@@ -113,6 +115,8 @@ const maySettle = ({ holds, quotas = [], settler }: Reservation, { journal, box 
 interface EndedReservation {
   readonly reservation: Reservation;
   readonly settlement: Settlement;
+  /** For pages that came out late: the sides that the print's first settlement has charged. */
+  readonly paidBefore?: number;
 }
 
 /**
@@ -147,18 +151,19 @@ function toFreePaperFields(
  * Charges a settlement, counts it against quotas and deletes the reservation. The job ends, or is held again
  * if nothing was printed.
  */
-export function bookSettlement(view: View, { reservation, settlement }: EndedReservation): SettlementAnswer {
+export function bookSettlement(view: View, ended: EndedReservation): SettlementAnswer {
+  const { reservation, settlement } = ended;
   const order = findPrintedOrder(view, reservation, settlement);
   const owner = { user: order?.user ?? userOfReservation(reservation), order: order?.id };
   const isSecond = !settlement.none && !jobOf(view, reservation);
   const ids = isSecond ? openSecondPrint(view, reservation, owner) : undefined;
   view.delete(keys.reservation(reservation.id));
-  return bookPrint(view, { reservation: { ...reservation, ...ids }, settlement }, order);
+  return bookPrint(view, { ...ended, reservation: { ...reservation, ...ids } }, order);
 }
 
 function bookPrint(
   view: View,
-  { reservation, settlement }: EndedReservation,
+  { reservation, settlement, paidBefore = 0 }: EndedReservation,
   order: PrintRoomOrder | undefined,
 ): SettlementAnswer {
   const { evidence, impressions, impressionsColor, sheets, verified, none, review } = settlement;
@@ -187,6 +192,7 @@ function bookPrint(
   } else if (job) {
     // An order that was placed while a cut-off box printed the job has lost its document.
     if (job.order !== order?.id) endOrderOf(view, job);
+    const colorSides = findColorSides(reservation, settlement, paidBefore);
     endJob(view, {
       job: rest ? { ...job, resolved: [] } : job,
       ended: evidence.final === "completed" ? "completed" : "aborted",
@@ -200,6 +206,7 @@ function bookPrint(
         printer: reservation.printer,
         impressions,
         impressionsColor,
+        ...(colorSides && isEveryBoxUpdated(view) ? { colorSides } : {}),
         ...(impressions < reservation.quote.impressions ? { expected: reservation.quote.impressions } : {}),
         sheets,
         ...toFreePaperFields(job, { reservation, settlement }),
