@@ -254,6 +254,7 @@ async function startDocumentFeatures(
     mailedVisits: base.people.mailedVisits,
     signedInPeople: base.signIn.signedInPeople,
     documentBoxes: engine.clustered,
+    terminals: terminalsService.terminals,
     identify,
     listen,
     listening,

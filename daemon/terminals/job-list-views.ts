@@ -32,6 +32,7 @@ import {
 } from "./job-selection.ts";
 import { reprintKeyOf } from "./list-keys.ts";
 import { activityKey, payerKey, payerKeyInOptions } from "./payer-choice.ts";
+import { hasPreview } from "./previewable-job.ts";
 import { priceAtPrinter } from "./print-order.ts";
 import type { Header, Options, OrderView, RowView, ScreenOf } from "./screen.ts";
 import { readingMs, type TerminalSession } from "./states-and-timeouts.ts";
@@ -161,6 +162,7 @@ export function jobView(
     },
     ...(missing > 0 ? { missing: money(missing) } : {}),
     ...waysViewOf(row),
+    ...(hasPreview(row) ? { hasPreview: true } : {}),
     ...(price && missing === 0 && confirmsByCard(visit) ? { takesCard: true } : {}),
     repriced: wasRecentlyRepriced(visit, now),
   };

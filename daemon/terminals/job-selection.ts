@@ -99,9 +99,13 @@ export interface JobOwner {
 
 /**
  * A job as a terminal lists it. `owner` is set if it is not the user's own. `activityLabel` names the activity of an
- * own job, if the user could choose another.
+ * own job, if the user could choose another. `hasPreview` is set if the screen may show its sides.
  */
-export type ListedJob = Job & { readonly owner?: JobOwner; readonly activityLabel?: string };
+export type ListedJob = Job & {
+  readonly owner?: JobOwner;
+  readonly activityLabel?: string;
+  readonly hasPreview?: true;
+};
 
 export interface Row {
   readonly job: ListedJob;

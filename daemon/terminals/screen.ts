@@ -267,6 +267,8 @@ export type Screen =
       readonly payer?: PayerView;
       /** The keys that print the job for another activity. */
       readonly activityKeys?: string;
+      /** Set if a touch screen may show the job's sides. */
+      readonly hasPreview?: true;
       /** Set if there are further options that do not fit on the screen. */
       readonly more?: true;
       /** The changes after which the job would print, if it is refused or lacks credit. */

@@ -11,6 +11,7 @@ import type { Confirmation } from "./confirmed-job.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
 import { isCopierOpen, takesCoins } from "./open-copier.ts";
+import { findPreviewableJob, type PreviewableJob } from "./previewable-job.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
@@ -69,6 +70,8 @@ export interface TerminalHandle {
   identify(queue: QueueName): void;
   screen(): Screen;
   signedIn(): UserId | undefined;
+  /** The job whose sides the screen may show now, with the printer and the options chosen for it. */
+  previewableJob(): PreviewableJob | undefined;
   /** Number of card taps so far. */
   cards(): number;
   /** A number that rises whenever somebody tries to sign in, signs in or is signed out. */
@@ -326,6 +329,10 @@ class TerminalShell implements TerminalHandle {
   signedIn(): UserId | undefined {
     const { state } = this.#session;
     return "visit" in state ? state.visit?.person.id : undefined;
+  }
+
+  previewableJob(): PreviewableJob | undefined {
+    return findPreviewableJob(this.#session.state);
   }
 
   cards(): number {

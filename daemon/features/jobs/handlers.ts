@@ -56,6 +56,7 @@ import type { routes } from "./routes.ts";
 import { claimJob, listUnclaimedJobs, toClaimOffer } from "./senders/claims.ts";
 import { buildTaughtNamesView } from "./senders/views.ts";
 import type { JobsContext } from "./service.ts";
+import { readTerminalPreview } from "./terminal-preview.ts";
 import { uploadDocument } from "./upload-rules.ts";
 import { findWindowNews } from "./window-news.ts";
 
@@ -406,6 +407,9 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       const reader = { user: me.id, shown: browser.shown("session") ?? "", signal };
       return (await readJobPreview(context, job, query, reader)) ?? unknownJob(params.job);
     }),
+
+  "GET /api/v1/kiosk/jobs/{job}/preview": (context, { terminal, params, query, signal }) =>
+    readTerminalPreview(context, { terminal, job: params.job, side: query.side, signal }),
 
   "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>
     withOwnJob(context, me, params.job, async (job) => {

@@ -37,7 +37,14 @@ export type { JobsService } from "./service.ts";
 interface JobsNeeds
   extends Pick<
     JobsService,
-    "addresses" | "printers" | "visits" | "mailedVisits" | "scans" | "documentBoxes" | "plainDevices"
+    | "addresses"
+    | "printers"
+    | "visits"
+    | "mailedVisits"
+    | "scans"
+    | "terminals"
+    | "documentBoxes"
+    | "plainDevices"
   > {
   readonly certificates: Certificates;
   readonly printing: Printing;
@@ -72,6 +79,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     visits,
     mailedVisits: needs.mailedVisits,
     scans,
+    terminals: needs.terminals,
     plainSenders,
     plainDevices,
     signedIn: signedInPeople,

@@ -4,7 +4,7 @@ import type { ClusterAccess } from "#boxes/engine.ts";
 import type { Core } from "#core.ts";
 import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import type { BoxId, JobId, PrinterName, UserId } from "#domain/ids.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
 import { type Job, lockOf, printedFileOf, wasAssigned } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { mayReadOrder } from "#domain/jobs/print-room-order.ts";
@@ -13,23 +13,23 @@ import { hasRenderablePages } from "#printing/jobs/page-pictures.ts";
 import { asStaff, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
+import type { SidePreviewView } from "./routes/previews.ts";
 import type { JobsContext } from "./service.ts";
-import { planSidePreview } from "./side-preview.ts";
+import { type PreviewedPrint, planSidePreview } from "./side-preview.ts";
 
 /** Who asks: the job's owner, or the print room. */
 export interface ContentReader {
   readonly user: UserId;
-  /** The token of their browser session. */
+  /** The token of their browser session. Empty at a terminal. */
   readonly shown: string;
   readonly signal: AbortSignal;
 }
 
-interface PictureRequest {
+/** With a `printer`, `page` is a side as that printer would print it. */
+interface PictureRequest extends Partial<PreviewedPrint> {
   readonly page: number;
   /** Renders the first page like the others, instead of reading its smaller thumbnail. */
   readonly isLarge?: boolean;
-  /** If set, `page` is a side as this printer would print it. */
-  readonly printer?: PrinterName;
 }
 
 /** Pages are rendered one at a time, hence the long wait. */
@@ -95,21 +95,15 @@ export async function readJobPicture(
 export async function readJobPreview(
   context: JobsContext,
   job: Job,
-  { printer, side: wanted }: { readonly printer: PrinterName; readonly side: number },
+  { side: wanted, ...print }: PreviewedPrint & { readonly side: number },
   reader: ContentReader,
-) {
-  const { colors = [], order } = planSidePreview(context, job, printer) ?? {};
-  const side = Math.min(wanted, colors.length);
-  const png = order && (await readJobPicture(context, job, { page: side, printer }, reader));
-  return (
-    png && {
-      side,
-      sides: colors.length,
-      colorSides: colors.flatMap((isColor, i) => (isColor ? [i + 1] : [])),
-      png: Buffer.from(png).toString("base64"),
-      hasEdge: Boolean(order?.edge),
-    }
-  );
+): Promise<SidePreviewView | undefined> {
+  const planned = planSidePreview(context, job, print);
+  if (!planned) return undefined;
+  const { order, ...listed } = planned;
+  const side = Math.min(Math.max(wanted, listed.firstSide), listed.sides);
+  const png = await readJobPicture(context, job, { page: side, ...print }, reader);
+  return png && { side, ...listed, png: Buffer.from(png).toString("base64"), hasEdge: Boolean(order.edge) };
 }
 
 /** A browser that leaves the page cancels its requests, which is no failure. */
@@ -122,13 +116,13 @@ const logFailure =
 async function readOwnPicture(
   context: JobsContext,
   job: Job,
-  { page, isLarge, printer }: PictureRequest,
+  { page, isLarge, printer, ticket }: PictureRequest,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   const { locks, pictures, pagePictures } = context;
   if (locks.of(job)) return undefined;
   if (printer !== undefined) {
-    const preview = planSidePreview(context, job, printer);
+    const preview = planSidePreview(context, job, { printer, ticket });
     return preview && pagePictures.render(job, page, signal, preview.order);
   }
   const isThumbnail = page === 1 && !(isLarge && pagePictures.canRender(job));

@@ -7,6 +7,7 @@ import { jobRoutes } from "./routes/jobs.ts";
 import { myCloudRoutes } from "./routes/my-clouds.ts";
 import { myHistoryRoutes } from "./routes/my-history.ts";
 import { myJobRoutes } from "./routes/my-jobs.ts";
+import { kioskPreviewRoutes, myPreviewRoutes } from "./routes/previews.ts";
 import { reroutingRoutes } from "./routes/rerouting.ts";
 import { restRoutes } from "./routes/rests.ts";
 import { senderRoutes } from "./routes/senders.ts";
@@ -20,6 +21,8 @@ export const routes = {
   ...myCloudRoutes,
   ...myHistoryRoutes,
   ...myJobRoutes,
+  ...myPreviewRoutes,
+  ...kioskPreviewRoutes,
   ...reroutingRoutes,
   ...restRoutes,
   ...senderRoutes,

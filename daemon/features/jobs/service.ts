@@ -13,6 +13,7 @@ import type { NetworkService } from "#features/network/index.ts";
 import type { PeopleService } from "#features/people/index.ts";
 import type { PrintersService } from "#features/printers/index.ts";
 import type { ScansService } from "#features/scans/index.ts";
+import type { TerminalsService } from "#features/terminals/index.ts";
 import type { SignedInLookup } from "#printing/jobs/job-sender.ts";
 import type { PagePictures } from "#printing/jobs/page-pictures.ts";
 import type { IdempotentReleaseRequest } from "#printing/jobs/release.ts";
@@ -47,7 +48,8 @@ export interface JobsService
   extends Pick<NetworkService, "certificates" | "addresses">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "visits" | "mailedVisits">,
-    Pick<ScansService, "scans"> {
+    Pick<ScansService, "scans">,
+    Pick<TerminalsService, "terminals"> {
   /** Resolves once the price is reserved. Delivery and charging continue in the background. */
   readonly release: (request: IdempotentReleaseRequest) => Promise<ReservationAnswer | Refusal>;
   /** Returns the latest progress of a job that this box is printing. */

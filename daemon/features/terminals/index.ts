@@ -15,6 +15,7 @@ import { applyConfiguredTerminals } from "./configured-terminals.ts";
 import { ConfirmedJobFile } from "./confirmed-job-file.ts";
 import { BoxDevices } from "./devices.ts";
 import { canAskAt, listLoneReaders, tellOfUnconfirmed } from "./lone-readers.ts";
+import { canPreview } from "./previewable-jobs.ts";
 import { RunningTerminals } from "./running-terminals.ts";
 import { ScreenCode } from "./screen-code.ts";
 import type { TerminalsService } from "./service.ts";
@@ -76,6 +77,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     clock,
     asksSecondFactor: () => config.people.secondFactor,
     canAsk: (place) => canAskAt(core, place),
+    canPreview: (job) => canPreview(core, printing.pagePictures, job),
     isLoneReader: (place) => listLoneReaders(core).some(({ name }) => name === place),
     onCard: (user, place) => {
       const lone = listLoneReaders(core).find(({ name }) => name === place);

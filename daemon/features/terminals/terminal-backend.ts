@@ -60,6 +60,7 @@ interface TerminalServiceParts
   readonly canAsk: (place: TerminalName) => boolean;
   readonly isLoneReader?: (place: TerminalName) => boolean;
   readonly onCard?: (user: UserId, place: TerminalName) => void;
+  readonly canPreview?: (job: Job) => boolean;
 }
 
 export function createTerminalService({
@@ -82,6 +83,7 @@ export function createTerminalService({
   canAsk,
   isLoneReader = () => false,
   onCard,
+  canPreview = () => false,
 }: TerminalServiceParts): TerminalService {
   /**
    * The last user who typed their PIN or password at each terminal. Only that user can use an operator's
@@ -107,6 +109,10 @@ export function createTerminalService({
   const mayActAsOperator = (user: UserId, { name }: Terminal): boolean =>
     verifiedUsers.get(name) === user &&
     (!asksSecondFactor() || accounting.query({ name: "second-factor", user }) !== undefined);
+  /** A copied card must not show what it could not print without the PIN. */
+  const mayPreview = (user: UserId, { name, printers }: Terminal): boolean =>
+    verifiedUsers.get(name) === user ||
+    !printers.some((printer) => accounting.query({ name: "printer", printer })?.pinNeeded);
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
@@ -158,6 +164,10 @@ export function createTerminalService({
     jobs: (user, terminal) => [
       ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user }), terminal)
         .filter((job) => rulesOf(job, clock.now()).isAtTerminal)
+        .map(
+          (job): ListedJob =>
+            canPreview(job) && mayPreview(user, terminal) ? { ...job, hasPreview: true } : job,
+        )
         .map(({ pin, ...job }) =>
           pin && !isDocumentLost(job) && locks.of({ ...job, pin }) ? { ...job, pin } : job,
         )

@@ -372,6 +372,7 @@ const plainScreens = [
     payer,
     activityKeys: optionalString.describe("The keys that print the document for another activity."),
     options,
+    hasPreview: optionalFlag.describe("The screen may show the sides of the document."),
     more: optionalFlag.describe("Further options do not fit on the screen."),
     ways: z.array(way).exactOptional().describe("Changes after which a refused job would print."),
     missing: optionalMoney,

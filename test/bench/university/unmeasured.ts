@@ -34,7 +34,10 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "GET /orders/{order}/picture",
     "GET /orders/{order}/file",
   ],
-  "it reads one document as the route of its picture does, and one price": ["GET /me/jobs/{job}/preview"],
+  "it reads one document as the route of its picture does, and one price": [
+    "GET /me/jobs/{job}/preview",
+    "GET /kiosk/jobs/{job}/preview",
+  ],
   "it reads only one visitor's account": [
     "GET /me/visit/receipt",
     "POST /visits/receipt/voucher",

@@ -477,6 +477,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/kiosk/card": "k",
   "POST /api/v1/kiosk/sign-in": "k",
   "POST /api/v1/kiosk/unlock": "k",
+  "GET /api/v1/kiosk/jobs/{job}/preview": "k",
   "POST /api/v1/kiosk/activity": "k",
   "POST /api/v1/kiosk/read": "k",
   "POST /api/v1/kiosk/touch": "k",

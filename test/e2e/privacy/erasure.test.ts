@@ -67,6 +67,7 @@ const unsearchedRoutes: Readonly<Record<string, string>> = {
   "discovery/devices": "it searches the machine's ports",
   "discovery/printers": "it searches the network",
   "establishment/logo": "it is a picture",
+  "kiosk/jobs/{job}/preview": "it is a picture",
   "kiosk/simulation/sides/{side}": "it is a picture from a simulated printer",
   "me/orders/{order}/file": "it is the document of an open order; the spool is searched with the files",
   "me/visit": "it tells a nameless visitor a time and a code",

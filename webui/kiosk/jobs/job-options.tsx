@@ -2,6 +2,7 @@
 import {
   IconBriefcase,
   IconChevronRight,
+  IconEye,
   IconFileText,
   IconMinus,
   IconPlus,
@@ -9,7 +10,9 @@ import {
   IconTrash,
 } from "@tabler/icons-react";
 import { useState } from "react";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { payerLabel, purseAmount } from "#words/money/purses.ts";
+import { TouchButton } from "../controls.tsx";
 import { usePress } from "../input/keys.ts";
 import type { ScreenOf } from "../screens.ts";
 import tiles from "../tiles.module.css";
@@ -18,6 +21,8 @@ import { useWording, type Wording } from "../wording.ts";
 import { useJobWording } from "./job-wording.ts";
 import { OrderNotices } from "./order-notices.tsx";
 import { Payer } from "./payer.tsx";
+
+const SidePreview = lazyComponent(() => import("./side-preview.tsx").then((file) => file.SidePreview));
 
 type JobState = ScreenOf<"job">;
 
@@ -40,15 +45,35 @@ export function JobOptions({
 }) {
   const wording = useJobWording();
   const { say, title, amount, offer } = wording;
+  const press = usePress();
   const [opened, setOpened] = useState<ListedOption>();
+  // Others may stand behind, so the sides show only for the document for which they were asked.
+  const [previewed, setPreviewed] = useState<string>();
   const { row, options, payer, ways = [] } = screen;
   const { pages, printOptions, payers } = options;
   // While a remedy is offered, its keypad key applies it. The option that has the same key then leads to it.
   const actOf = (key: string) => (ways.some((way) => way.key === key) ? showRemedies : key);
+  const showPreview = (): void => {
+    setPreviewed(row.job);
+    press({ on: "stay" });
+  };
+  if (screen.hasPreview && previewed === row.job)
+    return <SidePreview screen={screen} close={() => setPreviewed(undefined)} />;
   if (opened) return <OptionValues option={opened} close={() => setOpened(undefined)} />;
   return (
     <div className={tiles.body}>
-      <TitleBar title={title(row.title)} note={amount(row)} />
+      <TitleBar title={title(row.title)} note={amount(row)}>
+        {screen.hasPreview && (
+          <TouchButton
+            className={tiles.shortKey}
+            aria-label={say("portal.preview.show")}
+            onClick={showPreview}
+          >
+            <IconEye aria-hidden />
+            <span>{say("portal.preview.show")}</span>
+          </TouchButton>
+        )}
+      </TitleBar>
       <Tiles columns="wide">
         {options.color && <Colors screen={screen} />}
         {options.sides && <Sides options={options} />}

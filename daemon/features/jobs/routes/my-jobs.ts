@@ -322,32 +322,6 @@ export const myJobRoutes = defineRoutes("me", {
     answer: z.any(),
     file: true,
   },
-  "GET /api/v1/me/jobs/{job}/preview": {
-    summary: {
-      en: "A side of one of my held jobs, as a printer would print it",
-      fr: "Une face d'une de mes impressions en attente, telle qu'une imprimante la sortirait",
-    },
-    who: "person",
-    permission: "account-or-visit",
-    params,
-    query: z.object({
-      printer: printerName,
-      side: z.coerce
-        .number()
-        .int()
-        .min(1)
-        .max(100_000)
-        .default(1)
-        .describe("Beyond the last side, the last is shown."),
-    }),
-    answer: z.object({
-      side: z.int().describe("The side that is shown, from 1."),
-      sides: z.int().describe("The sides of one copy."),
-      colorSides: z.array(z.int()).describe("The sides that are charged as colour."),
-      png: z.string().describe("The picture of the side, in Base64."),
-      hasEdge: z.boolean().describe("The picture shades the edge that the printer cannot print."),
-    }),
-  },
   "PATCH /api/v1/me/jobs/{job}": {
     summary: {
       en: "Change the print options of one of my held jobs, which reprices it",

@@ -15,7 +15,6 @@ export const toPrint = {
   "portal.preview.side": "Side {side} of {sides}",
   "portal.preview.previous": "Previous side",
   "portal.preview.next": "Next side",
-  "portal.preview.color": "Which sides are in colour: {sides}",
   "portal.preview.edge": "The printer may cut off what reaches into the grey edge.",
   "portal.paper": "Paper",
   "portal.paper.own": "same as the document",

@@ -19,7 +19,6 @@ export const toPrint: Translation<typeof english> = {
   "portal.preview.side": "Face {side} sur {sides}",
   "portal.preview.previous": "Face précédente",
   "portal.preview.next": "Face suivante",
-  "portal.preview.color": "Numéros des faces en couleur : {sides}",
   "portal.preview.edge": "L'imprimante peut couper ce qui entre dans le bord gris.",
   "portal.paper": "Papier",
   "portal.paper.own": "comme le document",

@@ -99,6 +99,8 @@ export const kiosk = {
 
   "kiosk.result": "Done",
   "kiosk.result.not": "Not everything was printed",
+  "kiosk.preview.drawing": "Preparing the preview…",
+  "kiosk.preview.failed": "No preview right now. You can still print.",
   "kiosk.result.otherwise": "Printed, but not as you asked",
   "kiosk.result.uncounted": "If nothing came out, ask for a refund",
   "kiosk.result.pages": { one: "{n} page printed", other: "{n} pages printed" },

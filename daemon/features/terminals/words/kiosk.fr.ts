@@ -102,6 +102,8 @@ export const kiosk: Translation<typeof english> = {
 
   "kiosk.result": "Terminé",
   "kiosk.result.not": "Tout n'a pas été imprimé",
+  "kiosk.preview.drawing": "Préparation de l'aperçu…",
+  "kiosk.preview.failed": "Aperçu indisponible. Vous pouvez quand même imprimer.",
   "kiosk.result.otherwise": "Imprimé, mais pas comme demandé",
   "kiosk.result.uncounted": "Si rien n'est sorti, demandez un remboursement",
   "kiosk.result.pages": { one: "{n} page imprimée", other: "{n} pages imprimées" },

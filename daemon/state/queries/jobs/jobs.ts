@@ -65,7 +65,7 @@ export interface JobQueries {
   };
   /** How a job would print at a printer now: with the options that rules and the printer leave it. */
   "planned-print": {
-    input: { job: JobId; printer: PrinterName };
+    input: { job: JobId; printer: PrinterName; ticket?: Ticket | undefined };
     answer: Pick<Reservation, "ticket" | "facts" | "quote"> | Refusal;
   };
   reservation: { input: { id: ReservationId }; answer: Reservation | undefined };
@@ -199,7 +199,7 @@ function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: Print
 function planJob(state: StateReader, query: Query<"planned-print">): JobQueries["planned-print"]["answer"] {
   const job = state.jobs.job(query.job);
   if (!job) return refuse("job-not-found");
-  const priced = priceRelease(state, job, query.printer, job.ticket, state.engines);
+  const priced = priceRelease(state, job, query.printer, query.ticket ?? job.ticket, state.engines);
   return isRefusal(priced) ? priced : { ticket: priced.ticket, facts: priced.facts, quote: priced.quote };
 }
 

@@ -1,0 +1,71 @@
+// Turns through the sides of the opened document, as they would print here. The green key goes on printing it.
+import { IconChevronLeft } from "@tabler/icons-react";
+import { useState } from "react";
+import { useApi } from "#shared/queries.ts";
+import { SideViewer } from "#shared/side-viewer.tsx";
+import { Heading, TouchButton } from "../controls.tsx";
+import { usePress } from "../input/keys.ts";
+import css from "../kiosk.module.css";
+import type { ScreenOf } from "../screens.ts";
+import tiles from "../tiles.module.css";
+import { IconKey } from "../tiles.tsx";
+import { useJobWording } from "./job-wording.ts";
+import { listWarnings } from "./order-notices.tsx";
+import classes from "./side-preview.module.css";
+
+interface SidePreviewProps {
+  readonly screen: ScreenOf<"job">;
+  readonly close: () => void;
+}
+
+export function SidePreview({ screen, close }: SidePreviewProps) {
+  const wording = useJobWording();
+  const { say, title } = wording;
+  const press = usePress();
+  const [wanted, setWanted] = useState(1);
+  const { row, options } = screen;
+  const { data, error } = useApi("GET /api/v1/kiosk/jobs/{job}/preview", {
+    params: { job: row.job },
+    query: { side: wanted },
+    // A keypad can change the options meanwhile.
+    dependsOn: [row, options],
+    keepsPrevious: true,
+    isAbortable: true,
+    refetchInterval: false,
+    // The page outlives the session, and must keep no picture for the next person.
+    gcTime: 0,
+    networkMode: "always",
+  });
+  const turnTo = (side: number): void => {
+    setWanted(side);
+    press({ on: "stay" });
+  };
+  const warnings = listWarnings(screen, wording).map((text) => (
+    <p key={text} className={classes.warning}>
+      {text}
+    </p>
+  ));
+  return (
+    <div className={`${tiles.body} ${classes.viewer}`}>
+      <div className={classes.head}>
+        <TouchButton className={tiles.back} onClick={close}>
+          <IconChevronLeft aria-hidden />
+          {say("kiosk.back")}
+        </TouchButton>
+        <Heading quiet>
+          <bdi>{title(row.title)}</bdi>
+        </Heading>
+      </div>
+      {data ? (
+        <SideViewer preview={data} turnTo={turnTo} TurnKey={IconKey} classes={classes}>
+          {warnings}
+        </SideViewer>
+      ) : (
+        <div className={classes.notes} role="status" aria-busy={!error}>
+          <p className={css.text}>{say(error ? "kiosk.preview.failed" : "kiosk.preview.drawing")}</p>
+          {warnings}
+        </div>
+      )}
+    </div>
+  );
+}
