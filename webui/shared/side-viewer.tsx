@@ -18,7 +18,7 @@ interface SideViewerProps {
   readonly TurnKey: ComponentType<TurnKeyProps>;
   /** A style sheet with the classes `stage`, `caption` and `notes`. */
   readonly classes: Readonly<Record<string, string>>;
-  /** Comes before the notes. */
+  /** List items that come before its own notes. */
   readonly children?: ReactNode;
 }
 
@@ -49,11 +49,11 @@ export function SideViewer({ preview, turnTo, TurnKey, classes, children }: Side
         act={() => turnTo(side + 1)}
       />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
-      <div className={classes["notes"]} tabIndex={0}>
+      <ul className={classes["notes"]} tabIndex={0}>
         {children}
-        {isMixed && <p>{colorSidesSentence(language, toSideRanges(colorSides))}</p>}
-        {hasEdge && <p>{say("portal.preview.edge")}</p>}
-      </div>
+        {isMixed && <li>{colorSidesSentence(language, toSideRanges(colorSides))}</li>}
+        {hasEdge && <li>{say("portal.preview.edge")}</li>}
+      </ul>
     </>
   );
 }

@@ -1,14 +1,14 @@
 // Gives a terminal's touch screen the preview of the document that the signed-in person has opened there.
 import type { TerminalName } from "#domain/ids.ts";
-import { type Refusal } from "#domain/refusal.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { readJobPreview } from "./job-contents.ts";
-import { findLiveJob, unknownJob } from "./job-refs.ts";
+import { findLiveJob, type JobRef, unknownJob } from "./job-refs.ts";
 import type { SidePreviewView } from "./routes/previews.ts";
 import type { JobsContext } from "./service.ts";
 
 interface TerminalPreviewRequest {
   readonly terminal: TerminalName;
-  readonly job: string;
+  readonly job: JobRef;
   readonly side: number;
   readonly signal: AbortSignal;
 }
@@ -16,17 +16,17 @@ interface TerminalPreviewRequest {
 /** The person, the printer and the options all come from the terminal's session, and none from the screen. */
 export async function readTerminalPreview(
   context: JobsContext,
-  { terminal, job: id, side, signal }: TerminalPreviewRequest,
+  { terminal, job: ref, side, signal }: TerminalPreviewRequest,
 ): Promise<SidePreviewView | Refusal> {
+  const job = findLiveJob(context, ref);
   const findOpened = () => {
     const opened = context.terminals.handle(terminal)?.previewableJob();
-    return opened?.job === id ? opened : undefined;
+    return opened?.job === job?.id && opened?.user === job?.sender.user ? opened : undefined;
   };
   const opened = findOpened();
-  const job = opened && context.accounting.query({ name: "job", id: opened.job });
-  if (!opened || job?.sender.user !== opened.user) return unknownJob(id);
+  if (!job || !opened) return unknownJob(ref);
   const { user, printer, ticket } = opened;
   const preview = await readJobPreview(context, job, { printer, ticket, side }, { user, shown: "", signal });
   // The person may have left while the side was drawn.
-  return preview && findOpened()?.user === user ? preview : unknownJob(id);
+  return preview && findOpened() ? preview : unknownJob(ref);
 }

@@ -18,6 +18,7 @@ import {
   fetchUser,
   releaseWithCard,
   releaseWithRetries,
+  tapCard,
   waitForPricedJobs,
   waitForScreen,
 } from "../support/hall.ts";
@@ -63,6 +64,27 @@ async function assertShowsPages({ ready: { http: url } }: TestBox): Promise<void
   }
 }
 
+/** Opens Amélie's waiting document on a box's touch screen, and demands its first side with two pages on it. */
+async function assertShowsSides(box: TestBox): Promise<void> {
+  const url = box.ready.http;
+  const params = { terminal: "hall" };
+  const { token } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params });
+  const paired = await requestApi({ url }, "POST", "/api/v1/kiosk", { body: { token } });
+  const screen = { url, headers: { cookie: cookieOf(paired), "quoin-csrf": "kiosk" } };
+  const touch = (touch: object) => requestApi(screen, "POST", "/api/v1/kiosk/touch", { body: { touch } });
+  const job = (await fetchHeldJobs(box))[0]?.id;
+  const fetchPreview = async () =>
+    (await requestApi(screen, "GET", `/api/v1/kiosk/jobs/${job}/preview`)).json;
+  await tapCard(box, "C0FFEE");
+  await touch({ on: "options", job });
+  const plain = await fetchPreview();
+  await touch({ on: "layout", value: "2" });
+  const twoUp = await fetchPreview();
+  assert.deepEqual([plain.sides, twoUp.sides], [3, 2]);
+  assert.notEqual(twoUp.png, plain.png, "the box that has the document draws it with the terminal's options");
+  await touch({ on: "leave" });
+}
+
 test("a job sent to one box and released at another is printed and charged once", {
   skip,
   timeout: timeoutMs,
@@ -89,6 +111,7 @@ test("a job sent to one box and released at another is printed and charged once"
       await waitForPricedJobs(boxes.at(to), 1);
       // One observer asks the other through the voter.
       if (at === 2) await waitForPricedJobs(boxes.at(1), 1).then(() => assertShowsPages(boxes.at(1)));
+      if (to === 0) await assertShowsSides(boxes.at(to));
       await releaseWithCard(boxes.at(to));
       await until(async () => (await fetchUser(boxes.at(0))).balance < before, "it is charged");
       await untilEqualInCluster(

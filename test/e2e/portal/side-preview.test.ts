@@ -28,13 +28,13 @@ for (const size of ["phone", "desk"] as const)
     await button(say("fr", "portal.change")).click();
     await button(say("fr", "portal.preview.show")).click();
     await side(1, 4).waitFor();
-    await page.getByText(say("fr", "portal.preview.color", { sides: "3" })).waitFor();
+    await page.getByText(say("fr", "job.color-sides.single", { sides: "3" })).waitFor();
     await button(say("fr", "portal.preview.next")).click();
     await side(2, 4).waitFor();
     await page.getByRole("combobox", { name: say("fr", "ticket.layout") }).click();
     await page.getByRole("option", { name: "2", exact: true }).click();
     await side(2, 2).waitFor();
-    await page.getByText(say("fr", "portal.preview.color", { sides: "2" })).waitFor();
+    await page.getByText(say("fr", "job.color-sides.single", { sides: "2" })).waitFor();
     const { width = 0, height = 0 } = (await side(2, 2).boundingBox()) ?? {};
     assert.ok(width > height, "two pages lie side by side");
     assert.equal(await button(say("fr", "portal.preview.next")).isDisabled(), true);

@@ -5,7 +5,6 @@ import { useApi } from "#shared/queries.ts";
 import { SideViewer } from "#shared/side-viewer.tsx";
 import { Heading, TouchButton } from "../controls.tsx";
 import { usePress } from "../input/keys.ts";
-import css from "../kiosk.module.css";
 import type { ScreenOf } from "../screens.ts";
 import tiles from "../tiles.module.css";
 import { IconKey } from "../tiles.tsx";
@@ -41,9 +40,9 @@ export function SidePreview({ screen, close }: SidePreviewProps) {
     press({ on: "stay" });
   };
   const warnings = listWarnings(screen, wording).map((text) => (
-    <p key={text} className={classes.warning}>
+    <li key={text} className={classes.warning}>
       {text}
-    </p>
+    </li>
   ));
   return (
     <div className={`${tiles.body} ${classes.viewer}`}>
@@ -61,10 +60,10 @@ export function SidePreview({ screen, close }: SidePreviewProps) {
           {warnings}
         </SideViewer>
       ) : (
-        <div className={classes.notes} role="status" aria-busy={!error}>
-          <p className={css.text}>{say(error ? "kiosk.preview.failed" : "kiosk.preview.drawing")}</p>
+        <ul className={classes.notes} aria-live="polite">
+          <li>{say(error ? "kiosk.preview.failed" : "kiosk.preview.drawing")}</li>
           {warnings}
-        </div>
+        </ul>
       )}
     </div>
   );

@@ -122,3 +122,39 @@ test("a terminal asks about an optional activity only if it can show the questio
     "released",
   );
 });
+
+test("only one's own documents have a preview, and where a printer needs a PIN, a card alone shows none", async () => {
+  await using it = await startFurnishedApi();
+  await signInBrowser(it, "odile", ["operator"]);
+  const { accounting, clock } = it.box.deps;
+  const [ann, odile] = ["ann", "odile"].map(
+    (login) => accounting.query({ name: "user-by-login", login }) as User,
+  ) as [User, User];
+  it.box.hold("letter", ann.id);
+  it.box.hold("notes", odile.id);
+  const service = createTerminalService({
+    accounting,
+    clock,
+    signIn: { byCard: async () => odile, byPasswordOrPin: async () => odile },
+    binding: { signedIn: () => undefined, forget: () => undefined },
+    locks: { of: () => undefined },
+    asksSecondFactor: () => false,
+    canPreview: () => true,
+  } as unknown as Parameters<typeof createTerminalService>[0]);
+  const hall = { name: "hall" as TerminalName, printers: ["hall"] } as unknown as Terminal;
+  const listPreviews = (): boolean[] =>
+    service.jobs(odile.id, hall).map(({ hasPreview }) => hasPreview === true);
+  await service.signInByCard("04A1", hall.name);
+  assert.deepEqual(listPreviews(), [true]);
+  const printer = accounting.query({ name: "printer", printer: "hall" as PrinterName }) as Printer;
+  await accounting.execute({
+    name: "set-printer",
+    by,
+    printer: printer.name,
+    uri: printer.uri,
+    pinNeeded: true,
+  });
+  assert.deepEqual(listPreviews(), [false]);
+  await service.signInByLogin("odile", "a long enough secret", hall.name);
+  assert.deepEqual(listPreviews(), [true, false]);
+});

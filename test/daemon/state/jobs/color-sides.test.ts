@@ -1,18 +1,24 @@
 // Tests that a job's ledger row names the sides that were charged as colour.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Core } from "#core.ts";
 import type { JobId } from "#domain/ids.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { maxDocumentPages, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
+import { planSidePreview } from "#features/jobs/side-preview.ts";
 import { previousRelease } from "#state/feature-levels.ts";
+import { answerQuery } from "#state/queries.ts";
 import { keys, type Meta } from "#state/storage/keys.ts";
 import { colorSidesSentence } from "#words/printing/color-sides.ts";
 import {
   asAmelie,
   buildDocumentFacts,
   byBox,
+  colorCapabilities,
   createSchool,
   hall,
   jobOf,
@@ -23,6 +29,8 @@ import { box, type World } from "../world.ts";
 /** In `pages`, a C is a page with colour. */
 function holdJob(pages: string, ticket: Partial<Ticket> = {}): World {
   const world = createSchool(money(50_000_000));
+  const capabilities = { ...colorCapabilities, numberUp: [1, 2] };
+  world.must({ name: "report-printer", by: byBox, printer: hall, capabilities });
   const facts = {
     ...buildDocumentFacts(1),
     pages: Array.from(pages, (letter) => ({ color: letter === "C", size: "a4" as const })),
@@ -67,11 +75,18 @@ test("the sides are numbered within one copy, after the page range and the layou
   }
 });
 
-test("a stopped print and its rest each name their own sides", () => {
+test("a stopped print and its rest each name their own sides, as the rest's preview does", () => {
   const world = holdJob("-C--CCC-");
   print(world, jamAfter(5));
   const ticket = { ...plainTicket, resumeAt: { copy: 1, page: 6 } };
   world.must({ name: "change-job", by: asAmelie, job: "j1-rest1" as JobId, ticket });
+  const jobs = { job: (id: JobId) => world.get(keys.job(id)) };
+  const reader = { ...world.reader, jobs, engines: [] } as unknown as Parameters<typeof answerQuery>[1];
+  const query = (asked: Parameters<typeof answerQuery>[0]) => answerQuery(asked, reader);
+  const core = { accounting: { query }, clock: { now: () => 0 } } as unknown as Core;
+  const preview = planSidePreview(core, world.get(keys.job("j1-rest1" as JobId)) as Job, { printer: hall });
+  assert.partialDeepStrictEqual(preview, { sides: 8, firstSide: 6 });
+  assert.deepEqual(preview?.colorSides, [6, 7]);
   print(world, printedEvidence(3), "j1-rest1");
   assert.deepEqual(listSentences(world), ["Colour: sides 2, 5", "Colour: sides 6-7"]);
 });
@@ -85,8 +100,11 @@ test("pages that came out late name only the sides that the stopped print had no
 
 test("no side is named if the cheapest were charged because nobody knows which came out", () => {
   const world = holdJob("CC-", { copies: 2 });
-  print(world, jamAfter(4));
-  assert.partialDeepStrictEqual(world.rows, [{ kind: "job", impressionsColor: 2 }]);
+  print(world, { ...jamAfter(4), source: "ipp" });
+  assert.partialDeepStrictEqual(
+    world.rows.find(({ kind }) => kind === "job"),
+    { impressions: 4, impressionsColor: 2 },
+  );
   assert.deepEqual(listSentences(world), [undefined]);
 });
 
