@@ -132,7 +132,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/daemon/features/lists/next-years-list.test.ts",
   // Long runs of one service or reader. Shorter tests of each stay, and so does the fuzzer.
   "test/daemon/features/leases/leases.test.ts",
-  "test/daemon/printing/documents/convert/pictures/read-png.test.ts",
+  "test/daemon/printing/documents/convert/pictures/decode-picture.test.ts",
   "test/daemon/printing/printers/drivers/ipp/ipp-nonsense.test.ts",
   "test/daemon/printing/printers/printer-monitor.test.ts",
   "test/daemon/runtime/mail/mail-pace.test.ts",
