@@ -112,7 +112,7 @@ async function buildSystem(key: ReturnType<typeof createPrivateKey>): Promise<st
     // This filter, which GRUB knows too, makes programs about a twentieth smaller.
     ...(architecture.debian === "amd64" ? ["-Xbcj", "x86"] : []),
     "-b",
-    "256K",
+    "512K",
     "-no-xattrs",
     "-noappend",
     "-quiet",
