@@ -26,10 +26,10 @@ const bothOnOne = [
 ];
 
 test("a job from CUPS that asks for pages 3 and 4 on one side prints one side and is charged for one", {
-  skip: needsCupsd(),
+  skip: needsCupsd() || needs("pdftotext"),
   timeout: 120_000,
 }, async (t) => {
-  const { box, printer } = await startHall(t, { printer: { pages: 8 } });
+  const { box, printer } = await startHall(t);
   const cups = await startCupsd(`${box.ready.ipp}/school`);
   t.after(() => cups.close());
   await printJob(cups.uri, pages(8), "amelie", "Essay", bothOnOne);
@@ -40,10 +40,8 @@ test("a job from CUPS that asks for pages 3 and 4 on one side prints one side an
   await releaseWithCard(box);
   const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.ended, row?.charged], ["completed", 500]);
-  assert.deepEqual(
-    printer.paper.map((side) => side.pages),
-    [[3, 4]],
-  );
+  const text = execFileSync("pdftotext", ["-", "-"], { input: printer.documents[0] }).toString();
+  assert.deepEqual([printer.paper.length, text.match(/page \d/g)], [1, ["page 3", "page 4"]]);
 });
 
 test("a job for pages 3 and 4 on one side, released to a printer behind CUPS, prints just those pages for the price of one", {

@@ -20,13 +20,11 @@ test("a print whose converter is killed twice stays held for free and says why; 
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });
   const killed = new Set<number>();
-  const findInspector = async (): Promise<number> => {
-    const isNew = ({ pid, command }: { pid: number; command: string }): boolean =>
-      /^\S*node --permission/.test(command) && !killed.has(pid);
-    return (await until("an inspector", async () => listProcessTree(box.pid).find(isNew))).pid;
-  };
-  const killInspector = async (): Promise<void> => {
-    const pid = await findInspector();
+  const isNew = ({ pid, command }: { pid: number; command: string }): boolean =>
+    /^\S*node --permission/.test(command) && !killed.has(pid);
+  const findInspector = async (): Promise<number> =>
+    (await until("an inspector", async () => listProcessTree(box.pid).find(isNew))).pid;
+  const kill = (pid: number): void => {
     killed.add(pid);
     process.kill(pid, "SIGKILL");
   };
@@ -45,12 +43,20 @@ test("a print whose converter is killed twice stays held for free and says why; 
   process.kill(await findInspector(), "SIGSTOP");
   await press("1##");
   await waitForScreen(box, /Printing|Impression/);
-  await killInspector().then(killInspector);
+  // The first kill does not count if it comes before the print has taken that inspector.
+  await until("two lost inspectors", async () => {
+    const found = listProcessTree(box.pid).find(isNew);
+    if (found) kill(found.pid);
+    return box.log().split("inspector lost amid a document").length > 2 || undefined;
+  });
   await waitForScreen(box, /memory|mémoire/);
   assert.deepEqual([printer.paper.length, await readBalance()], [0, 50_000]);
 
   const release = { params: { job: id }, body: { printer: "hall" }, once: "second-release" };
-  await Promise.all([box.client.call("POST /api/v1/jobs/{job}/release", release), killInspector()]);
+  await Promise.all([
+    box.client.call("POST /api/v1/jobs/{job}/release", release),
+    findInspector().then(kill),
+  ]);
   await waitForEndedJobs(box, 1);
   assert.deepEqual([printer.paper.length, await readBalance()], [pages, 50_000 - pages * 500]);
 });

@@ -151,7 +151,9 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   await untilEqual("the visit to be closed", async () => (await fetchHeldJobs(box)).length, 0);
   await untilEqual("its document to be gone", async () => (await files()).length, 0);
   // A page whose session has ended reloads by itself, which may abort this.
-  await other.page.reload().catch((error: unknown) => assert.match(String(error), /ERR_ABORTED/));
+  await other.page
+    .reload()
+    .catch((error: unknown) => assert.match(String(error), /ERR_ABORTED|Not attached to an active page/));
   await other.page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });
