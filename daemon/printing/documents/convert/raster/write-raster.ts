@@ -156,7 +156,7 @@ function packLine(line: Uint8Array, unitBytes: number, encoded: Uint8Array): num
     while (end < limit && line[end] === line[end - unitBytes]) end += 1;
     if (unitBytes > 1) end -= (end - start) % unitBytes;
     const isRun = end > start + unitBytes;
-    if (!isRun) end = findRun(line, end, limit, unitBytes);
+    if (!isRun) end = findRun(words, end, limit, unitBytes);
     const count = unitBytes > 1 ? (end - start) / unitBytes : end - start;
     encoded[to++] = isRun || count === 1 ? count - 1 : 257 - count;
     const stop = isRun ? start + unitBytes : end;
@@ -172,14 +172,14 @@ function packLine(line: Uint8Array, unitBytes: number, encoded: Uint8Array): num
 /** Fewer bytes are copied faster by a loop than by a call. */
 const maxLoopBytes = 48;
 
-/** Returns the first pixel from `at` on that equals the next one, or else `limit`. */
-function findRun(line: Uint8Array, from: number, limit: number, unitBytes: number): number {
-  const last = Math.min(limit, line.length - unitBytes);
-  if (unitBytes === 1) {
-    for (let at = from; at < last; at++) if (line[at] === line[at + 1]) return at;
-  } else
-    for (let at = from; at < last; at += 3)
-      if (line[at] === line[at + 3] && line[at + 1] === line[at + 4] && line[at + 2] === line[at + 5])
-        return at;
+/**
+ * Returns a pixel from `from` on at which a longer run begins, or else `limit`. Only every fourth pixel is tried, since
+ * the many short runs of a photograph or a text cost more time than they save bytes.
+ */
+function findRun(line: DataView, from: number, limit: number, unitBytes: number): number {
+  const last = Math.min(limit, line.byteLength - unitBytes - 7);
+  const repeats = (at: number): boolean => line.getInt32(at, true) === line.getInt32(at + unitBytes, true);
+  for (let at = from; at < last; at += 4 * unitBytes)
+    if (repeats(at) && (unitBytes === 1 || repeats(at + 4))) return at;
   return limit;
 }
