@@ -32,7 +32,9 @@ export async function runBenchmarks(): Promise<Figure[]> {
     etcdPeers: `${host}:${await freePort()}`,
     etcdClient: await freePort(),
   };
+  const httpsPort = await freePort();
   const daemon = await startBoxProcess({
+    args: ["--https", `${host}:${httpsPort}`],
     config: JSON.stringify({ version: 1, cluster, log: { level: "warn" } }),
   });
   try {
@@ -40,7 +42,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
       http: Number(new URL(daemon.ready.http).port),
       ipp: Number(new URL(daemon.ready.ipp).port),
     };
-    const box = new RemoteBox(ports.http);
+    const box = new RemoteBox(httpsPort);
     const { link = "" } = await daemon.client.call("GET /api/v1/setup/notice", {});
     await box.sendRequest("POST /api/v1/setup", {
       code: link.split("#code=")[1],
