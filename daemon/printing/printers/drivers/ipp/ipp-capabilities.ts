@@ -52,16 +52,17 @@ export async function fetchAnnounced(
   if (!prints && !createsJobs(announced))
     throw printerFault("what answers there does not say that it prints", "never", "printer-not-there");
   if (listsTls(response) && crossesNetworkInClear(client.uri))
-    await client.tryEncryption(signal, { isAtThisPort: !listsTlsElsewhere(response, client.uri) });
+    await client.tryEncryption(signal, { otherPort: findOtherTlsPort(response, client.uri) });
+  else client.forgetOffer();
   return announced;
 }
 
 /** Many printers encrypt only at port 443. */
-function listsTlsElsewhere(response: Message, uri: string): boolean {
+function findOtherTlsPort(response: Message, uri: string): number | undefined {
   const ports = textsOf(groupOf(response, tags.printer), "printer-uri-supported")
     .flatMap((each) => (each.startsWith("ipps:") && URL.parse(each)) || [])
     .map(({ port }) => Number(port || 631));
-  return ports.length > 0 && !ports.includes(parseTarget(uri).port);
+  return ports.includes(parseTarget(uri).port) ? undefined : ports[0];
 }
 
 function crossesNetworkInClear(uri: string): boolean {

@@ -33,7 +33,8 @@ export interface IppDeps {
 }
 
 interface TlsOffer {
-  readonly isAtThisPort: boolean;
+  /** Set if the printer lists TLS only at this other port, such as 443. */
+  readonly otherPort?: number | undefined;
 }
 
 type Line = Omit<IppCallOptions, "signal">;
@@ -63,6 +64,8 @@ export class IppPrinterClient {
   readonly #version: IppVersion;
   /** Set while the printer lists TLS and a quick trial has failed. A longer one must then precede a job. */
   #untriedOffer: TlsOffer | undefined;
+  /** Where jobs are sent, if the printer encrypts only at another port. Found again before each print. */
+  #otherPortUri: string | undefined;
 
   constructor(uri: string, { clock, trust, guard, habits = createPassingHabits(), login }: IppDeps) {
     this.uri = uri;
@@ -103,6 +106,8 @@ export class IppPrinterClient {
   async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
     const asksAboutPrinter = request.code === operations.getPrinterAttributes;
     if (this.#untriedOffer && !asksAboutPrinter) await this.#settleOffer(this.#untriedOffer, signal);
+    if (this.#otherPortUri && !asksAboutPrinter)
+      return this.#exchange(request, { ...this.#offeredLine, signal, ...options }, this.#otherPortUri);
     const usesOffer = this.habits.has("offers-tls") && !this.habits.has("needs-tls");
     const call = (line: Line): Promise<Message> => this.#exchange(request, { ...line, signal, ...options });
     if (!usesOffer) return call(this.#line);
@@ -124,7 +129,7 @@ export class IppPrinterClient {
     return describesPrinter(response) && !listsTls(response);
   }
 
-  async #exchange(request: Message, options: IppCallOptions): Promise<Message> {
+  async #exchange(request: Message, options: IppCallOptions, uri = this.uri): Promise<Message> {
     const watched = findWatchedPrint();
     const sent = { request, askedAt: this.clock.monotonic(), bytes: options.document && 0 };
     const taken = (bytes: number): void => {
@@ -132,7 +137,7 @@ export class IppPrinterClient {
       options.taken?.(bytes);
     };
     try {
-      const answer = await sendIppRequest(this.uri, request, { ...options, taken });
+      const answer = await sendIppRequest(uri, request, { ...options, taken });
       watched?.note({ ...sent, answer });
       return answer;
     } catch (error) {
@@ -145,26 +150,34 @@ export class IppPrinterClient {
    * Encrypts from now on if the printer, which does not demand it, answers over TLS at the same port. The certificate
    * is not pinned: such a printer would take the document in clear too.
    */
-  async tryEncryption(signal: AbortSignal, offer: TlsOffer = { isAtThisPort: true }): Promise<void> {
+  async tryEncryption(signal: AbortSignal, offer: TlsOffer = {}): Promise<void> {
     if (this.habits.has("offers-tls") || this.habits.has("needs-tls")) return;
     this.#untriedOffer = (await this.#tryTls(signal, tlsTrialMs)) === "works" ? undefined : offer;
   }
 
+  /** The printer no longer lists TLS. */
+  forgetOffer(): void {
+    this.#untriedOffer = this.#otherPortUri = undefined;
+  }
+
   /** A document may go in clear only if the printer has failed twice, or is silent at a port where it lists no TLS. */
-  async #settleOffer({ isAtThisPort }: TlsOffer, signal: AbortSignal): Promise<void> {
-    const outcome = await this.#tryTls(signal, patientTlsTrialMs);
-    if (outcome === "silent" && (isAtThisPort || signal.aborted))
+  async #settleOffer({ otherPort }: TlsOffer, signal: AbortSignal): Promise<void> {
+    const other = otherPort && Object.assign(new URL(this.uri), { port: otherPort }).href;
+    const worksThere = other && (await this.#tryTls(signal, patientTlsTrialMs, other)) === "works";
+    this.#otherPortUri = worksThere ? other : undefined;
+    const outcome = worksThere ? "works" : await this.#tryTls(signal, patientTlsTrialMs);
+    if (outcome === "silent" && (!otherPort || signal.aborted))
       throw printerFault("the printer lists TLS and does not answer it", "later", "printer-tls-failed");
     this.#untriedOffer = undefined;
   }
 
-  async #tryTls(signal: AbortSignal, trialMs: number): Promise<"works" | "fails" | "silent"> {
+  async #tryTls(signal: AbortSignal, trialMs: number, uri = this.uri): Promise<"works" | "fails" | "silent"> {
     const request = { ...buildStatusRequest(this.requester()), version: this.#version.number };
     const limit = AbortSignal.any([signal, this.clock.timeout(trialMs)]);
     try {
-      const response = await sendIppRequest(this.uri, request, { ...this.#offeredLine, signal: limit });
+      const response = await sendIppRequest(uri, request, { ...this.#offeredLine, signal: limit });
       if (!describesPrinter(response)) return "fails";
-      this.habits.learn("offers-tls");
+      if (uri === this.uri) this.habits.learn("offers-tls");
       return "works";
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;

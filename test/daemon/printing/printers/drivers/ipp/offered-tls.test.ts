@@ -112,7 +112,7 @@ test("a printer that stays silent at the port where it lists TLS gets no job in 
   await client.tryEncryption(t.signal);
   await assert.rejects(client.send(request, t.signal), { trouble: "printer-tls-failed" });
   assert.equal(printer.asked.includes(operations.validateJob), false);
-  await client.tryEncryption(t.signal, { isAtThisPort: false });
+  await client.tryEncryption(t.signal, { otherPort: printer.port });
   await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
 });
 
@@ -124,4 +124,14 @@ test("one failed handshake sends no job in clear", async (t) => {
   const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
   await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
   assert.equal(port.wasEncrypted, true);
+});
+
+test("a printer that lists TLS only at another port gets its jobs there", async (t) => {
+  const [plain, secure] = [await startOfferingPrinter(t), await startOfferingPrinter(t)];
+  plain.port.tls = "drops";
+  await plain.client.tryEncryption(t.signal, { otherPort: Number(new URL(secure.client.uri).port) });
+  const request = { ...buildStatusRequest(plain.client.requester()), code: operations.validateJob };
+  await assert.rejects(plain.client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
+  const gotJob = [plain, secure].map(({ printer }) => printer.asked.includes(operations.validateJob));
+  assert.deepEqual([gotJob, secure.port.wasEncrypted], [[false, true], true]);
 });
