@@ -1,4 +1,4 @@
-// Shows one side of a job's preview, with the keys that turn to the others. The portal and the kiosk lay it out.
+// Shows one side of a job's preview, with buttons for the previous and next side. Used by portal and kiosk.
 import { type Icon, IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import type { ComponentType, ReactNode } from "react";
 import type { SidePreviewView } from "#features/jobs/routes/previews.ts";

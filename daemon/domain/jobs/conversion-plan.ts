@@ -234,7 +234,7 @@ const wouldPrintTints = ({ ticket, facts, format, able }: PrintRequest): boolean
 function gainsByConversion(request: PrintRequest): boolean {
   const { ticket, facts, format, able: capabilities } = request;
   if (needsGrayDocument(request) || wouldPrintTints(request) || facts.needsCorrection) return true;
-  // Printers differ in the order and the turn of several pages on a side, and the preview shows the box's.
+  // The box lays out n-up sides itself, because printers order and rotate the pages differently from the preview.
   if (ticket.numberUp > 1) return true;
   // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
   // the same whether one copy is printed or several.

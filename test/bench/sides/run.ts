@@ -29,7 +29,7 @@ const kept = resolve(values.keep ?? temporary.path);
 
 /** A side that differs at the first resolution is drawn again at the second, where smoothing counts for less. */
 const [roughDpi, fineDpi] = [120, 300];
-/** The most by which a cell's mean red, green or blue may differ. */
+/** Pictures are compared in a grid. This is the largest difference allowed in a cell's mean red, green or blue. */
 const tolerance = 16;
 
 /** From the mildest to the worst. A file counts under its worst finding. */

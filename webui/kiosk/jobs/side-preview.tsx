@@ -26,7 +26,7 @@ export function SidePreview({ screen, close }: SidePreviewProps) {
   const { data, error } = useApi("GET /api/v1/kiosk/jobs/{job}/preview", {
     params: { job: row.job },
     query: { side: wanted },
-    // A keypad can change the options meanwhile.
+    // The terminal's keypad can change the print options while the preview is open.
     dependsOn: [row, options],
     keepsPrevious: true,
     isAbortable: true,
