@@ -171,11 +171,12 @@ function buildBubblewrapCommand(
   scratchBytes = 1024 * 1024,
 ): string[] {
   const isolationFlags = ["--unshare-user-try", "--unshare-ipc", "--unshare-pid", "--unshare-net"];
+  // `--new-session` is left out, since `startConfined` has already left the terminal's session. A second session would
+  // take the sandbox out of the process group that `killGroup` kills, before `--die-with-parent` applies to it.
   const line = [
     bubblewrap,
     ...isolationFlags,
     "--die-with-parent",
-    "--new-session",
     ...(sharesProc ? ["--unshare-user", "--ro-bind", "/proc", "/proc"] : ["--proc", "/proc"]),
     "--dev",
     "/dev",

@@ -181,6 +181,17 @@ for (const [name, sandbox] of variants) {
     await untilEqual("the processes that are left", () => findProcesses(word).length, 0);
   });
 
+  test(`${name}: every process of a sandbox stays in the group that the box kills`, async () => {
+    const word = uniqueSeconds();
+    const child = startConfined(sandbox, "/bin/sleep", [word], { limits, stdio: "ignore" });
+    await eventually(() => findProcesses(`/bin/sleep ${word}`, "starts").length > 0);
+    // A kill would also reach them through their parents, but not while the sandbox is still starting.
+    process.kill(-(child.pid ?? Number.NaN), "SIGSTOP");
+    await untilEqual("the processes that still run", () => countRunning(word), 0);
+    killGroup(child);
+    await once(child, "exit");
+  });
+
   test(`${name}: a sandboxed program dies when its parent is killed`, {
     skip: sandbox.setpriv === undefined,
   }, async () => {
@@ -213,18 +224,22 @@ let words = 0;
 /** Returns a unique number of seconds, by which a test recognises its sleeping process. */
 const uniqueSeconds = (): string => `3000.${process.pid}${++words}`;
 
-/** Lists the command lines that contain this text, excluding zombies. */
+/** Lists the ids of the processes whose command line contains this text, excluding zombies. */
 function findProcesses(part: string, where: "starts" | "anywhere" = "anywhere"): string[] {
   return readdirSync("/proc").flatMap((entry) => {
     if (!/^\d+$/.test(entry) || Number(entry) === process.pid) return [];
     try {
       const command = readFileSync(`/proc/${entry}/cmdline`, "latin1").replaceAll("\0", " ");
-      return (where === "starts" ? command.startsWith(part) : command.includes(part)) ? [command] : [];
+      return (where === "starts" ? command.startsWith(part) : command.includes(part)) ? [entry] : [];
     } catch {
       return []; // the process has exited meanwhile
     }
   });
 }
+
+const countRunning = (part: string): number =>
+  findProcesses(part).filter((pid) => !/^State:\s+T/m.test(readFileSync(`/proc/${pid}/status`, "utf8")))
+    .length;
 
 async function eventually(isMet: () => boolean): Promise<void> {
   while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
