@@ -2,6 +2,9 @@
 // format the same chip's number in many ways (hexadecimal or decimal, either byte order, with or without
 // parity bits), so each reader has rules that normalise it. Pure.
 
+export const notations = ["hex", "decimal", "facility"] as const;
+type Notation = (typeof notations)[number];
+
 /** Rules for a reader's text, in the order in which they are applied. */
 export interface CardRules {
   /** Removed where present, such as a magnetic track's sentinels. */
@@ -14,7 +17,7 @@ export interface CardRules {
    * The reader's notation. `facility` is a facility code and a five-digit decimal number, as printed on many
    * cards (123,45678). `text` is letters and digits that are not a number and are left unchanged.
    */
-  readonly written: "hex" | "decimal" | "facility" | "text";
+  readonly written: Notation | "text";
   /**
    * Minimum and maximum length of a number as the reader writes it, without prefix, suffix and separators.
    */
@@ -36,7 +39,7 @@ export interface CardRules {
    */
   readonly keepBits?: number | undefined;
   /** The notation of the result; the reader's own if absent. */
-  readonly write?: "hex" | "decimal" | "facility" | undefined;
+  readonly write?: Notation | undefined;
   /** Pads the result with leading zeros to this length. */
   readonly digits?: number | undefined;
 }
@@ -151,7 +154,7 @@ function reverseBytes({ value, width }: Bits): Bits {
   return { value: result, width };
 }
 
-function formatBits({ value, width }: Bits, as: "hex" | "decimal" | "facility"): string {
+function formatBits({ value, width }: Bits, as: Notation): string {
   if (as === "decimal") return value.toString();
   if (as === "facility")
     return (

@@ -1,7 +1,7 @@
 // The options that all card readers share: the format in which the reader sends a card's number, and the
 // format to which the box converts it.
 import { z } from "zod";
-import type { CardRules } from "./card-number.ts";
+import { type CardRules, notations } from "./card-number.ts";
 
 /** Longer than any chip's serial number (10 bytes) or a badge's text. */
 const maxDigits = 64;
@@ -17,7 +17,7 @@ const sharedOptions = {
   suffix: z.string().max(16).default(""),
   cutStart: cut.default(0),
   cutEnd: cut.default(0),
-  written: z.enum(["hex", "decimal", "facility", "text"]).default("hex"),
+  written: z.enum([...notations, "text"]).default("hex"),
   /** Anything shorter is noise or an accidental key press. */
   least: length.default(4),
   most: length.default(maxDigits),
@@ -27,7 +27,7 @@ const sharedOptions = {
   reverse: z.boolean().default(false),
   dropParity: z.boolean().default(false),
   keepBits: bits.optional(),
-  write: z.enum(["hex", "decimal", "facility"]).optional(),
+  write: z.enum(notations).optional(),
   digits: length.optional(),
 };
 

@@ -10,6 +10,7 @@ import type { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Contract, RouteName } from "#contract.ts";
 import { defined } from "#domain/defined.ts";
+import type { RetryHint } from "#domain/fault-code.ts";
 import type { AnyFacts } from "#domain/refusal.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import type { Clock } from "#runtime/clock.ts";
@@ -61,7 +62,7 @@ export interface ProblemDocument {
   readonly code: string;
   readonly detail: string;
   readonly kind: "refusal" | "fault";
-  readonly retry?: "now" | "later" | "never";
+  readonly retry?: RetryHint;
   /** The facts of a refusal. */
   readonly with?: AnyFacts;
 }

@@ -17,3 +17,7 @@ export type FaultCode =
   | "store-ambiguous" // the commit's outcome is unknown; retry with the same id
   | "store-unavailable"
   | "timeout";
+
+/** When a request that failed with a fault may be tried again. */
+export const retryHints = ["now", "later", "never"] as const;
+export type RetryHint = (typeof retryHints)[number];

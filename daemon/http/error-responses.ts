@@ -2,7 +2,7 @@
 // for people.
 import type { z } from "zod";
 import { defined } from "#domain/defined.ts";
-import type { FaultCode } from "#domain/fault-code.ts";
+import type { FaultCode, RetryHint } from "#domain/fault-code.ts";
 import { namePattern } from "#domain/ids.ts";
 import { type AnyFacts, addFacts, badInput, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
 import { isDiskFull, isFault } from "#runtime/faults.ts";
@@ -30,7 +30,7 @@ export interface Problem {
   readonly code: string;
   readonly kind: "refusal" | "fault";
   /** For a technical failure (`kind` is "fault"), whether and when retrying the request can help. */
-  readonly retry?: "now" | "later" | "never";
+  readonly retry?: RetryHint;
   readonly with?: AnyFacts;
   /** Every invalid field of the request, each with its message. */
   readonly errors?: readonly { readonly field: string; readonly detail: string }[];

@@ -1,6 +1,6 @@
 // Faults are external failures (disk, network, devices), thrown with a code and a retry hint. Their
 // user-facing texts are in `daemon/words/problems/faults.ts`.
-import type { FaultCode } from "#domain/fault-code.ts";
+import type { FaultCode, RetryHint } from "#domain/fault-code.ts";
 
 /**
  * Specific printer failures, shown to users alongside the printer's own state reasons. Their texts are in
@@ -35,7 +35,7 @@ export type PrinterTrouble =
   | "certificate-changed"; // another device may be impersonating the printer
 
 interface FaultOptions {
-  readonly retry: "now" | "later" | "never";
+  readonly retry: RetryHint;
   readonly cause?: unknown;
   readonly trouble?: PrinterTrouble | undefined;
   /** The printer's own reasons for its trouble, such as media-empty. */
@@ -46,7 +46,7 @@ interface FaultOptions {
 export class Fault extends Error {
   override readonly name = "Fault";
   readonly code: FaultCode;
-  readonly retry: "now" | "later" | "never";
+  readonly retry: RetryHint;
   readonly trouble?: PrinterTrouble;
   readonly reasons?: readonly string[];
 

@@ -11,7 +11,6 @@ import { contentsFileOf, formatContents } from "#test/manual/contents.ts";
 import { findUnknownLabels } from "#test/manual/labels.ts";
 import { listPictureFiles, pictureFilesOf } from "#test/manual/picture-files.ts";
 import { shots } from "#test/manual/shots.ts";
-import { helpByStep } from "#webui/admin/first-run/help.ts";
 import { readManual } from "#webui/help/book.ts";
 import { chapterPaths, chapters } from "#webui/help/chapters.ts";
 import { findBestHeadings, toSearchWords } from "#webui/help/find.ts";
@@ -20,6 +19,7 @@ import { renderChapter } from "#webui/help/render.ts";
 import { typeset } from "#webui/help/typography.ts";
 import { kioskHelp } from "#webui/kiosk/help/screen-help.ts";
 import { helpByTab, trustHelp } from "#webui/portal/help.ts";
+import { loadPlainModule } from "./plain-modules.ts";
 import { languages } from "#words/index.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
@@ -47,7 +47,8 @@ test("the manual has the same chapters, headings, pictures and links in both lan
     );
 });
 
-test("every page's help link and every link in the manual has an existing target", () => {
+test("every page's help link and every link in the manual has an existing target", async () => {
+  const { helpByStep } = await loadPlainModule<{ helpByStep: string[] }>("admin/first-run/help.ts");
   const places = new Set(
     [...fr.chapters.values()].flatMap(({ id, headings }) => [
       id as string,

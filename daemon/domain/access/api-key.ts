@@ -3,7 +3,7 @@ import type { UserId } from "../ids.ts";
 import type { Role } from "../people/user.ts";
 
 /** Roles that a key can have. Head of department is excluded because that role belongs to a person. */
-const roleScopes = [
+export const roleScopes = [
   "administrator",
   "operator",
   "cashier",

@@ -14,6 +14,10 @@ import { isHeld, type Job, wasAssigned } from "./job.ts";
 import { isFinishKind } from "./options/option-choices.ts";
 import type { OrderTicket } from "./order-ticket.ts";
 
+/** The states that the print room marks an order with. */
+export const orderMarks = ["printed", "ready", "collected"] as const;
+export type OrderMark = (typeof orderMarks)[number];
+
 /** An order is `refused` by the print room and `canceled` by the user. */
 export const orderStates = [
   "asked",

@@ -20,9 +20,11 @@ import { foldForSearch } from "../search-text.ts";
 export const quotaUnits = ["pages", "color", "amount"] as const;
 export type QuotaUnit = (typeof quotaUnits)[number];
 
+export const quotaOwnerKinds = ["user", "group", "department", "activity"] as const;
+
 /** Owner of a quota. A group's quota applies to each member separately. */
 export interface QuotaOwner {
-  readonly kind: "user" | "group" | "department" | "activity";
+  readonly kind: (typeof quotaOwnerKinds)[number];
   /** A user's id, or the name of a group, department or activity. */
   readonly name: string;
   /** Set for this person's share of the department's or activity's budget, which is counted like a quota. */

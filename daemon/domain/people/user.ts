@@ -59,7 +59,8 @@ export interface SourceEntry {
  * normally prints directly. `automatic`: they print as soon as the queue allows, and a card tap prints all of
  * them at once. `default`: the queue's setting decides.
  */
-export type ReleaseMode = "default" | "manual" | "automatic";
+export const releaseModes = ["default", "manual", "automatic"] as const;
+export type ReleaseMode = (typeof releaseModes)[number];
 
 /** The words by which a text can name a user. */
 export interface UserIdentifiers {

@@ -22,7 +22,8 @@ export interface LifeCount {
   readonly color?: number;
 }
 
-export type SnmpAuthentication = "sha256" | "sha1" | "md5";
+export const snmpAuthentications = ["sha256", "sha1", "md5"] as const;
+export type SnmpAuthentication = (typeof snmpAuthentications)[number];
 
 /** The SNMPv3 user with which a printer is read. */
 export interface SnmpReader {
@@ -137,6 +138,9 @@ export const protocolOf = (uri: string): string =>
 export type QueueMode = (typeof queueModes)[number];
 export const queueModes = ["direct", "pull", "tracked"] as const;
 
+/** The values of a queue's `tell`. */
+export const heldJobReports = ["auto", "held", "completed"] as const;
+
 export interface Queue {
   readonly name: QueueName;
   readonly mode: QueueMode;
@@ -163,7 +167,7 @@ export interface Queue {
    * The state reported to clients for a held job: `held`, or `completed` for clients that block until a job
    * ends. `auto` chooses by User-Agent.
    */
-  readonly tell: "auto" | "held" | "completed";
+  readonly tell: (typeof heldJobReports)[number];
   /** If true, the queue accepts no jobs until an administrator reopens it. */
   readonly closed?: boolean;
   /**

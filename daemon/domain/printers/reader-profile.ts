@@ -1,6 +1,9 @@
 // Reader profiles describe how a kind of card reader formats card numbers. A profile is learnt once and
 // applied by all such readers (`devices/`).
 
+export const notations = ["hex", "decimal", "facility"] as const;
+type Notation = (typeof notations)[number];
+
 /**
  * Rules that convert a reader's output to the site's card number, in the order in which they are applied.
  * Absent rules are skipped.
@@ -8,12 +11,12 @@
 export interface CardForm {
   readonly cutStart?: number;
   readonly cutEnd?: number;
-  readonly written?: "hex" | "decimal" | "facility" | "text";
+  readonly written?: Notation | "text";
   readonly bits?: number;
   readonly reverse?: boolean;
   readonly dropParity?: boolean;
   readonly keepBits?: number;
-  readonly write?: "hex" | "decimal" | "facility";
+  readonly write?: Notation;
   readonly digits?: number;
 }
 

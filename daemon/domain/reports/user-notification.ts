@@ -11,7 +11,8 @@ export type NoticeEvent = (typeof noticeEvents)[number];
  * How insistently a notification is shown. With `none` it is not sent. With `info` it is shown until the user
  * closes it or it expires. With `confirm` it is shown until the user confirms it.
  */
-export type NoticeLevel = "none" | "info" | "confirm";
+export const noticeLevels = ["none", "info", "confirm"] as const;
+export type NoticeLevel = (typeof noticeLevels)[number];
 
 export type NoticeChoices = Readonly<Partial<Record<NoticeEvent, NoticeLevel>>>;
 

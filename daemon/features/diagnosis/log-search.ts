@@ -1,12 +1,11 @@
 // Searches the log files.
 import type { z } from "zod";
+import { logLevels } from "#domain/log-level.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
 import type { LogLine, LogView, logRoutes } from "./routes/log.ts";
 import type { DiagnosisContext } from "./service.ts";
-
-const levelOrder = ["debug", "info", "warn", "error"];
 
 type LogFilter = Pick<
   z.output<(typeof logRoutes)["GET /api/v1/log"]["query"]>,
@@ -27,7 +26,7 @@ export async function* findLogLines(
     if (line === undefined || line.at >= before) continue;
     if (line.at < since) return;
     if (
-      levelOrder.indexOf(line.level) < levelOrder.indexOf(level) ||
+      logLevels.indexOf(line.level) < logLevels.indexOf(level) ||
       (part !== undefined && line.part !== part)
     )
       continue;

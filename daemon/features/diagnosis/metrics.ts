@@ -1,5 +1,7 @@
 // Renders /metrics: a few gauges worth alerting on, in Prometheus text format 0.0.4. The format is simple
 // enough to need no library.
+
+import { deviceStates, paymentKinds } from "#domain/printers/device-kinds.ts";
 import type { RaftProgress } from "#membership/engine.ts";
 import { listFindings } from "./findings.ts";
 import type { StatusView } from "./routes/status.ts";
@@ -7,9 +9,6 @@ import type { DiagnosisContext } from "./service.ts";
 import { buildStatusView } from "./status-view.ts";
 
 const printerStates = ["idle", "processing", "stopped", "unreachable", "unknown"];
-
-const deviceStates = ["ready", "absent", "failed"];
-const paymentDeviceKinds = ["cash", "card-terminal", "vending", "dispenser"];
 
 type Gauge = [name: string, help: string, samples: [labels: string, value: number][]];
 
@@ -41,11 +40,7 @@ function listDeviceGauges(devices: StatusView["devices"]): Gauge[] {
       );
   return [
     ["quoin_reader_state", "1 for the state a card reader is in.", listSamples(["reader"])],
-    [
-      "quoin_payment_device_state",
-      "1 for the state a payment device is in.",
-      listSamples(paymentDeviceKinds),
-    ],
+    ["quoin_payment_device_state", "1 for the state a payment device is in.", listSamples(paymentKinds)],
   ];
 }
 

@@ -2,19 +2,20 @@
 
 import type { Accounting } from "#accounting.ts";
 import type { Books, Keeper, Verifier } from "#books/index.ts";
-import type { OpenLedger, RepairStage } from "#books/ledger-reader.ts";
+import type { OpenLedger } from "#books/ledger-reader.ts";
 import type { ClockTrust } from "#domain/boxes/clock-trust.ts";
+import type { DeepReadonly } from "#domain/deep-readonly.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import type { DeviceCondition } from "#features/terminals/index.ts";
-import type { SelfTestState } from "#features/updates/index.ts";
 import type { PrinterCondition, PrinterMonitor } from "#printing/printers/printer-monitor.ts";
 import type { Spool } from "#printing/spool/spool.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { readFreeMemory } from "#runtime/free-memory.ts";
-import type { LoopDelays, LoopWatch } from "#runtime/loop-watch.ts";
+import type { LoopWatch } from "#runtime/loop-watch.ts";
 import { memoryBytes } from "#runtime/memory.ts";
 import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "#runtime/sandbox.ts";
+import type { StatusView } from "./routes/status.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };
@@ -120,34 +121,15 @@ export function findDamagedKeys({
   return Object.keys(recorded).filter((file) => recorded[file] !== fingerprints[file]);
 }
 
+/** The fields that the API's status adds, or shows in another form. */
+type ViewField =
+  "now" | "currency" | "zone" | "jobs" | "users" | "shutOut" | "printers" | "devices" | "clock";
+
 /** Status of a box, its printers and its devices. */
-export interface BoxStatus {
-  readonly box: string;
-  readonly name: string;
-  readonly version: string;
-  /** ms since 1970. */
-  readonly startedAt: number;
-  readonly ipp: string;
-  readonly ipps?: string;
-  readonly http: string;
-  readonly https?: string;
-  readonly store: {
-    readonly engine: string;
-    readonly revision: number;
-    readonly keys: number;
-    readonly bytes: number;
-    /** Inconsistencies found in the state when the box started. */
-    readonly breaches: readonly string[];
-  };
-  readonly books: {
-    readonly rows: number;
-    readonly behind: number;
-    /** The system's error message, if the last write to the ledger failed. */
-    readonly problem?: string;
-    readonly lacksRows?: true;
-    /** The result and time (ms since 1970) of the ledger's last verification. Absent before the first. */
+export interface BoxStatus extends DeepReadonly<Omit<StatusView, ViewField>> {
+  /** Unlike in the schema, a failed verification always has its sentence. */
+  readonly books: Readonly<Omit<StatusView["books"], "verified">> & {
     readonly verified?: NonNullable<Verifier["last"]>;
-    readonly repair?: RepairStage;
   };
   /**
    * The damaged encryption key files in the data directory. A file counts as damaged if its key differs from
@@ -158,31 +140,14 @@ export interface BoxStatus {
   readonly unreadable: number;
   /** Number of waiting jobs whose document this box should have, and does not. */
   readonly lostDocuments: number;
-  readonly spool: {
-    readonly jobs: number;
-    readonly bytes: number;
-    readonly most: number;
-    readonly free: number;
-  };
   /** Last known condition of each printer. */
   readonly printers: readonly PrinterCondition[];
   readonly devices: readonly DeviceCondition[];
-  /** The available programs for inspecting documents, best first. */
-  readonly engines: readonly string[];
-  /**
-   * The state of the printing self-test. Present only while a newly installed system update has not yet been
-   * confirmed to work.
-   */
-  readonly selfTest?: SelfTestState;
   /**
    * How helper programs are confined: `full` is no network plus resource limits, and `limits` is resource
    * limits only.
    */
   readonly sandbox: SandboxLevel;
-  readonly memoryBytes: number;
-  readonly freeMemoryBytes: number;
-  /** Longest event-loop stall since the start, and the number and total length of noticeable ones. */
-  readonly loop: LoopDelays;
   readonly clock: ClockTrust;
   /** The store responds and all network listeners are open. */
   readonly ready: boolean;

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { obstacles } from "#domain/limits/print-terms.ts";
 import { finding } from "#features/diagnosis/routes.ts";
 import { currentAlert } from "#features/printers/routes.ts";
+import { shortage } from "#features/tills/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { consequencesView } from "#http/schemas/consequences.ts";
 import type { ShapeWith } from "#http/schemas/shape-of.ts";
@@ -48,16 +49,7 @@ const ownTask = z.discriminatedUnion("kind", [
     reason: z.string(),
     at: time,
   }),
-  z.object({
-    kind: z.literal("shortage"),
-    till: z.string(),
-    title: z.string(),
-    line: z.int(),
-    missing: moneyOut,
-    expected: moneyOut,
-    cashier: z.string(),
-    at: time,
-  }),
+  z.object({ kind: z.literal("shortage"), ...shortage.shape }),
   z
     .object({
       kind: z.literal("pile"),

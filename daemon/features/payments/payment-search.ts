@@ -4,6 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { Payment } from "#domain/money/payment.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
+import type { ClientAnswer } from "#http/route.ts";
 import type { paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 
@@ -12,12 +13,11 @@ export function findPayment({ payments }: PaymentsContext, name: string): Paymen
   return payments.records.search(name) ?? notFound("payment", name);
 }
 
-type PaymentsQuery = Call<(typeof paymentRoutes)["GET /api/v1/payments"]>["query"];
+type PaymentsRoute = (typeof paymentRoutes)["GET /api/v1/payments"];
+type PaymentsQuery = Call<PaymentsRoute>["query"];
 
-interface PaymentPage {
+interface PaymentPage extends Readonly<Omit<ClientAnswer<PaymentsRoute>, "payments">> {
   readonly payments: readonly Payment[];
-  readonly total: number;
-  readonly next?: Payment["id"];
 }
 
 /** Returns one page of payments, or only the payment that is searched for. */

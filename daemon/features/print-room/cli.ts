@@ -12,7 +12,7 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { defined } from "#domain/defined.ts";
-import type { OrderState } from "#domain/jobs/print-room-order.ts";
+import { type OrderState, orderMarks } from "#domain/jobs/print-room-order.ts";
 import { orderStateKeyOf } from "#words/printing/order-state.ts";
 
 export const orderCommands = noun("order", [
@@ -34,7 +34,7 @@ export const orderCommands = noun("order", [
     show: describeState,
   }),
   command("mark <order> <state>", {
-    options: { state: choice(["printed", "ready", "collected"]).with({ type: "string" }) },
+    options: { state: choice(orderMarks).with({ type: "string" }) },
     route: "PUT /api/v1/orders/{order}/state",
     show: describeState,
   }),

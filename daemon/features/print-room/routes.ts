@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { OrderId } from "#domain/ids.ts";
 import { layouts, sidesModes } from "#domain/jobs/document.ts";
 import { optionNames } from "#domain/jobs/options/option-choices.ts";
-import { orderStates } from "#domain/jobs/print-room-order.ts";
+import { orderMarks, orderStates } from "#domain/jobs/print-room-order.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
@@ -245,7 +245,7 @@ export const routes = defineRoutes("jobs", {
     permission: "orders.handle",
     ...usualSafeguards,
     params,
-    body: z.strictObject({ state: z.enum(["printed", "ready", "collected"]) }),
+    body: z.strictObject({ state: z.enum(orderMarks) }),
     answer: myOrderView,
   },
   "GET /api/v1/me/orders": {

@@ -1,10 +1,11 @@
 // Parses a price list from another product or a spreadsheet: one price profile per row, with columns
 // recognised by their headers. Pure.
+
+import type { DeepReadonly } from "#domain/deep-readonly.ts";
 import { defined } from "#domain/defined.ts";
 import {
   costOfRate,
   inks,
-  type LargeFormatPrices,
   largeFormatMeasures,
   listTariffKeys,
   maxSizeFactor,
@@ -37,7 +38,7 @@ import {
   parseTableRows,
   type RefusedCell,
 } from "#runtime/sheets/table.ts";
-import { priceFields } from "./routes/prices.ts";
+import { type ListedPriceView, priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 
 /** The columns of two-sided prices, by the column of the one-sided price. */
@@ -76,21 +77,10 @@ function findPriceField(name: string): OneSidedField | undefined {
   return `${field}${colorWord.test(name) ? "Color" : ""}` as OneSidedField;
 }
 
-export interface ListedPrice {
+export interface ListedPrice extends DeepReadonly<ListedPriceView> {
   readonly row: number;
-  readonly name: string;
-  readonly mono: Money;
-  readonly color: Money;
-  /** The A3 price as a multiple of A4, in permille. Absent if the list has no A3 price. */
-  readonly a3?: number;
-  /** The factors of larger sizes. */
-  readonly sizes?: SizeFactors;
   /** The prices that the factors do not give exactly. */
   readonly tariff?: Tariff;
-  readonly largeFormat?: LargeFormatPrices;
-  readonly sheet?: Money;
-  /** Rate of VAT, in permille. */
-  readonly vat?: number;
 }
 
 /** The reasons for skipping a row. Each has a translated message. */

@@ -6,7 +6,7 @@ import { priceRoutes } from "./routes/prices.ts";
 import { printerRoutes } from "./routes/printers.ts";
 import { queueRoutes } from "./routes/queues.ts";
 
-export { buildTariffSchema, largeFormatOut, priceFields, priceRoutes, sizesOut } from "./routes/prices.ts";
+export { listedPrice, priceFields, priceRoutes } from "./routes/prices.ts";
 export { type OptionChoiceView, optionChoice, optionValues } from "./routes/print-options.ts";
 export { currentAlert } from "./routes/printers.ts";
 export type { QueueView } from "./routes/queues.ts";

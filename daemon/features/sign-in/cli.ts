@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { choice, command, flag, noun, text } from "#cli/declare.ts";
 import { promptLine, splitWords } from "#cli/input.ts";
+import { providerKinds } from "#domain/access/identity-provider.ts";
 import { isUserLock, lockKinds } from "#domain/access/sign-in-lockout.ts";
 import { defined } from "#domain/defined.ts";
 
@@ -12,7 +13,7 @@ const signInServiceCommands = noun("sign-in", [
   }),
   command("set <service>", {
     options: {
-      kind: choice(["cas", "oidc", "saml"], "cli.option.kind").with({ type: "string" }),
+      kind: choice(providerKinds, "cli.option.kind").with({ type: "string" }),
       address: text("cli.option.address"),
       client: text("cli.option.client"),
       "secret-stdin": flag("cli.option.secret-stdin"),

@@ -14,6 +14,7 @@ import type {
   SimulatedPrinters,
 } from "#printing/printers/drivers/simulated.ts";
 import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import type { Picture } from "./routes/simulation.ts";
 
 export interface SimulationParts {
   readonly config: Pick<Config, "devices">;
@@ -92,11 +93,3 @@ export interface Simulation {
 }
 
 type Trouble = "jam" | "empty" | "off";
-
-export interface Picture {
-  readonly type: "image/png" | "image/jpeg";
-  /** Base64. */
-  readonly data: string;
-  /** Printed in black, whatever the document's colours. */
-  readonly monochrome?: true;
-}

@@ -2,6 +2,7 @@
 import type { CardFormProblem, CoinLine, DeviceFaultCode, DropReason } from "#devices/index.ts";
 import type { DeepReadonly } from "#domain/deep-readonly.ts";
 import type { TerminalName } from "#domain/ids.ts";
+import type { deviceStates } from "#domain/printers/device-kinds.ts";
 import type { CardForm } from "#domain/printers/reader-profile.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { TerminalHandle } from "#terminals/terminal.ts";
@@ -108,7 +109,7 @@ export type PluggedInDevice = DeepReadonly<Omit<PluggedInView, "box">>;
 export interface DeviceCondition {
   readonly name: string;
   readonly kind: string;
-  readonly state: "ready" | "absent" | "failed";
+  readonly state: (typeof deviceStates)[number];
   readonly fault?: DeviceFaultCode | "profile-missing" | "cards-empty" | "card-lost";
   /** Detail of the fault: the path concerned, or the system's error message. */
   readonly problem?: string;

@@ -24,6 +24,8 @@ import {
   version,
 } from "#http/schemas/shapes.ts";
 
+export { shortage } from "./routes/shortage.ts";
+
 export const tillName = z
   .string()
   .regex(namePattern)

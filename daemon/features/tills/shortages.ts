@@ -5,22 +5,10 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { addAmounts, noAmounts, sumAmounts } from "#domain/money/till.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import type { Shortage } from "./routes/shortage.ts";
 
 /** The home page stops showing a shortage after this time. The till's closings still list it. */
 const shortageWindowMs = 60 * dayMs;
-
-interface Shortage {
-  readonly till: TillName;
-  readonly title: string;
-  readonly line: number;
-  /** The missing amount, above zero. */
-  readonly missing: number;
-  /** What the till should have held at the count. */
-  readonly expected: number;
-  readonly at: number;
-  /** The cashier's name. It is empty if that person is erased, or outside the reader's scope. */
-  readonly cashier: string;
-}
 
 /** Lists the recent shortages that nobody has explained, newest first. */
 export function listOpenShortages({ accounting, books, clock }: Core): Shortage[] {

@@ -13,7 +13,6 @@ import { SharedFiles } from "./shared-files.ts";
 import { openUpdates } from "./updates.ts";
 import { checkOtherVoters, serveSteadiness } from "./voter-check.ts";
 
-export type { SelfTestState } from "./boot-health-check.ts";
 export { handlers } from "./handlers.ts";
 export { findCulprit } from "./rollout-progress.ts";
 export { readOfferedRelease } from "./server-updates.ts";

@@ -1,6 +1,7 @@
 // Generates the OpenAPI 3.1 description from the routes. zod converts their schemas to JSON Schema 2020-12.
 // A box loads this file only when the description is asked for.
 import { z } from "zod";
+import { retryHints } from "#domain/fault-code.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
 import { type Language, say, toFullLanguage } from "#words/index.ts";
 import { faults } from "#words/problems/faults.ts";
@@ -235,7 +236,7 @@ const problemSchema: Schema = {
     },
     retry: {
       type: "string",
-      enum: ["now", "later", "never"],
+      enum: retryHints,
       description: "For a fault: when another attempt can help.",
     },
     with: {

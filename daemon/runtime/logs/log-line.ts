@@ -1,5 +1,5 @@
 // Parses one line of the box's log files.
-import type { LogLevel } from "./log.ts";
+import type { LogLevel } from "#domain/log-level.ts";
 
 export interface LogFileLine {
   readonly at: number;

@@ -1,5 +1,6 @@
 // Writes the log: one JSON line per event on stderr. The log never contains secrets or document titles.
 import { pino } from "pino";
+import type { LogLevel } from "#domain/log-level.ts";
 
 /** A log line's fields. Keep them flat, because only top-level fields are redacted by name. */
 export type LogFacts = Readonly<Record<string, unknown>>;
@@ -13,8 +14,6 @@ export interface Log {
   /** Returns a child logger that adds the component's name as `room` to every line. */
   child(name: string): Log;
 }
-
-export type LogLevel = "debug" | "info" | "warn" | "error";
 
 /** Field names whose values are redacted, in case they are logged by mistake. */
 export const secretNames: readonly string[] = [

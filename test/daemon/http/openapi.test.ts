@@ -7,18 +7,9 @@ import type { StoreSize } from "#cluster/etcd/etcd-database-file.ts";
 import type { Config } from "#config/index.ts";
 import { type Contract, contract, type RouteName } from "#contract.ts";
 import type { Row } from "#domain/money/ledger.ts";
-import type { statusView } from "#features/diagnosis/routes/status.ts";
-import type { SourceView, sourcePreview } from "#features/directories/routes/sources.ts";
-import type { RunProgress, SameGroups } from "#features/directories/sources/sync-plan.ts";
 import type { FirstRunState } from "#features/first-run/first-run.ts";
-import type { priceListPreview } from "#features/lists/routes/imports.ts";
-import type { AcmeSettings } from "#features/network/certificates/acme.ts";
 import type { NetworkPlan } from "#features/network/networkd-files.ts";
-import type { listPayments } from "#features/payments/payment-search.ts";
-import type { ListedPrice } from "#features/printers/price-list-import.ts";
 import type { readTerminalSettings } from "#features/terminals/device-settings.ts";
-import type { Picture } from "#features/terminals/simulation.ts";
-import type { listOpenShortages } from "#features/tills/shortages.ts";
 import type { Call } from "#http/handler.ts";
 import { buildOpenApiDocument } from "#http/openapi/openapi.ts";
 import type { ApiDocument, Method, Operation, Schema } from "#http/openapi/openapi-document.ts";
@@ -139,23 +130,14 @@ type Item<List extends readonly unknown[] | undefined> = NonNullable<List>[numbe
 /** The keys that only one of two types has. */
 type Unshared<A, B> = Exclude<keyof A | keyof NonNullable<B>, keyof A & keyof NonNullable<B>>;
 
-type ShortageTask = Extract<Item<AnswerOf<"GET /api/v1/inbox">["tasks"]>, { kind: "shortage" }>;
-
 // The pages compile the routes without Node's types, so a route cannot use `ShapeOf` with a type from a file that
 // needs Node. This file compiles only if each such type has the keys of its schema.
 type UnsharedKey =
   | Unshared<FirstRunState, BodyOf<"PUT /api/v1/first-run">>
   | Unshared<NetworkPlan, BodyOf<"PUT /api/v1/network">>
-  | Unshared<AcmeSettings, Omit<BodyOf<"PUT /api/v1/certificate/acme">, "agreed">>
   | Unshared<SnmpPasswords, BodyOf<"PUT /api/v1/printers/{printer}">["snmp"]>
-  | Unshared<Picture, AnswerOf<"GET /api/v1/kiosk/simulation/sides/{side}">>
   | Unshared<Item<ReturnType<typeof readTerminalSettings>>, Item<Config["terminals"]>>
-  | Unshared<RunProgress, NonNullable<SourceView["run"]>["progress"]>
-  | Unshared<SameGroups, Item<z.output<typeof sourcePreview>["memberships"]>>
-  | Unshared<Omit<ListedPrice, "row">, Item<z.output<typeof priceListPreview>["prices"]>>
-  | Unshared<ReturnType<typeof listPayments>, AnswerOf<"GET /api/v1/payments">>
-  | Unshared<Item<ReturnType<typeof listOpenShortages>>, Omit<ShortageTask, "kind">>
-  | Unshared<LoopDelays, z.output<typeof statusView>["loop"]>
+  | Unshared<LoopDelays, AnswerOf<"GET /api/v1/status">["loop"]>
   | Unshared<StoreSize, Item<AnswerOf<"GET /api/v1/cluster">["boxes"]>["storage"]>;
 ((key: UnsharedKey) => key) satisfies (key: UnsharedKey) => never;
 

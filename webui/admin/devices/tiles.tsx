@@ -6,6 +6,7 @@ import type { DevicePlace } from "#features/terminals/routes/site-devices.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
+import { paymentKinds } from "#words/choices.ts";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { describeCopier } from "../copiers/copier-record.tsx";
 import { useAside } from "../parts/frame/drawer.tsx";
@@ -13,7 +14,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { boxUrl, printerUrl } from "../parts/urls.ts";
 import { DeviceDrawing, PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
 import { describePrinter } from "../printers/printer/printer-state.tsx";
-import { describeDevice, paymentKinds } from "../terminals/device-names.ts";
+import { describeDevice } from "../terminals/device-names.ts";
 import classes from "./tiles.module.css";
 
 export const tileColumns = ["printer", "terminal", "reader", "payment", "box"] as const;

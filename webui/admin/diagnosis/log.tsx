@@ -16,14 +16,14 @@ import { Hint, LoadError, StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { parseLocalTime } from "#shared/time-zone.ts";
+import { logLevels } from "#words/choices.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import classes from "./log.module.css";
 import { LogExportButtons, type LogFilter } from "./log-file.tsx";
 
-const levels = ["debug", "info", "warn", "error"] as const;
-type Level = (typeof levels)[number];
+type Level = (typeof logLevels)[number];
 const defaultLevel: Level = "info";
 /** Polling interval in live mode. Each poll fetches only the new lines. */
 const livePollMs = 1_500;
@@ -106,7 +106,7 @@ function useLogSelection() {
   const { params, put } = useAddressParams();
   const readParam = (name: string, maxLength: number): string => (params.get(name) ?? "").slice(0, maxLength);
   const chosen: LogSelection = {
-    level: levels.find((each) => each === params.get("level")) ?? defaultLevel,
+    level: logLevels.find((each) => each === params.get("level")) ?? defaultLevel,
     part: readParam("part", maxPartLength),
     q: readParam("q", maxTextLength),
     from: readParam("from", 16),
@@ -139,7 +139,7 @@ function LogFilters({ chosen, choose }: ReturnType<typeof useLogSelection>) {
         w={130}
         label={say("log.level")}
         value={chosen.level}
-        data={optionsOf("log.level", levels)}
+        data={optionsOf("log.level", logLevels)}
         change={(chosen) => choose({ level: chosen })}
       />
       <TextField

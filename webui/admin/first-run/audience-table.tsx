@@ -4,6 +4,7 @@ import { Anchor, SegmentedControl, Text } from "@mantine/core";
 import { useState } from "react";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { audiences } from "#words/choices.ts";
 import { localeOf } from "#words/languages.ts";
 import {
   type Answers,
@@ -31,9 +32,7 @@ export function AudienceTable({ groups, titles, answers, isStaffOnly, answer }: 
   const [isUnfolded, setUnfolded] = useState(false);
   const titleOf = (name: string): string => titles.get(name) ?? name;
   const folded = groups.filter(({ name }) => !answers.has(name));
-  const offered = (["pupils", "staff", "others"] as const).filter(
-    (each) => !isStaffOnly || each !== "pupils",
-  );
+  const offered = audiences.filter((each) => !isStaffOnly || each !== "pupils");
   if (groups.length === 0) return <Text>{say("first-run.audiences.none")}</Text>;
   return (
     <>
@@ -103,7 +102,7 @@ export function AudienceCounts({
   return (
     <section className={classes.panel} aria-label={say("first-run.audiences.result")}>
       <Text fw={600}>{say("first-run.audiences.result")}</Text>
-      {(["pupils", "staff", "others"] as const)
+      {audiences
         .filter((each) => !isStaffOnly || each !== "pupils")
         .map((audience) => (
           <div key={audience}>

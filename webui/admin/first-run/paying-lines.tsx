@@ -6,9 +6,9 @@ import type { Bound } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { spans } from "#words/choices.ts";
 import { usePrinters } from "../parts/queries.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
-import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
 import { offersPages, type PayingPlan } from "./school.ts";
 
@@ -112,7 +112,7 @@ function SpanField({ form, name }: Props & { readonly name: "span" | "giftSpan" 
   return (
     <NativeSelectField
       label={say("first-run.span")}
-      data={optionsOf("budget.each", quotaSpans)}
+      data={optionsOf("budget.each", spans)}
       {...form.bind(name)}
     />
   );

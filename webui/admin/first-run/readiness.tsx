@@ -12,6 +12,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
+import { audiences } from "#words/choices.ts";
 import { stepUrl } from "../parts/first-steps.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -25,7 +26,6 @@ type Line = ReadinessView["lines"][number];
 
 export const countPeople = (lines: readonly Line[]): number =>
   lines.reduce((sum, { people }) => sum + people, 0);
-const order = ["pupils", "staff", "others"];
 
 interface Props {
   readonly readiness: ReadinessView;
@@ -34,7 +34,7 @@ interface Props {
 
 export function Readiness({ readiness: { lines, withoutPassword, withoutSignIn }, school }: Props) {
   const { say, money } = useWords();
-  const sorted = lines.toSorted((a, b) => order.indexOf(a.audience) - order.indexOf(b.audience));
+  const sorted = lines.toSorted((a, b) => audiences.indexOf(a.audience) - audiences.indexOf(b.audience));
   const ready = sorted.filter(({ obstacle }) => !obstacle);
   const blocked = sorted.filter(({ obstacle }) => obstacle);
   const keyOf = ({ audience, pays, obstacle, lacksDepartment }: Line) =>

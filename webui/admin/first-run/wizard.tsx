@@ -14,10 +14,11 @@ import { Hint, LoadError, PageSpinner, ProblemNotice } from "#shared/layout/stat
 import { PageLink } from "#shared/links.tsx";
 import { setAnswer, useApi } from "#shared/queries.ts";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
+import { firstSteps } from "#words/choices.ts";
 import { firstStepsOf, type PlaceKind, placePresets } from "#words/place-kinds.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { firstStepsQuery } from "../diagnosis/queries.ts";
-import { type StepName, stepNames, stepUrl, wizardUrl } from "../parts/first-steps.ts";
+import { type StepName, stepUrl, wizardUrl } from "../parts/first-steps.ts";
 import { Shell } from "../parts/frame/shell.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { BackupStep } from "./backup.tsx";
@@ -54,7 +55,11 @@ const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
  * parts of other steps.
  */
 const findStep = (name: string | undefined): StepName | undefined =>
-  name === "network" ? "place" : name === "calibration" ? "printer" : stepNames.find((each) => each === name);
+  name === "network"
+    ? "place"
+    : name === "calibration"
+      ? "printer"
+      : firstSteps.find((each) => each === name);
 
 export function SetupWizard() {
   const [path] = useLocation();
@@ -97,7 +102,7 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
       : { kind, payers: placePresets[kind].payers };
   const steps = listSteps(choice.kind);
   // A step that this kind does without still opens by its address.
-  const index = steps.findIndex((name) => stepNames.indexOf(name) >= stepNames.indexOf(current));
+  const index = steps.findIndex((name) => firstSteps.indexOf(name) >= firstSteps.indexOf(current));
   const [previous, following] = [steps[index - 1], steps[steps[index] === current ? index + 1 : index]];
   const advance = useApiAction(
     "PUT /api/v1/first-run",
@@ -111,7 +116,7 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
   const Page = pages[current];
   return (
     <Shell
-      help={helpByStep[stepNames.indexOf(current) + 1] ?? "first-run"}
+      help={helpByStep[firstSteps.indexOf(current) + 1] ?? "first-run"}
       search={
         <Text size="sm" hiddenFrom="sm">
           {say("first-run.of", { step: index + 1, steps: steps.length })}

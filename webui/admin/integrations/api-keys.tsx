@@ -11,6 +11,7 @@ import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { keyScopes, roleScopes } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -19,11 +20,10 @@ import { AtMainBox } from "../parts/main-box.tsx";
 
 type Scope = ApiKeyView["scopes"][number];
 const resources = ["read", "people", "jobs", "money", "counting"] as const;
-const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
 const formatScope = ({ say }: Pick<Words, "say">, scope: Scope): string => {
   const resource = resources.find((each) => each === scope);
-  const role = roles.find((each) => each === scope) ?? "operator";
+  const role = roleScopes.find((each) => each === scope) ?? "operator";
   return resource ? say(`key.scope.${resource}`) : say("key.scope.role", { role: say(`roles.${role}`) });
 };
 
@@ -120,7 +120,7 @@ function NewKeyForm() {
           <TextField {...labelled("key.name")} {...form.bind("name")} />
           <MultiSelect
             label={say("key.scopes")}
-            data={[...resources, ...roles].map((scope) => ({
+            data={keyScopes.map((scope) => ({
               value: scope,
               label: formatScope(words, scope),
             }))}

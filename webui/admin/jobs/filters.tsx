@@ -6,6 +6,7 @@ import { useAddressParams } from "#shared/address.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
+import type { jobEnds } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -13,8 +14,7 @@ import { printersQuery } from "../parts/queries.ts";
 type State = TimelineEntry["state"];
 
 /** The states in which a job can end. */
-export type JobEnd = Extract<State, "printed" | "partly-printed" | "not-printed" | "deleted" | "expired">;
-export const jobEnds: readonly JobEnd[] = ["printed", "partly-printed", "not-printed", "deleted", "expired"];
+export type JobEnd = (typeof jobEnds)[number];
 
 export interface FilterChoices<S extends State> {
   readonly states: readonly S[];

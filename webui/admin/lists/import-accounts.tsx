@@ -9,12 +9,12 @@ import { ActionRow } from "#shared/buttons.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { spans } from "#words/choices.ts";
 import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequences.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { PastImports } from "./import-people.tsx";
 import { SameColumns } from "./list-reading.tsx";
@@ -33,7 +33,7 @@ const fields = [
 ] as const satisfies readonly AccountFieldName[];
 
 type Fields = readonly (AccountFieldName | undefined)[];
-type Span = (typeof quotaSpans)[number];
+type Span = (typeof spans)[number];
 
 /** The uploaded list of departments or activities, and the options for reading it. */
 interface ListChoices {
@@ -106,9 +106,9 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
               value={choices.span ?? "never"}
               data={[
                 { value: "never", label: say("budget.refill.never") },
-                ...optionsOf("budget.each", quotaSpans),
+                ...optionsOf("budget.each", spans),
               ]}
-              change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
+              change={(value) => mutate({ ...choices, span: spans.find((each) => each === value) })}
             />
           )}
           {has("credit") && <CreditSums answer={data} texts="import.accounts.credit" />}

@@ -3,20 +3,6 @@ import type { FirstStepView } from "#features/first-run/routes/first-run.ts";
 
 export type StepName = FirstStepView["step"];
 
-export const stepNames = [
-  "place",
-  "printer",
-  "terminal",
-  "person",
-  "prices",
-  "payment",
-  "patrons",
-  "photocopy",
-  "mail",
-  "backup",
-  "ready",
-] as const satisfies readonly StepName[];
-
 /** Whether the home page lists a step. A site may well do without a terminal, but not with an untried copier. */
 export const isLeftToDo = ({ step, state, copier }: FirstStepView): boolean =>
   state === "waiting" && (step !== "terminal" || copier !== undefined);

@@ -8,6 +8,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
+import { audiences } from "#words/choices.ts";
 import { personFields } from "#words/person-fields.ts";
 import { CreditOriginInput, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
@@ -33,9 +34,7 @@ export function IdentityFields({ form, isAdded }: Props) {
   const { titleOf } = useUnitNames("group");
   const { values } = form;
   const kind = findKind(school, values);
-  const kinds = (["pupils", "staff", "others"] as const).filter(
-    (each) => each !== "pupils" || school?.pupils,
-  );
+  const kinds = audiences.filter((each) => each !== "pupils" || school?.pupils);
   const [settled] = useDebouncedValue(values, 150);
   const query = toProposalQuery(school, settled);
   const { data: proposal } = useApi("GET /api/v1/user-proposal", {

@@ -1,5 +1,6 @@
 // The values of the form that adds a person, and the requests that save them.
 import { callApi } from "#shared/api.ts";
+import type { audiences } from "#words/choices.ts";
 import type { NewCreditOrigin } from "../parts/credit-origin.tsx";
 import type { useSchoolGroups } from "../parts/school-groups.ts";
 
@@ -8,7 +9,7 @@ export interface Newcomer {
   readonly last: string;
   readonly department: string;
   /** Undefined until the operator chooses. The department then decides. */
-  readonly kind: "pupils" | "staff" | "others" | undefined;
+  readonly kind: (typeof audiences)[number] | undefined;
   /** Undefined while the box's proposal is kept. */
   readonly login: string | undefined;
   readonly email: string;

@@ -5,10 +5,11 @@ import { useEffect, useRef, useState } from "react";
 import type { OrderView } from "#features/print-room/routes.ts";
 import { useApiAction, useToast } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import type { OrderMark } from "#words/choices.ts";
 
 const undoSeconds = 10;
 
-export function useMarking({ id, title }: OrderView, state: "printed" | "ready" | "collected") {
+export function useMarking({ id, title }: OrderView, state: OrderMark) {
   const { say } = useWords();
   const showToast = useToast();
   const [isWaiting, setWaiting] = useState(false);

@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { apiQuery } from "#shared/queries.ts";
-import { isReadingOf } from "#words/choices.ts";
+import { isReadingOf } from "#words/printing/meter-reading.ts";
 
 export const queuesQuery = apiQuery("GET /api/v1/queues", { select: ({ queues }) => queues });
 export const printerHistoryQuery = (printer: string) =>

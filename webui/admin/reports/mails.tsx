@@ -10,7 +10,7 @@ import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { mailedRoles } from "#words/choices.ts";
+import { mailedRoles, mailSpans } from "#words/choices.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -31,7 +31,6 @@ function useRoleLabels() {
   };
 }
 
-const spans = ["day", "week", "month"] as const;
 const formats = ["xlsx", "csv", "pdf"] as const;
 
 const mailedReports = allReports.filter((name) => name !== "statement");
@@ -165,7 +164,7 @@ function MailForm() {
           label={say("report.mail.span")}
           description={say("report.mail.hint")}
           inputWrapperOrder={["label", "input", "description"]}
-          data={optionsOf("report.mail.span", spans)}
+          data={optionsOf("report.mail.span", mailSpans)}
           {...form.bind("span")}
         />
         <NativeSelectField

@@ -11,6 +11,7 @@ import { type Bound, Form, FormFoot, PasswordField, TextField } from "#shared/fo
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maximumOf } from "#shared/limits.ts";
+import { scanTargets } from "#words/choices.ts";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { RowList } from "../parts/lists/row-list.tsx";
 import { splitList } from "../parts/lists/split-list.ts";
@@ -104,8 +105,7 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
 
 function TargetSelect(props: Omit<NativeSelectProps, "value"> & Bound<Target>) {
   const { optionsOf } = useWords();
-  const targets = ["portal", "mail", "folder", "cloud"] as const;
-  return <NativeSelectField data={optionsOf("admin.scans.to", targets)} {...props} />;
+  return <NativeSelectField data={optionsOf("admin.scans.to", scanTargets)} {...props} />;
 }
 
 function GroupTargetFields(field: Bound<[group: string, target: Target][]>) {

@@ -12,6 +12,7 @@ import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { providerKinds } from "#words/choices.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/inputs/name-input.tsx";
@@ -91,7 +92,7 @@ function ServiceNameFields({ form, service }: PartProps) {
       <SegmentedControl
         aria-label={say("services.kind")}
         {...form.getInputProps("kind")}
-        data={optionsOf("services.kind", ["cas", "oidc", "saml"])}
+        data={optionsOf("services.kind", providerKinds)}
       />
     </>
   );

@@ -3,9 +3,8 @@
 import type { PluggedInView } from "#features/terminals/routes/readers.ts";
 import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import type { Words } from "#shared/languages/words.tsx";
+import { paymentKinds } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
-
-export const paymentKinds = ["cash", "card-terminal", "vending", "dispenser"] as const;
 
 /** Returns the fields with which a plugged-in device is added to a terminal. */
 export const toNewDevice = ({ driver, kind, vendorId, productId, serialNumber, port }: PluggedInView) => ({

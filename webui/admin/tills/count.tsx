@@ -7,10 +7,10 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { payForms } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 
-export const paymentForms = ["cash", "cheque", "card"] as const;
-type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;
+type Amounts = Partial<Record<(typeof payForms)[number], number | undefined>>;
 
 interface Props {
   readonly till: TillView;
@@ -31,7 +31,7 @@ export function DepositForm({ till, close }: Props) {
   return (
     <Form action={deposit}>
       <Text>{say("till.empty.hint")}</Text>
-      {paymentForms.map((kind, i) => (
+      {payForms.map((kind, i) => (
         <MoneyInput
           key={kind}
           label={say(`till.form.${kind}`)}
@@ -49,7 +49,7 @@ export function DepositForm({ till, close }: Props) {
 export function CountForm({ till, close }: Props) {
   const { say, money, labelled } = useWords();
   const texts = till.automatic ? "coins" : "till";
-  const kinds = till.automatic ? (["cash"] as const) : paymentForms;
+  const kinds = till.automatic ? (["cash"] as const) : payForms;
   const float = till.automatic ? 0 : (till.open?.float ?? 0);
   const form = useFields({
     amounts: {} as Amounts,

@@ -15,18 +15,18 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { UsableNotice } from "#shared/money/credit-parts.tsx";
 import { useApi } from "#shared/queries.ts";
+import { payForms } from "#words/choices.ts";
 import { roundToCoin } from "#words/format.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import { accountUrl } from "../parts/urls.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
-import { paymentForms } from "./count.tsx";
 import classes from "./desk.module.css";
 import { PayOutForm } from "./pay-out.tsx";
 import { FoundVoucher } from "./voucher.tsx";
 
-type PaymentForm = (typeof paymentForms)[number];
+type PaymentForm = (typeof payForms)[number];
 /** The most common amounts, in ten-thousandths of the currency unit. */
 const presetAmounts = [50_000, 100_000, 200_000];
 
@@ -360,7 +360,7 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
         fullWidth
         aria-label={say("till.form")}
         {...form.getInputProps("paidBy")}
-        data={optionsOf("till.form", paymentForms)}
+        data={optionsOf("till.form", payForms)}
       />
       <ProblemNotice error={pay.failureCount > 0 && pay.isPending ? undefined : pay.error} />
       {pay.failureCount > 0 && pay.isPending && (

@@ -11,6 +11,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { spans } from "#words/choices.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
@@ -19,14 +20,13 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
-import { quotaSpans } from "./quota-form.tsx";
 import { isValidShare, ShareFields, type ShareValue } from "./share-fields.tsx";
 
 const ways = ["never", "add", "fill-up"] as const;
 
 interface RefillValues {
   readonly way: (typeof ways)[number];
-  readonly span: (typeof quotaSpans)[number];
+  readonly span: (typeof spans)[number];
   readonly amount?: number | undefined;
   readonly ceiling?: number | undefined;
 }
@@ -247,7 +247,7 @@ function RefillFields({ value: values, change }: Bound<RefillValues>) {
           <NativeSelectField
             label={say("budget.refill.span")}
             {...bind("span")}
-            data={optionsOf("budget.each", quotaSpans)}
+            data={optionsOf("budget.each", spans)}
           />
           <MoneyInput
             label={say("budget.refill.amount")}

@@ -11,11 +11,11 @@ import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { spans } from "#words/choices.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { useReviewed } from "../parts/review.tsx";
-import { quotaSpans } from "./quota-form.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
   const { say, money } = useWords();
@@ -70,7 +70,7 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
         <SelectField
           w={160}
           label={say("grant.span")}
-          data={optionsOf("quota.span", quotaSpans)}
+          data={optionsOf("quota.span", spans)}
           {...form.bind("span")}
         />
       </Group>

@@ -6,12 +6,11 @@ import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { spans } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { useAsOpened, useWordRemoval, WordForm } from "./cards/sentence.tsx";
-
-export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
 
 /** `cap`: the quota offers nothing. The other choices say what happens beyond what it offers. */
 const whoPaysChoices = ["cap", "refuse", "credit"] as const;
@@ -69,7 +68,7 @@ export function QuotaForm({ owner, offers, isDeferred }: FormProps) {
       <NativeSelectField
         label={say("quota.span")}
         {...form.bind("span")}
-        data={optionsOf("quota.span", quotaSpans)}
+        data={optionsOf("quota.span", spans)}
       />
       {(charges || quota?.beyond) && (
         <RadioField

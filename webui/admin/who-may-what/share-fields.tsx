@@ -7,7 +7,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { describeShare } from "#shared/money/budget-balance.tsx";
-import { quotaSpans } from "./quota-form.tsx";
+import { spans } from "#words/choices.ts";
 
 export type ShareValue = NonNullable<BudgetView["share"]> | null;
 
@@ -50,7 +50,7 @@ export function ShareFields({ value: share, change, pagePrice }: Props) {
           />
           <NativeSelectField
             label={say("budget.share.span")}
-            data={optionsOf("budget.each", quotaSpans)}
+            data={optionsOf("budget.each", spans)}
             {...bindParts(share, change)("span")}
           />
         </SimpleGrid>

@@ -1,16 +1,15 @@
 // Routes for searching the box's log and for downloading a diagnostics bundle.
 import { z } from "zod";
+import { logLevels } from "#domain/log-level.ts";
 import { defineRoutes } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { count, nonNegativeInt, time } from "#http/schemas/shapes.ts";
 import type { LogFileLine } from "#runtime/logs/log-line.ts";
 
-const levels = ["debug", "info", "warn", "error"] as const;
-
 export const logLine = z
   .object({
     at: time,
-    level: z.enum(levels),
+    level: z.enum(logLevels),
     part: z.string().describe('The component that wrote the line, or "" for the daemon itself.'),
     event: z.string().describe("The log message: a fixed phrase in English."),
     facts: z
@@ -31,7 +30,7 @@ const logView = z.object({
 export type LogView = z.output<typeof logView>;
 
 const logFilter = {
-  level: z.enum(levels).default("debug").describe("The lowest level to include."),
+  level: z.enum(logLevels).default("debug").describe("The lowest level to include."),
   part: z.string().max(40).exactOptional().describe("Only the lines of this component."),
   text: z.string().max(100).exactOptional(),
   since: nonNegativeInt.exactOptional().describe("In milliseconds since 1970."),

@@ -7,7 +7,7 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { optionalFlag, time } from "#http/schemas/shapes.ts";
 import type { ReportedCode } from "#words/finding-codes.ts";
 
-export const statusView = z
+const statusView = z
   .object({
     box: z.string(),
     name: z.string(),
@@ -30,11 +30,17 @@ export const statusView = z
       .object({
         rows: z.int(),
         behind: z.int(),
-        problem: z.string().exactOptional(),
+        problem: z
+          .string()
+          .exactOptional()
+          .describe("The system's error message, if the last write to the ledger failed."),
         lacksRows: optionalFlag.describe(
           "Set if the problem is that no main box supplies the rows that are missing here.",
         ),
-        verified: verification.extend({ at: time }).exactOptional(),
+        verified: verification
+          .extend({ at: time })
+          .exactOptional()
+          .describe("The result and time of the ledger's last verification. Absent before the first."),
         repair: z
           .enum(["awaited", "impossible", "done"])
           .exactOptional()

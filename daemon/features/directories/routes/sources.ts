@@ -1,6 +1,7 @@
 // API routes that set up, test, run and monitor user sources (LDAP directories, clouds and list files).
 
 import { z } from "zod";
+import type { DeepReadonly } from "#domain/deep-readonly.ts";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
 import { doubtedKinds, type RunCounts, sharedTraits } from "#domain/people/user-source.ts";
@@ -60,6 +61,21 @@ const counts = z.object({
   refused: z.int(),
 } satisfies ShapeOf<RunCounts>);
 
+/** Progress of a synchronisation that is running on this box. */
+const progress = z.object({
+  read: z.int(),
+  done: z.int(),
+  total: z
+    .int()
+    .exactOptional()
+    .describe("The number of changes to apply. Absent while the source is still being read."),
+});
+export type RunProgress = Readonly<z.output<typeof progress>>;
+
+/** The people of a source who have the same groups, with the name of the first. */
+const sameGroups = z.object({ groups: z.array(z.string()), people: z.int(), example: z.string() });
+export type SameGroups = DeepReadonly<z.output<typeof sameGroups>>;
+
 const doubt = z.object({
   kind: z.enum(doubtedKinds),
   name: z.string().describe("The unit's name, or the id of the person's account."),
@@ -83,7 +99,7 @@ const run = z
     full: z.boolean().describe("A full synchronisation, not an incremental one."),
     startedAt: time,
     endedAt: time.exactOptional(),
-    progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
+    progress: progress.exactOptional(),
     counts: counts.exactOptional(),
     unreadSheets,
     unused: unusedSentences.exactOptional(),
@@ -154,7 +170,7 @@ const people = z.object({
   names: z.array(z.string()).describe("The first hundred."),
 });
 
-export const sourcePreview = z
+const sourcePreview = z
   .object({
     problem: problem.exactOptional(),
     read: z.int(),
@@ -167,7 +183,7 @@ export const sourcePreview = z
     unreadSheets,
     unused: unusedSentences.exactOptional(),
     memberships: z
-      .array(z.object({ groups: z.array(z.string()), people: z.int(), example: z.string() }))
+      .array(sameGroups)
       .exactOptional()
       .describe("With `groups=true`: all people of the source, counted by the groups that they are in."),
     groupTitles: z

@@ -4,6 +4,7 @@ import type { LongWork } from "#domain/long-work.ts";
 import { listsEverybody, readsChanges, type Source, type SourceDoubt } from "#domain/people/user-source.ts";
 import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
+import type { RunProgress } from "../routes/sources.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
 import type { ListFiles } from "./list-files.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
@@ -13,7 +14,7 @@ import { listOpenDoubts } from "./source-doubts.ts";
 import { type OpeningDeps, type OpenSource, openList, openSource } from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
-import { type RunProgress, SourceComparison } from "./sync-plan.ts";
+import { SourceComparison } from "./sync-plan.ts";
 import { listUnbookedCredit } from "./sync-writes.ts";
 
 export interface RunParts extends OpeningDeps {

@@ -5,6 +5,7 @@ import type { UserId } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { SourceRun } from "#domain/people/user-source.ts";
 import { sumBy } from "#domain/sum.ts";
+import type { SameGroups } from "../routes/sources.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
 /** A user whom an earlier synchronisation imported from this directory or list. */
@@ -33,21 +34,6 @@ export interface ChangedPerson {
   readonly person: FoundPerson;
   readonly digest: string;
   readonly isNew: boolean;
-}
-
-/** Progress of a synchronisation that is running on this box. */
-export interface RunProgress {
-  readonly read: number;
-  readonly done: number;
-  /** The number of changes to apply. Absent while the source is still being read. */
-  readonly total?: number;
-}
-
-/** The people of a source who have the same groups, with the name of the first. */
-export interface SameGroups {
-  readonly groups: readonly string[];
-  readonly example: string;
-  people: number;
 }
 
 /** Collects the changed users and the problems during one read of a source. */
@@ -97,8 +83,7 @@ export class SourceComparison {
   #countGroups({ login, fields: { name, groups = [] } }: FoundPerson): void {
     const key = groups.join("\n");
     const same = this.memberships.get(key) ?? { groups, example: name || login, people: 0 };
-    same.people += 1;
-    this.memberships.set(key, same);
+    this.memberships.set(key, { ...same, people: same.people + 1 });
   }
 
   /** Removes duplicate cards from a user. A card belongs to the first user listed with it. */

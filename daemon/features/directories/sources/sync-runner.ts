@@ -10,6 +10,7 @@ import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { lacksRight, rememberSender, type TermsChange } from "#features/lists/index.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { RunProgress, SameGroups } from "../routes/sources.ts";
 import {
   type ActivityImporting,
   holdsActivities,
@@ -39,7 +40,6 @@ import { answerDoubt, findAnsweredDoubt, hasEntryExpiredSince } from "./source-d
 import { loadCloudReader, loadDirectoryReader, type OpeningDeps, openList } from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
-import type { RunProgress, SameGroups } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
 import { creditId } from "./sync-writes.ts";
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
 import { creditOrigins } from "#domain/money/credit-origin.ts";
 import { lastDay } from "#features/credit/routes.ts";
-import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "#features/printers/routes.ts";
+import { listedPrice, priceFields } from "#features/printers/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { consequencesView } from "#http/schemas/consequences.ts";
 import {
@@ -166,23 +166,11 @@ const document = ["application/octet-stream"] as const;
 const priceField = z.enum(priceFields);
 export type PriceFieldName = z.output<typeof priceField>;
 
-export const priceListPreview = z
+const priceListPreview = z
   .object({
     columns: listColumns(priceField),
     prices: z
-      .array(
-        z.object({
-          name: z.string(),
-          mono: moneyOut,
-          color: moneyOut,
-          a3: z.int().exactOptional().describe("Permille of the price of A4."),
-          sizes: sizesOut.exactOptional(),
-          tariff: buildTariffSchema(moneyOut.nullable()).exactOptional(),
-          largeFormat: largeFormatOut.exactOptional(),
-          sheet: moneyOut.exactOptional(),
-          vat: z.int().exactOptional().describe("VAT in the prices, in permille."),
-        }),
-      )
+      .array(listedPrice)
       .describe(
         "The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3.",
       ),

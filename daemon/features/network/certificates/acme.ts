@@ -8,23 +8,14 @@ import {
   formatConnectionFailure,
   isCertificateFailure,
 } from "#domain/boxes/connection-failure.ts";
+import type { DeepReadonly } from "#domain/deep-readonly.ts";
 import type { KeyType } from "#runtime/network/client-hello.ts";
 import { asFetch, type HttpClient } from "#runtime/outgoing/http-client.ts";
+import type { AcmeOrderBody, CertificateView } from "../routes/certificate.ts";
 
-export interface AcmeSettings {
-  readonly directory: string;
-  readonly email: string;
-  /** The DNS names to certify. The first is the one shown to users. */
-  readonly names: readonly string[];
-  /** External account binding: the key id and HMAC key issued by the ACME server's operator. */
-  readonly keyId?: string;
-  readonly hmac?: string;
-  /** The root certificate (PEM) for verifying the ACME server, if it is not publicly trusted. */
-  readonly root?: string;
-}
+export type AcmeSettings = DeepReadonly<Omit<AcmeOrderBody, "agreed">>;
 
-export const acmeSteps = ["directory", "account", "order", "proof", "certificate"] as const;
-export type AcmeStep = (typeof acmeSteps)[number];
+export type AcmeStep = NonNullable<NonNullable<CertificateView["acme"]>["step"]>;
 
 /** Why a certificate order failed. */
 export interface AcmeProblem {

@@ -105,6 +105,23 @@ const upload = z.strictObject({
 });
 const orderedNames = z.array(z.string().trim().toLowerCase().max(253)).min(1).max(20);
 
+const acmeOrder = z.strictObject({
+  directory: z.string().trim().max(500).describe("The URL of the ACME server's directory."),
+  email: z.string().trim().max(200),
+  names: orderedNames.describe("The DNS names to certify. The first is the one shown to users."),
+  keyId: text
+    .exactOptional()
+    .describe("External account binding: the key id issued by the ACME server's operator."),
+  hmac: z.string().trim().max(400).exactOptional().describe("The HMAC key that was issued with `keyId`."),
+  root: z
+    .string()
+    .max(20_000)
+    .exactOptional()
+    .describe("The root certificate (PEM) for verifying the ACME server, if it is not publicly trusted."),
+  agreed: z.literal(true).describe("Accepts the ACME server's terms of service."),
+});
+export type AcmeOrderBody = z.output<typeof acmeOrder>;
+
 const change = z
   .discriminatedUnion("source", [
     z.strictObject({ source: z.literal("own") }),
@@ -167,15 +184,7 @@ export const certificateRoutes = defineRoutes("certificate", {
     permission: "settings.change",
     ...usualSafeguards,
     audit: { act: "certificate ordered", when: "after" },
-    body: z.strictObject({
-      directory: z.string().trim().max(500).describe("The URL of the ACME server's directory."),
-      email: z.string().trim().max(200),
-      names: orderedNames,
-      keyId: text.exactOptional(),
-      hmac: z.string().trim().max(400).exactOptional(),
-      root: z.string().max(20_000).exactOptional(),
-      agreed: z.literal(true).describe("Accepts the ACME server's terms of service."),
-    }),
+    body: acmeOrder,
     answer: certificateView,
   },
   "POST /api/v1/certificate/acme/order": {

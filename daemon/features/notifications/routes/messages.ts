@@ -1,11 +1,11 @@
 // API routes for a user's notifications and notification preferences.
 import { z } from "zod";
-import { noticeEvents } from "#domain/reports/user-notification.ts";
+import { noticeEvents, noticeLevels } from "#domain/reports/user-notification.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 
 const event = z.enum(noticeEvents);
-const notice = z.enum(["none", "info", "confirm"]);
+const notice = z.enum(noticeLevels);
 const events = z
   .array(
     z.object({

@@ -23,7 +23,7 @@ import { timelineStates } from "#domain/money/ledger.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import { freeTextFields, settingFields } from "#domain/people/person-fields.ts";
-import { roles } from "#domain/people/user.ts";
+import { releaseModes, roles } from "#domain/people/user.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { formatLastWholeDay } from "#words/format.ts";
 import { fill, type Key } from "#words/index.ts";
@@ -53,7 +53,7 @@ export const userCommands = noun({ name: "user", alias: "users" }, [
   command("change <login>", {
     options: {
       ...profileOptions,
-      release: choice(["default", "manual", "automatic"], "cli.option.release"),
+      release: choice(releaseModes, "cli.option.release"),
       "hide-titles": flag("cli.option.hide-titles").as("titlesHidden"),
       "more-time": flag("cli.option.more-time"),
       "new-login": text("cli.option.new-login"),

@@ -7,6 +7,7 @@ import {
   type PersonValue,
   personFields,
 } from "#domain/people/person-fields.ts";
+import { releaseModes } from "#domain/people/user.ts";
 import { email, groupNames } from "#http/schemas/shapes.ts";
 
 type Schemas<Names extends PersonFieldName> = {
@@ -45,7 +46,7 @@ function viewSchema({ kind }: PersonField): z.ZodType {
 }
 
 export const release = z
-  .enum(["default", "manual", "automatic"])
+  .enum(releaseModes)
   .describe(
     "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
   );

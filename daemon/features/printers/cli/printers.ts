@@ -17,6 +17,7 @@ import { defined } from "#domain/defined.ts";
 import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
 import type { CalibrationQuestion } from "#domain/printers/calibration-record.ts";
+import { snmpAuthentications } from "#domain/printers/printing.ts";
 import { nameFormat } from "#words/printing/format-names.ts";
 import { paperLevelText, trayName } from "#words/printing/paper-levels.ts";
 import { supplyLevelText, supplyName } from "#words/printing/supplies.ts";
@@ -30,7 +31,7 @@ const secretOptions = {
     .as("make"),
   "payers-codes": flag("printer.accounting.payers").with({ implies: "accounting" }).as("payers"),
   "snmp-user": text("cli.option.snmp-user").as("user"),
-  "snmp-authentication": choice(["sha256", "sha1", "md5"], "cli.option.snmp-authentication")
+  "snmp-authentication": choice(snmpAuthentications, "cli.option.snmp-authentication")
     .bare()
     .default("sha256")
     .as("authentication"),

@@ -6,6 +6,7 @@ import { type Arguments, choice, command, flag, noun, text, usageError } from "#
 import { splitList } from "#cli/input.ts";
 import { defined } from "#domain/defined.ts";
 import { identityStrengths } from "#domain/jobs/job.ts";
+import { heldJobReports, type queueModes } from "#domain/printers/printing.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
 import { formatQueueDefaults, parseQueueDefaults } from "./print-options.ts";
 
@@ -44,7 +45,7 @@ export const queueCommands = noun("queue", [
       trust: text("cli.option.trust").parse(splitList).as("trustedComputers"),
       title: text("cli.option.title"),
       release: choice(["manual", "automatic"], "cli.option.queue-release"),
-      tell: choice(["auto", "held", "completed"], "cli.option.tell"),
+      tell: choice(heldJobReports, "cli.option.tell"),
       options: text("cli.option.queue-defaults").parse(parseQueueDefaults).as("defaults"),
       default: flag("cli.option.default").as("makeDefault"),
       driver: text("cli.option.queue-driver").bare(),
@@ -136,7 +137,7 @@ export const queueCommands = noun("queue", [
  * `--tracked`. `--pull` lists the printers at which users can release jobs.
  */
 function parseQueueMode({ printer, direct, tracked, pull }: Arguments<typeof modeOptions>): {
-  mode: "direct" | "pull" | "tracked";
+  mode: (typeof queueModes)[number];
   printers: string[];
 } {
   if ((printer === undefined) === (pull === undefined)) throw usageError("cli.usage.queue");

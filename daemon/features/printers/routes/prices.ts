@@ -10,6 +10,7 @@ import {
   type PricedSize,
   pricedSizes,
 } from "#domain/jobs/charges/size-price.ts";
+import type { Money } from "#domain/money/money.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
@@ -33,10 +34,10 @@ const forEachSize = <T>(factor: T) =>
 const sizesIn = z
   .strictObject(forEachSize(z.int().min(1).max(maxSizeFactor).nullable().exactOptional()))
   .describe("Permille of the price of A4; null removes a factor.");
-export const sizesOut = z
+const sizesOut = z
   .object(forEachSize(z.int().min(0).exactOptional()))
   .describe("Permille of the price of A4.");
-export const buildTariffSchema = <T extends z.ZodType>(price: T) =>
+const buildTariffSchema = <T extends z.ZodType>(price: T) =>
   z
     .partialRecord(z.enum(pricedSizes.flatMap(listTariffKeys)), price)
     .describe(
@@ -52,7 +53,25 @@ const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
     .describe(
       "Prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor.",
     );
-export const largeFormatOut = buildLargeFormatSchema(moneyOut);
+const largeFormatOut = buildLargeFormatSchema(moneyOut);
+
+/** Typed as `Money`, so that the importer cannot put a plain number in a listed price. */
+const listedAmount = moneyOut as z.ZodType as z.ZodType<Money, number>;
+/** A price profile as it is read from a row of a price list. */
+export const listedPrice = z.object({
+  name: z.string(),
+  mono: listedAmount,
+  color: listedAmount,
+  // Absent if the list has no A3 price.
+  a3: z.int().exactOptional().describe("Permille of the price of A4."),
+  sizes: sizesOut.exactOptional(),
+  tariff: buildTariffSchema(listedAmount.nullable()).exactOptional(),
+  largeFormat: buildLargeFormatSchema(listedAmount).exactOptional(),
+  sheet: listedAmount.exactOptional(),
+  vat: z.int().exactOptional().describe("VAT in the prices, in permille."),
+});
+export type ListedPriceView = z.output<typeof listedPrice>;
+
 /** Price factors by user group. A group with 0 pays nothing. */
 const groups = z.record(groupName, z.int().min(0).max(100_000)).describe("Permille of the price, by group.");
 const vat = z

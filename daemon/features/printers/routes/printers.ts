@@ -7,7 +7,7 @@ import { type CalibrationAnswers, calibrationQuestions } from "#domain/printers/
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
-import type { LifeCount } from "#domain/printers/printing.ts";
+import { type LifeCount, snmpAuthentications } from "#domain/printers/printing.ts";
 import { type WayRound, waysRound } from "#domain/printers/ways-round.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
@@ -65,7 +65,7 @@ export type CurrentAlertView = z.output<typeof currentAlert>;
 const recordedAlert = z.object({ ...alertFacts, since: time, until: time.exactOptional() });
 export type RecordedAlertView = z.output<typeof recordedAlert>;
 
-const authentication = z.enum(["sha256", "sha1", "md5"]);
+const authentication = z.enum(snmpAuthentications);
 
 /** The display name. If it is empty, the name used in addresses is shown. */
 export const title = z.string().describe("Display name.");

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { isOneSite } from "#domain/access/address-range.ts";
 import { identityStrengths } from "#domain/jobs/job.ts";
-import { maxQueuePrinters, queueModes } from "#domain/printers/printing.ts";
+import { heldJobReports, maxQueuePrinters, queueModes } from "#domain/printers/printing.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   done,
@@ -40,7 +40,7 @@ const least = z
   .describe("The least certainty about a sender at which a job gets an owner.");
 
 const tell = z
-  .enum(["auto", "held", "completed"])
+  .enum(heldJobReports)
   .describe("The state that clients are told for a held job. `auto` chooses by the client.");
 
 export const queueView = z

@@ -11,10 +11,11 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { defined } from "#domain/defined.ts";
+import { paymentKinds } from "#domain/printers/device-kinds.ts";
 import type { PaymentKind } from "../routes/payment-options.ts";
 import { deviceIdOf } from "./readers.ts";
 
-const kind = choice(["cash", "card-terminal", "vending", "dispenser"]);
+const kind = choice(paymentKinds);
 const address = text("payment-device.address");
 const price = amount("payment-device.price");
 const withoutNone = (typed: readonly string[]): string[] => typed.filter((each) => each !== "none");

@@ -1,9 +1,10 @@
 // The kinds of payment devices, and their options as the API takes and shows them.
 import { z } from "zod";
 import { currencyUnit } from "#domain/money/money.ts";
+import { paymentKinds } from "#domain/printers/device-kinds.ts";
 import { moneyOut } from "#http/schemas/shapes.ts";
 
-export const paymentKind = z.enum(["cash", "card-terminal", "vending", "dispenser"]);
+export const paymentKind = z.enum(paymentKinds);
 export type PaymentKind = z.output<typeof paymentKind>;
 
 const busAddress = z.int().min(2).max(255);

@@ -1,6 +1,8 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 
 import { z } from "zod";
+import { deviceKinds } from "#domain/printers/device-kinds.ts";
+import { notations } from "#domain/printers/reader-profile.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   cardNumber,
@@ -13,7 +15,6 @@ import {
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
-const notation = ["hex", "decimal", "facility"] as const;
 const bits = z.int().min(4).max(128);
 const characters = z.int().min(1).max(64);
 
@@ -22,7 +23,7 @@ export const cardForm = z
     cutStart: characters.exactOptional().describe("How many characters are removed at this end."),
     cutEnd: characters.exactOptional().describe("How many characters are removed at this end."),
     written: z
-      .enum([...notation, "text"])
+      .enum([...notations, "text"])
       .exactOptional()
       .describe(
         "The reader's notation. `facility`: a facility code and a five-digit number. `text` is left unchanged.",
@@ -35,7 +36,7 @@ export const cardForm = z
       .describe("Drops the first and the last bit, which are the parity bits of Wiegand formats."),
     keepBits: bits.exactOptional().describe("Keeps only this many low bits."),
     write: z
-      .enum(notation)
+      .enum(notations)
       .exactOptional()
       .describe("The notation of the result; the reader's own if absent."),
     digits: characters.exactOptional(),
@@ -57,7 +58,7 @@ const usbId = z.string().regex(/^[0-9a-f]{4}$/);
 
 const address = z.string().trim().min(3).max(260).describe("`host:port` of a device on the network.");
 
-const deviceKind = z.enum(["reader", "keypad", "display", ...paymentKind.options]);
+const deviceKind = z.enum(deviceKinds);
 
 export const pluggedInDevice = z
   .object({

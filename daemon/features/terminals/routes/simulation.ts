@@ -24,6 +24,13 @@ export const simulationView = z
   .meta({ id: "Simulation" });
 export type SimulationView = z.output<typeof simulationView>;
 
+const sidePicture = z.object({
+  type: z.enum(["image/png", "image/jpeg"]),
+  data: z.base64(),
+  monochrome: optionalFlag.describe("Printed in black, whatever the document's colours."),
+});
+export type Picture = Readonly<z.output<typeof sidePicture>>;
+
 export const simulationRoutes = defineRoutes("screen", {
   "GET /api/v1/kiosk/simulation": {
     summary: {
@@ -51,10 +58,6 @@ export const simulationRoutes = defineRoutes("screen", {
     },
     who: "kiosk",
     params: z.object({ side: z.string().min(1).max(200) }),
-    answer: z.object({
-      type: z.enum(["image/png", "image/jpeg"]),
-      data: z.base64(),
-      monochrome: optionalFlag,
-    }),
+    answer: sidePicture,
   },
 });

@@ -1,6 +1,7 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
 
 import { z } from "zod";
+import { deviceStates } from "#domain/printers/device-kinds.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   cardNumber,
@@ -29,7 +30,7 @@ export const terminalDevice = z
   .object({
     name: z.string(),
     kind: z.string(),
-    state: z.enum(["ready", "absent", "failed"]),
+    state: z.enum(deviceStates),
     sentence: z
       .string()
       .exactOptional()

@@ -12,7 +12,7 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { spans } from "#domain/calendar.ts";
-import { beyondQuotaChoices } from "#domain/limits/quota.ts";
+import { beyondQuotaChoices, quotaOwnerKinds } from "#domain/limits/quota.ts";
 import { formatIsoDay } from "#words/format.ts";
 import type { QuotaLineView } from "../routes/quotas.ts";
 import { hintAtDepartment } from "./class-hint.ts";
@@ -79,14 +79,12 @@ async function showQuotas({ client, say, money, list }: Context, params: QuotaOw
   return { value: { ...Object.fromEntries(byUnit), until: own[0]?.next }, lines };
 }
 
-const kinds = ["user", "group", "department", "activity"] as const;
-
-type QuotaOwner = { readonly kind: (typeof kinds)[number]; readonly name: string };
+type QuotaOwner = { readonly kind: (typeof quotaOwnerKinds)[number]; readonly name: string };
 
 /** Parses a quota's owner, such as `user:amelie` or `department:Physics`. */
 function parseQuotaOwner(text: string): QuotaOwner {
   const [, typed, name = ""] = /^([a-z]+):(.+)$/s.exec(text.trim()) ?? [];
-  const kind = kinds.find((each) => each === typed);
+  const kind = quotaOwnerKinds.find((each) => each === typed);
   if (kind === undefined || name.trim() === "") throw usageError("cli.usage.who", { text });
   return { kind, name: name.trim() };
 }

@@ -1,11 +1,11 @@
 // API routes for quotas, and for the activities (projects or cost centres) to which a user may charge jobs.
 import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
-import { beyondQuotaChoices, quotaUnits } from "#domain/limits/quota.ts";
+import { beyondQuotaChoices, quotaOwnerKinds, quotaUnits } from "#domain/limits/quota.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, optionalFlag, text, version } from "#http/schemas/shapes.ts";
 
-const ownerKind = z.enum(["user", "group", "department", "activity"]);
+const ownerKind = z.enum(quotaOwnerKinds);
 const params = z.object({
   kind: ownerKind,
   name: z

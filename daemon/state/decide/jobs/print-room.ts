@@ -14,6 +14,7 @@ import {
   maxPrintRoomOptions,
   mayReadOrder,
   noPrintRoom,
+  type OrderMark,
   type OrderRequest,
   type PrintRoom,
   type PrintRoomOrder,
@@ -85,7 +86,7 @@ export interface PrintRoomCommands {
   };
   /** Marks an order as printed, which charges the accepted price, or later as ready or collected. */
   "finish-order": {
-    input: { user: UserId; order: OrderId; state: "printed" | "ready" | "collected" };
+    input: { user: UserId; order: OrderId; state: OrderMark };
     answer: PrintRoomOrder;
   };
   /** Records that the print room or the owner fetches an order's file. Nobody gets the file without this. */

@@ -1,8 +1,9 @@
 // Tests that the log records events and never a secret.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { LogLevel } from "#domain/log-level.ts";
 import { Fault } from "#runtime/faults.ts";
-import { createLog, type LogLevel, secretNames } from "#runtime/logs/log.ts";
+import { createLog, secretNames } from "#runtime/logs/log.ts";
 
 function createCollectingLog(level: "debug" | "info" = "info") {
   const lines: string[] = [];

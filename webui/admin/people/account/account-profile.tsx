@@ -20,12 +20,12 @@ import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { releaseModes } from "#words/choices.ts";
 import { fieldOf, freeTextFields, personFields, settingFields } from "#words/person-fields.ts";
 import { AccountDelegations } from "./account-delegations.tsx";
 import { RolesFact } from "./account-roles.tsx";
 import { AccountTaughtNames } from "./account-taught-names.tsx";
 
-const releaseModes = ["default", "manual", "automatic"] as const;
 const maxNameLength = maxLengthOf("PATCH /api/v1/users/{login}", "name");
 
 /** Renames, and the fields that decide rights, payer and prices. */

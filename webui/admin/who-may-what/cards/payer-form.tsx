@@ -10,9 +10,9 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
+import { spans } from "#words/choices.ts";
 import { toUpperStart } from "#words/format.ts";
 import { namePayer } from "#words/printing/print-terms.ts";
-import { quotaSpans } from "../quota-form.tsx";
 import { BudgetNotices, useBudgetPlan } from "./budget-notices.tsx";
 import { countBudgetUsers, matchDepartments } from "./budget-plan.ts";
 import classes from "./cards.module.css";
@@ -234,7 +234,7 @@ function RecurringField({ about, first, placeholder, change }: RecurringProps) {
       />
       <NativeSelectField
         aria-label={say(`may.field.${about}.span`)}
-        data={optionsOf("may.quota", quotaSpans)}
+        data={optionsOf("may.quota", spans)}
         value={value.span}
         change={(span) => set({ span })}
       />
