@@ -15,6 +15,8 @@ export interface ConverterLimits {
   readonly env?: Readonly<Record<string, string>>;
   /** Called with the end of the program's stderr, if the program succeeded. */
   readonly onStderr?: (stderrTail: string) => void;
+  /** Called with each piece of stderr while the program runs. */
+  readonly onProgress?: ((text: string) => void) | undefined;
 }
 
 /** LibreOffice says why it crashed before it lists its whole stack. */
@@ -39,17 +41,18 @@ const complaints = {
 };
 
 /**
- * Runs the program with the document on file descriptor 3. On success returns its stdout, which the caller
- * must close. `codes` maps exit codes to refusals.
+ * Runs the program with the document on file descriptor 3, and yields its stdout. Returns a refusal if the program
+ * fails. `codes` maps exit codes to refusals.
  */
-export async function runConverter(
+export async function* streamConverter(
   sandbox: Sandbox,
   program: string,
   args: readonly string[],
   document: HeldDocument,
-  { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr, isBackground, env }: ConverterLimits,
+  limits: ConverterLimits,
   codes: Readonly<Record<number, DocumentCode>> = {},
-): Promise<HeldDocument | Refusal> {
+): AsyncGenerator<Uint8Array, Refusal | undefined> {
+  const { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, isBackground, env } = limits;
   const child = startConfined(sandbox, program, args, {
     limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: maxBytes },
     stdio: ["ignore", "pipe", "pipe", document.file()],
@@ -58,19 +61,22 @@ export async function runConverter(
     env,
   });
   let stderrTail = "";
-  child.stderr
-    ?.setEncoding("latin1")
-    .on("data", (text: string) => (stderrTail = `${stderrTail}${text}`.slice(-maxStderrChars)));
+  child.stderr?.setEncoding("latin1").on("data", (text: string) => {
+    stderrTail = `${stderrTail}${text}`.slice(-maxStderrChars);
+    limits.onProgress?.(text);
+  });
   const ended = once(child, "close").catch(() => [undefined]);
-  const output = await holdDocument(child.stdout as Readable, { maxBytes, directory: tmpfsDirectory });
-  if (isRefusal(output)) {
+  try {
+    yield* child.stdout as Readable;
+    await ended;
+  } finally {
     killGroup(child);
-    return output;
   }
   const [code, signal] = await ended;
-  if (code === 0) onStderr?.(stderrTail);
-  if (code === 0) return output;
-  output.close();
+  if (code === 0) {
+    limits.onStderr?.(stderrTail);
+    return undefined;
+  }
   if (wasKilledForMemory(child)) return refuse("document-out-of-memory");
   const endedBy = (name: NodeJS.Signals): boolean =>
     signal === name || code === firstSignalCode + constants.signals[name];
@@ -82,4 +88,18 @@ export async function runConverter(
   return refuse(
     codes[code] ?? (complaints.damage.test(stderrTail) ? "document-damaged" : "document-unreadable"),
   );
+}
+
+/** Collects the output of `streamConverter`. The caller must close it. */
+export async function runConverter(
+  ...call: Parameters<typeof streamConverter>
+): Promise<HeldDocument | Refusal> {
+  const [, , , , { maxBytes }] = call;
+  let failure: Refusal | undefined;
+  async function* run(): AsyncGenerator<Uint8Array> {
+    failure = yield* streamConverter(...call);
+  }
+  const output = await holdDocument(run(), { maxBytes, directory: tmpfsDirectory });
+  if (failure && !isRefusal(output)) output.close();
+  return failure ?? output;
 }

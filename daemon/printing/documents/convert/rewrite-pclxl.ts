@@ -2,14 +2,17 @@
 // (HP, PCL XL Feature Reference, BeginPage and EndPage).
 import type { Sides } from "#domain/jobs/document.ts";
 import { mediaSize } from "#domain/jobs/paper/paper-size.ts";
-import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pcl/pclxl.ts";
+import { PclFeeder } from "../inspect/pcl/pcl-pages.ts";
+import {
+  attributes,
+  createPclXlReader,
+  isValue,
+  oneByteAttribute,
+  toPclXlMediaNumber,
+} from "../inspect/pcl/pclxl.ts";
 import type { PclOrder } from "./rewrite-pcl5.ts";
 
-const attributeTag = 0xf8;
-const mediaSizeAttribute = 37;
-const pageCopies = 49;
-const simplex = 52;
-const duplex = 53;
+const { pageCopies, simplex, duplex } = attributes;
 /** PCL XL data type tags: ubyte, uint16, sint16 and ubyte array. */
 const oneByte = 0xc0;
 const twoBytes = 0xc1;
@@ -40,10 +43,6 @@ export async function* rewritePclXl(
     paper: [0, 0],
   });
   const paper = media === undefined ? undefined : toPclXlMediaNumber(mediaSize(media));
-  let rest: Buffer = Buffer.alloc(0);
-  /** The length in bytes of a PCL XL value that has been parsed but not yet written to the output. */
-  let heldBytes = 0;
-  let data = 0;
   let isLittleEndian: boolean | undefined;
 
   const rewriteAttribute = (bytes: Buffer, valueAt: number, at: number): void => {
@@ -52,33 +51,27 @@ export async function* rewritePclXl(
     if (name === pageCopies && dataType === oneByte) bytes[valueAt + 1] = Math.min(copies, 255);
     if (name === pageCopies && (dataType === twoBytes || dataType === twoSignedBytes))
       isLittleEndian ? bytes.writeUInt16LE(copies, valueAt + 1) : bytes.writeUInt16BE(copies, valueAt + 1);
-    if (paper !== undefined && name === mediaSizeAttribute && (dataType === oneByte || dataType === letters))
+    if (
+      paper !== undefined &&
+      name === attributes.mediaSize &&
+      (dataType === oneByte || dataType === letters)
+    )
       bytes.fill(space, valueAt, at).set([oneByte, paper], valueAt);
     if (sides && dataType === oneByte && (name === simplex || name === duplex))
       [bytes[at + 1], bytes[valueAt + 1]] = sidesAttributes[sides];
   };
 
-  for await (const chunk of document) {
-    const bytes = Buffer.concat([rest, chunk]);
-    isLittleEndian ??= bytes.length > 0 ? bytes[0] === 0x29 : undefined;
-    const skipped = Math.min(data, bytes.length);
-    data -= skipped;
-    let valueAt = skipped;
-    let at = skipped + heldBytes;
-    while (at < bytes.length) {
-      const taken = reader.take(bytes, at);
-      if (taken === 0) break;
-      if (bytes[at] === attributeTag) rewriteAttribute(bytes, valueAt, at);
-      valueAt = at;
-      data = Math.max(0, at + taken - bytes.length);
-      at = Math.min(bytes.length, at + taken);
-    }
-    const emitEnd = at > valueAt && isValue(bytes[valueAt]) ? valueAt : at;
-    rest = bytes.subarray(emitEnd);
-    heldBytes = at - emitEnd;
-    yield bytes.subarray(0, emitEnd);
-  }
-  if (rest.length > 0) yield rest;
-}
+  const take = (bytes: Buffer, at: number): number => {
+    isLittleEndian ??= bytes[at] === 0x29;
+    const length = reader.take(bytes, at);
+    if (length === 0 || !isValue(bytes[at])) return length;
+    const idAt = at + length;
+    if (idAt + 2 > bytes.length) return 0;
+    if (bytes[idAt] === oneByteAttribute) rewriteAttribute(bytes, at, idAt);
+    return length;
+  };
 
-const isValue = (tag = 0): boolean => tag >= 0xc0 && tag < 0xf0;
+  const feeder = new PclFeeder();
+  for await (const chunk of document) yield feeder.push(chunk, take);
+  yield feeder.rest;
+}

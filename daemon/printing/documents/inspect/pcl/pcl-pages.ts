@@ -1,4 +1,4 @@
-// The interfaces shared by the PCL 5 and PCL XL readers: how they are fed, and how they report pages.
+// What the PCL 5 and PCL XL readers share: how they are fed, and how they report pages.
 import type { Page, Sides, SizeClass } from "#domain/jobs/document.ts";
 
 /** Receives each page when it ends. */
@@ -27,5 +27,24 @@ export interface PclReader {
   end(): void;
 }
 
-/** The paper size that a printer uses if the document names none: A4, as width and height in points. */
-export const defaultPaper: readonly [number, number] = [595.28, 841.89];
+/** Feeds a document to a reader token by token, wherever its chunks end. */
+export class PclFeeder {
+  /** The start of an incomplete token. */
+  rest: Buffer = Buffer.alloc(0);
+  /** Bytes of binary data still to pass unparsed. */
+  #dataBytesLeft = 0;
+
+  /** Returns the bytes that are done with. They begin where the buffer that `take` is given begins. */
+  push(chunk: Uint8Array, take: PclReader["take"]): Buffer {
+    const bytes = Buffer.concat([this.rest, chunk]);
+    let at = this.#dataBytesLeft;
+    while (at < bytes.length) {
+      const length = take(bytes, at);
+      if (length === 0) break;
+      at += length;
+    }
+    this.#dataBytesLeft = Math.max(0, at - bytes.length);
+    this.rest = bytes.subarray(at);
+    return bytes.subarray(0, at);
+  }
+}

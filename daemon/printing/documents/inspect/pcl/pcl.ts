@@ -10,15 +10,18 @@ import {
   type Sides,
 } from "#domain/jobs/document.ts";
 import { OddSizes } from "#domain/jobs/paper/odd-sizes.ts";
-import { sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
+import { type PaperSize, sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
 import type { DriverCommand } from "#domain/printers/queue-driver.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { DriverFileReader } from "#printing/documents/driver-files/file-reader.ts";
 import type { DocumentPiece } from "#printing/documents/driver-files/splitter.ts";
 import type { RasterDecoder } from "../raster/raster.ts";
-import { defaultPaper, type PclPages, type PclReader } from "./pcl-pages.ts";
+import { PclFeeder, type PclPages, type PclReader } from "./pcl-pages.ts";
 import { createPcl5Reader } from "./pcl5.ts";
 import { createPclXlReader } from "./pclxl.ts";
+
+/** The paper that a printer uses if the document names none: A4. */
+const defaultPaper: PaperSize = [595.28, 841.89];
 
 export function createPclDecoder(
   format: DocumentFormat,
@@ -41,41 +44,29 @@ export function createPclDecoder(
     },
   };
   let reader: PclReader | undefined;
-  let rest: Buffer = Buffer.alloc(0);
-  let skip = 0;
+  let feeder = new PclFeeder();
 
   const read = ({ bytes, isFirst, format: pieceFormat = format }: DocumentPiece): void => {
     if (isFirst || reader === undefined) {
       reader?.end();
       reader =
         pieceFormat === "application/vnd.hp-PCLXL" ? createPclXlReader(pageSink) : createPcl5Reader(pageSink);
-      rest = Buffer.alloc(0);
-      skip = 0;
+      feeder = new PclFeeder();
     }
-    rest = Buffer.concat([rest, bytes]);
-    let at = 0;
-    while (pages.length <= maxPages) {
-      const skipped = Math.min(skip, rest.length - at);
-      at += skipped;
-      skip -= skipped;
-      const tokenLength = at < rest.length ? reader.take(rest, at) : 0;
-      if (tokenLength === 0) break;
-      skip = Math.max(0, at + tokenLength - rest.length);
-      at = Math.min(rest.length, at + tokenLength);
-    }
-    rest = rest.subarray(at);
+    const { take } = reader;
+    feeder.push(bytes, (buffer, at) => (pages.length > maxPages ? 0 : take(buffer, at)));
   };
 
   return {
     push(chunk) {
       file.push(chunk).forEach(read);
-      return pages.length <= maxPages && rest.length <= maxTokenBytes;
+      return pages.length <= maxPages && feeder.rest.length <= maxTokenBytes;
     },
     finish(): DocumentFacts | Refusal {
-      if (rest.length <= maxTokenBytes) file.end().forEach(read);
+      if (feeder.rest.length <= maxTokenBytes) file.end().forEach(read);
       reader?.end();
       if (pages.length > maxPages) return refuse("document-too-large", { maxPages });
-      if (rest.length > maxTokenBytes) return refuse("document-damaged");
+      if (feeder.rest.length > maxTokenBytes) return refuse("document-damaged");
       if (pages.length === 0) return refuse("document-empty");
       return file.describe(
         { pages, copiesInside: 1, ...sizes.facts, engine: "pcl", estimated: true },

@@ -1,13 +1,12 @@
 // Interprets the PCL 5 commands that end a page or affect its price (HP, PCL 5 Printer Language Technical
 // Reference Manual).
-import { isSameSize } from "#domain/jobs/paper/paper-size.ts";
+import type { Sides } from "#domain/jobs/document.ts";
+import { isSameSize, type PaperSize } from "#domain/jobs/paper/paper-size.ts";
 import type { PclPages } from "./pcl-pages.ts";
 import { Pcl5Text, unitsPerInch } from "./pcl5-text.ts";
 
-type Size = readonly [width: number, height: number];
-
 /** Paper sizes in points, by their number in ESC & l # A. */
-const paperSizes: Readonly<Record<number, Size>> = {
+const paperSizes: Readonly<Record<number, PaperSize>> = {
   1: [522, 756],
   2: [612, 792],
   3: [612, 1008],
@@ -27,14 +26,17 @@ const paperSizes: Readonly<Record<number, Size>> = {
 
 const customPaper = 101;
 
+/** The duplex modes, by their number in ESC & l # S. */
+export const pclSides: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
+
 /** The PCL 5 number of this paper size, if it has one. */
-export function toPclPaperNumber(size: Size): number | undefined {
+export function toPclPaperNumber(size: PaperSize): number | undefined {
   const [number] = Object.entries(paperSizes).find(([, each]) => isSameSize(size, each)) ?? [];
   return number === undefined ? undefined : Number(number);
 }
 
 /** The paper size for a PCL 5 paper number; undefined if the number is unknown. */
-export const fromPclPaperNumber = (number: number): Size | undefined => paperSizes[number];
+export const fromPclPaperNumber = (number: number): PaperSize | undefined => paperSizes[number];
 
 /** The unprintable left and right margin of a portrait page and of a landscape page. */
 const portraitMargin = unitsPerInch / 4;
@@ -46,9 +48,9 @@ const defaultRowHeight = unitsPerInch / 75;
 export class Pcl5Page {
   readonly #pages: PclPages;
   readonly text: Pcl5Text;
-  #paper: Size;
+  #paper: PaperSize;
   /** The custom paper size, set by ESC & f # I and J. */
-  #custom: Size;
+  #custom: PaperSize;
   #orientation = 0;
   #color = false;
   /** True if a colour palette was set up since the last reset. The document can return to it at any time. */
@@ -65,6 +67,51 @@ export class Pcl5Page {
   #lineTermination = 0;
   #rowHeight = defaultRowHeight;
 
+  readonly #commands: Readonly<Record<string, (value: number) => void>> = {
+    text: () => this.#mark(),
+    drawn: () => this.#mark(),
+    return: () => this.#return(),
+    lineFeed: () => this.#feed(false),
+    formFeed: () => this.#feed(true),
+    "&kG": (mode) => (this.#lineTermination = mode),
+    "&lA": (number) => this.#setPaper(number),
+    "&fI": (width) => (this.#custom = [width / 10, this.#custom[1]]),
+    "&fJ": (height) => (this.#custom = [this.#custom[0], height / 10]),
+    "&lO": (orientation) => this.#setOrientation(orientation),
+    "&lH": () => this.#endPage(),
+    "&lM": () => this.#endPage(),
+    "*oQ": () => this.#endPage(),
+    "&aG": () => this.#endPage(),
+    "&lS": (number) => {
+      this.#endPage();
+      this.#pages.sides(pclSides[number] ?? "one-sided");
+    },
+    "&lX": (copies) => this.#pages.copies(copies),
+    "&lE": (lines) => this.text.setTop(lines, !this.#isMarked),
+    "&pX": (length) => this.#mark(length),
+    "*cP": () => this.#mark(),
+    "*tR": (rowsPerInch) => {
+      if (rowsPerInch > 0) this.#rowHeight = unitsPerInch / rowsPerInch;
+    },
+    "*bY": (rows) => this.text.moveDown(rows * this.#rowHeight, true),
+    "*bV": (length) => this.#mark(length),
+    "*bW": (length) => {
+      this.#mark(length);
+      this.text.moveDown(this.#rowHeight, true);
+    },
+    // sets the number of colour planes; a single plane means monochrome
+    "*rU": (planes) => this.setColor(planes !== 1),
+    "*vW": () => this.setColor(true), // this command configures a colour space, so assume colour
+    // Inkjets describe their raster with this command. Black alone takes 8 bytes.
+    "*gW": (length) => {
+      if (length > 8) this.setColor(true);
+    },
+    // These two recall a palette.
+    "*pP": () => this.setColor(this.#hadColor),
+    "&pS": () => this.setColor(this.#hadColor),
+    colorPen: () => this.setColor(true),
+  };
+
   constructor(pages: PclPages) {
     this.#pages = pages;
     this.#paper = pages.paper;
@@ -74,16 +121,16 @@ export class Pcl5Page {
 
   /** Applies a command or a character. Most have no effect on page counting. */
   do(command: string, value: number, isRelative: boolean): void {
-    const { text } = this;
-    pageCommands[command]?.(this, value);
-    cursorCommands[command]?.(text, value, isRelative);
+    this.#commands[command]?.(value);
+    cursorCommands[command]?.(this.text, value, isRelative);
   }
 
-  static handles = (command: string): boolean =>
-    Object.hasOwn(pageCommands, command) || Object.hasOwn(cursorCommands, command);
+  handles(command: string): boolean {
+    return Object.hasOwn(this.#commands, command) || Object.hasOwn(cursorCommands, command);
+  }
 
   reset(): void {
-    this.endPage();
+    this.#endPage();
     this.#paper = this.#pages.paper;
     this.#orientation = 0;
     this.#color = false;
@@ -94,47 +141,27 @@ export class Pcl5Page {
   }
 
   /** Ends the page if anything is drawn on it, so that further output goes on the next side. */
-  endPage(): void {
+  #endPage(): void {
     if (this.#isMarked) this.#eject();
     this.text.home();
   }
 
-  mark(value = 1): void {
+  #mark(value = 1): void {
     this.#isMarked ||= value > 0;
     this.#hasColorMarks ||= value > 0 && this.#color;
   }
 
-  setPaper(number: number): void {
-    this.endPage();
+  #setPaper(number: number): void {
+    this.#endPage();
     this.#paper = number === customPaper ? this.#custom : (paperSizes[number] ?? this.#paper);
     this.text.resize(this.#area);
   }
 
-  setCustom(change: { width?: number; height?: number }): void {
-    const [width, height] = this.#custom;
-    this.#custom = [change.width ?? width, change.height ?? height];
-  }
-
-  setOrientation(orientation: number): void {
+  #setOrientation(orientation: number): void {
     if (orientation > 3 || orientation === this.#orientation) return;
-    this.endPage();
+    this.#endPage();
     this.#orientation = orientation;
     this.text.turn(this.#area);
-  }
-
-  setTop(lines: number): void {
-    this.text.setTop(lines, !this.#isMarked);
-  }
-
-  setSides(value: number): void {
-    this.endPage();
-    this.#pages.sides(
-      value === 1 ? "two-sided-long-edge" : value === 2 ? "two-sided-short-edge" : "one-sided",
-    );
-  }
-
-  setCopies(copies: number): void {
-    this.#pages.copies(copies);
   }
 
   setColor(color: boolean): void {
@@ -142,34 +169,18 @@ export class Pcl5Page {
     this.#hadColor ||= color;
   }
 
-  recallPalette(): void {
-    this.#color = this.#hadColor;
-  }
-
-  setEndings(mode: number): void {
-    this.#lineTermination = mode;
-  }
-
-  return(): void {
+  #return(): void {
     this.text.return();
     if (this.#lineTermination & 1) this.text.lineFeed();
   }
 
-  feed(isForm: boolean): void {
+  #feed(isForm: boolean): void {
     if (this.#lineTermination & 2) this.text.return();
     if (isForm) this.text.formFeed();
     else this.text.lineFeed();
   }
 
-  setRows(rowsPerInch: number): void {
-    if (rowsPerInch > 0) this.#rowHeight = unitsPerInch / rowsPerInch;
-  }
-
-  moveRows(rows: number): void {
-    this.text.moveDown(rows * this.#rowHeight, true);
-  }
-
-  get #area(): Size {
+  get #area(): PaperSize {
     const [width, height] = this.#paper.map((points) => (points * unitsPerInch) / 72) as [number, number];
     return this.#orientation % 2 === 1
       ? [height - 2 * landscapeMargin, width]
@@ -182,45 +193,6 @@ export class Pcl5Page {
     this.#hasColorMarks = false;
   }
 }
-
-const pageCommands: Readonly<Record<string, (page: Pcl5Page, value: number) => void>> = {
-  text: (page) => page.mark(),
-  drawn: (page) => page.mark(),
-  return: (page) => page.return(),
-  lineFeed: (page) => page.feed(false),
-  formFeed: (page) => page.feed(true),
-  "&kG": (page, value) => page.setEndings(value),
-  "&lA": (page, value) => page.setPaper(value),
-  "&fI": (page, value) => page.setCustom({ width: value / 10 }),
-  "&fJ": (page, value) => page.setCustom({ height: value / 10 }),
-  "&lO": (page, value) => page.setOrientation(value),
-  "&lH": (page) => page.endPage(),
-  "&lM": (page) => page.endPage(),
-  "*oQ": (page) => page.endPage(),
-  "&aG": (page) => page.endPage(),
-  "&lS": (page, value) => page.setSides(value),
-  "&lX": (page, value) => page.setCopies(value),
-  "&lE": (page, value) => page.setTop(value),
-  "&pX": (page, value) => page.mark(value),
-  "*cP": (page) => page.mark(),
-  "*tR": (page, value) => page.setRows(value),
-  "*bY": (page, value) => page.moveRows(value),
-  "*bV": (page, value) => page.mark(value),
-  "*bW": (page, value) => {
-    page.mark(value);
-    page.moveRows(1);
-  },
-  // sets the number of colour planes; a single plane means monochrome
-  "*rU": (page, value) => page.setColor(value !== 1),
-  "*vW": (page) => page.setColor(true), // this command configures a colour space, so assume colour
-  // Inkjets describe their raster with this command. Black alone takes 8 bytes.
-  "*gW": (page, length) => {
-    if (length > 8) page.setColor(true);
-  },
-  "*pP": (page) => page.recallPalette(),
-  "&pS": (page) => page.recallPalette(),
-  colorPen: (page) => page.setColor(true),
-};
 
 const cursorCommands: Readonly<Record<string, (text: Pcl5Text, value: number, isRelative: boolean) => void>> =
   {

@@ -63,11 +63,6 @@ export class Pcl5Syntax {
     return this.#group === undefined ? readCharacters(bytes, at) : this.#command(bytes, at, this.#group);
   }
 
-  /** Resets the parser when the PCL 5 document ends. */
-  end(): void {
-    this.#group = undefined;
-  }
-
   #escape(bytes: Buffer, at: number): Pcl5Token | undefined {
     this.#group = undefined;
     const kind = bytes[at + 1];

@@ -42,10 +42,7 @@ export function createPcl5Reader(pages: PclPages): PclReader {
       handleToken(token);
       return token.length + token.data;
     },
-    end() {
-      reset();
-      syntax.end();
-    },
+    end: reset,
   };
 }
 
@@ -80,7 +77,7 @@ class Macros {
     else if (what === "&fX" && value === 1) {
       this.#macros.set(this.#id, this.#defining);
       this.#defining = undefined;
-    } else if ((isMacroCommand(what) || Pcl5Page.handles(what)) && this.#storedSteps++ < maxRemembered)
+    } else if ((isMacroCommand(what) || this.#page.handles(what)) && this.#storedSteps++ < maxRemembered)
       this.#defining.push(step);
   }
 

@@ -8,7 +8,7 @@ import type { PclPages, PclReader } from "./pcl-pages.ts";
 const widths = [1, 2, 4, 2, 4, 4] as const;
 const real32 = 5;
 
-const attributes = {
+export const attributes = {
   colorSpace: 3,
   patternSelectId: 8,
   rgbColor: 11,
@@ -27,10 +27,12 @@ const operators = {
   beginImage: 0xb0,
   beginPattern: 0xb3,
 } as const;
-const oneByteAttribute = 0xf8;
+export const oneByteAttribute = 0xf8;
 const twoByteAttribute = 0xf9;
 const data = 0xfa;
 const shortData = 0xfb;
+
+export const isValue = (tag = 0): boolean => tag >= 0xc0 && tag < 0xf0;
 
 const gray = 1;
 const sizes: Readonly<Record<string, SizeClass>> = {
@@ -156,7 +158,7 @@ export function createPclXlReader(pages: PclPages): PclReader {
       littleEndian = tag === 0x29; // ")" is little-endian, "(" big-endian
       return line - at + 1;
     }
-    if (tag >= 0xc0 && tag < 0xf0) return takeValue(bytes, at, tag) ?? 0;
+    if (isValue(tag)) return takeValue(bytes, at, tag) ?? 0;
     const head = { [oneByteAttribute]: 2, [twoByteAttribute]: 3, [data]: 5, [shortData]: 2 }[tag] ?? 1;
     if (at + head > bytes.length) return 0;
     if (tag === oneByteAttribute || tag === twoByteAttribute)
@@ -166,14 +168,7 @@ export function createPclXlReader(pages: PclPages): PclReader {
     return head;
   };
 
-  return {
-    take,
-    end() {
-      endPage();
-      littleEndian = undefined;
-      size = undefined;
-    },
-  };
+  return { take, end: endPage };
 }
 
 /** Says whether the three components of an RGB colour are equal. */
