@@ -9,7 +9,7 @@ export interface DemoPage {
   readonly a3?: boolean;
 }
 
-/** Builds a PDF 1.4 file. It uses the standard fonts, so the text must be Latin-1. */
+/** Builds a PDF. It uses the standard fonts, so the text must be Latin-1. */
 export const buildDemoPdf = (leaves: readonly DemoPage[]): Uint8Array =>
   writeSimplePdf(
     leaves.map((leaf, place) => drawPage(leaf, place + 1, leaves.length)),

@@ -4,7 +4,7 @@
 import { constants, inflateSync } from "node:zlib";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { type CoverMarking, coverMarkings, type Job } from "#domain/jobs/job.ts";
-import { type DocumentStream, peek, readAhead } from "./document-stream.ts";
+import { type DocumentStream, peek } from "./document-stream.ts";
 import { isSeparable, JoinedDocuments } from "./joined-documents.ts";
 
 /**
@@ -43,7 +43,7 @@ export async function separateDocuments(
 ): Promise<SentDocuments> {
   if (!isSeparable(format)) return { first: stream };
   const joined = new JoinedDocuments(stream, format);
-  const { length, first, document } = await readAhead(joined.read(), maxBannerBytes);
+  const { length, first, document } = await peek(joined.read(), maxBannerBytes);
   const isWhole = length < maxBannerBytes;
   if (isWhole && !joined.hasMore) return { first: document };
   const further = readFurtherDocuments(joined);

@@ -6,9 +6,11 @@ import type { SpoolFile } from "../spool/spool.ts";
 
 export type DocumentStream = AsyncIterable<Uint8Array>;
 
-export interface ReadAhead {
+export interface StreamStart {
   /** The number of bytes read so far; fewer than requested only if the document is shorter. */
   readonly length: number;
+  /** The requested bytes. They are copied into one piece only if this is read. */
+  readonly start: Uint8Array;
   /** Returns the first `bytes` bytes. Call it only before reading `document`. */
   readonly first: (bytes: number) => Promise<Uint8Array>;
   /** The whole document, including the peeked bytes. Can be read only once. */
@@ -17,20 +19,9 @@ export interface ReadAhead {
   readonly close: () => void;
 }
 
-export interface StreamStart extends Omit<ReadAhead, "length"> {
-  /** The first bytes; fewer than requested only if the document is shorter. */
-  readonly start: Uint8Array;
-}
-
 /** Reads the first `bytes` bytes of a stream without consuming them, however it is split into chunks. */
 export async function peek(stream: DocumentStream, bytes: number): Promise<StreamStart> {
-  const { first, document, close } = await readAhead(stream, bytes);
-  return { start: await first(bytes), first, document, close };
-}
-
-/** Like {@link peek}, but copies the bytes into one piece only if `first` is called. */
-export async function readAhead(document: DocumentStream, bytes: number): Promise<ReadAhead> {
-  const iterator = document[Symbol.asyncIterator]();
+  const iterator = stream[Symbol.asyncIterator]();
   const buffered: Uint8Array[] = [];
   let length = 0;
   const readUpTo = async (count: number): Promise<void> => {
@@ -41,36 +32,31 @@ export async function readAhead(document: DocumentStream, bytes: number): Promis
       length += next.value.length;
     }
   };
+  // Copies only the requested bytes, because a chunk may be megabytes long.
+  const joinStart = (count: number): Uint8Array =>
+    buffered[0] && buffered[0].length >= Math.min(length, count)
+      ? buffered[0].subarray(0, count)
+      : Buffer.concat(buffered, Math.min(length, count));
   await readUpTo(bytes);
   return {
     length,
+    get start() {
+      return joinStart(bytes);
+    },
     first: async (count) => {
-      if (length < count) await readUpTo(count);
-      return joinStart(buffered, count);
+      await readUpTo(count);
+      return joinStart(count);
     },
     document: replayAndContinue(buffered, iterator),
     close: () => void iterator.return?.().catch(() => undefined),
   };
 }
 
-/** Copies only the requested bytes, because a chunk may be megabytes long. */
-function joinStart(buffered: readonly Uint8Array[], bytes: number): Uint8Array {
-  const [only] = buffered;
-  if (only !== undefined && (buffered.length === 1 || only.length >= bytes)) return only.subarray(0, bytes);
-  const parts: Uint8Array[] = [];
-  for (let i = 0, length = 0; i < buffered.length && length < bytes; i++) {
-    const part = (buffered[i] as Uint8Array).subarray(0, bytes - length);
-    parts.push(part);
-    length += part.length;
-  }
-  return Buffer.concat(parts);
-}
-
 async function* replayAndContinue(
   buffered: readonly Uint8Array[],
   iterator: AsyncIterator<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
-  for (const piece of buffered) yield piece;
+  yield* buffered;
   for (let next = await iterator.next(); !next.done; next = await iterator.next()) yield next.value;
 }
 

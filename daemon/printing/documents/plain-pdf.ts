@@ -1,7 +1,9 @@
 // Writes small PDF files for the box's own prints: pages of the usual paper in a font every PDF reader has (ISO 32000-1
 // §9.6.2.2). They need no thread and no library, so a waiting printer gets them at once. Papers that people
 // download are made with `daemon/runtime/paper/pages.ts`.
+
 import { usualPaperPoints } from "#words/place-usage.ts";
+import { writePdf } from "./convert/write-pdf.ts";
 
 interface SimplePdfOptions {
   /** Adds Helvetica Bold as `/B`. */
@@ -25,19 +27,11 @@ export function writeSimplePdf(
     describeFont("Helvetica"),
     ...contents.flatMap((content, i) => [
       `<</Type/Page/Parent 2 0 R${isA3?.(i) ? "/MediaBox[0 0 842 1191]" : ""}/Contents ${5 + 2 * i} 0 R>>`,
-      `<</Length ${content.length}>>stream\n${content}\nendstream`,
+      { about: "", bytes: Buffer.from(content) },
     ]),
     ...(hasBold ? [describeFont("Helvetica-Bold")] : []),
   ];
-  let text = "%PDF-1.4\n";
-  const offsets = objects.map((object, i) => {
-    const at = text.length;
-    text += `${i + 1} 0 obj ${object}\nendobj\n`;
-    return `${String(at).padStart(10, "0")} 00000 n \n`;
-  });
-  const size = objects.length + 1;
-  text += `xref\n0 ${size}\n0000000000 65535 f \n${offsets.join("")}trailer<</Size ${size}/Root 1 0 R>>\nstartxref\n${text.length}\n%%EOF\n`;
-  return new TextEncoder().encode(text);
+  return Buffer.concat([...writePdf(objects)]);
 }
 
 /**

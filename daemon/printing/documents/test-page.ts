@@ -10,7 +10,7 @@ import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
 import type { Delivery } from "../jobs/delivery.ts";
-import type { PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
+import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
 import { drawFrame, toPdfString, writeSimplePdf } from "./plain-pdf.ts";
 
 export interface TestPageDeps {
@@ -70,13 +70,7 @@ async function sendTestPage(
   const order = buildTestPageOrder(request, await device.capabilities(signal));
   if (order === undefined) return "calibration-no-pdf";
   let stopReason: string | undefined;
-  const progress = ({
-    state,
-    reasons,
-  }: {
-    readonly state: string;
-    readonly reasons?: readonly string[];
-  }): void => {
+  const progress: JobWatcher["progress"] = ({ state, reasons }) => {
     if (state === "stopped") stopReason = listCauses(reasons)[0] ?? stopReason;
   };
   const { final, reasons } = await device.print(order, { signal, progress, started: async () => undefined });

@@ -1,7 +1,7 @@
 // Takes the pictures out of a PDF that `tiff2pdf` wrote, so that they can stand beside a scan's JPEG pages. That
 // program unpacks those, which makes them nine times as large.
 import type { Picture } from "#printing/documents/convert/pictures/picture-pdf.ts";
-import { firstTagValue, type TiffPage } from "#printing/documents/convert/pictures/tiff-pages.ts";
+import type { TiffPage } from "#printing/documents/convert/pictures/tiff-pages.ts";
 import { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
 import {
   type ByteSource,
@@ -13,7 +13,6 @@ import {
   serializePdfValue,
 } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 
-const pageNumberTag = 297;
 const codingKeys = ["ColorSpace", "Decode", "Filter", "DecodeParms"];
 
 /** Returns a function that reads the picture of `pages[index]`, or gives undefined if it cannot be moved. */
@@ -24,7 +23,7 @@ export function openDecodedPages(
   const file = new PdfFile(pdf);
   const kids = file.lookUp(file.pages(), "Kids");
   // `tiff2pdf` sorts the pages by the numbers that they state.
-  const numbers = pages.map((page, index) => firstTagValue(page, pageNumberTag, index));
+  const numbers = pages.map((page, index) => page.first("pageNumber", index));
   const isInOrder = numbers.every((number, index) => number >= (numbers[index - 1] ?? 0));
   const isMatched = isInOrder && isArray(kids) && kids.length === pages.length;
   return (index) => (isMatched ? readPicture(file, kids[index]) : undefined);

@@ -12,12 +12,7 @@ import {
   isWithinFile,
   placeOnPage,
 } from "#printing/documents/convert/pictures/tiff-layout.ts";
-import {
-  firstTagValue,
-  readTiffPages,
-  type TiffPage,
-  tiffTags,
-} from "#printing/documents/convert/pictures/tiff-pages.ts";
+import { readTiffPages, type TiffPage } from "#printing/documents/convert/pictures/tiff-pages.ts";
 import { type HeldDocument, holdDocument } from "#printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
 import { maxRecognizedBytes, maxRecognizedPages } from "../rules/scan-recognition.ts";
@@ -81,6 +76,6 @@ const screenColors = [0, 1, 2, 3, 6];
 
 /** The PDF gets at most 8 bits of grey or RGB, without transparency. */
 const survivesConversion = (page: TiffPage): boolean =>
-  firstTagValue(page, tiffTags.bits, 1) <= 8 &&
-  page.numbers(tiffTags.extraSamples).length === 0 &&
-  screenColors.includes(firstTagValue(page, tiffTags.photometric, 0));
+  page.first("bits", 1) <= 8 &&
+  page.numbers("extraSamples").length === 0 &&
+  screenColors.includes(page.first("photometric", 0));

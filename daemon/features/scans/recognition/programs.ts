@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isRefusal } from "#domain/refusal.ts";
 import { type ConverterLimits, runConverter } from "#printing/documents/convert/converter-program.ts";
-import { createHeldDocument, type HeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
 import { maxRecognizedBytes } from "../rules/scan-recognition.ts";
 import { type GrayPage, readPgm, readPpmChannels, writePgm } from "./gray-page.ts";
@@ -52,7 +52,7 @@ async function runTesseract(
   page: GrayPage,
   args: readonly string[],
 ): Promise<Buffer> {
-  const picture = createHeldDocument(scratchFolder);
+  const picture = new HeldDocument(scratchFolder);
   try {
     for (const piece of writePgm(page)) picture.append(piece);
     return await run(tools, "tesseract", [input, ...args], picture);

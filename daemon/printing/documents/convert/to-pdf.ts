@@ -3,12 +3,7 @@
 // in-memory folder.
 import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  type HeldDocument,
-  holdDocument,
-  streamHeldDocument,
-  tmpfsDirectory,
-} from "../inspect/held-document.ts";
+import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { inspectJpeg } from "../inspect/pictures/jpeg.ts";
 import { createPwgDecoder } from "../inspect/raster/pwg.ts";
@@ -48,20 +43,14 @@ const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
     convertTextToPdf(readAll(document), font, sandbox, maxPages),
 };
 
-/** Converts a document to a PDF, which the caller must close. The input is not changed. */
+/** Converts a document to a PDF, which the caller must close. A PDF is returned itself. */
 export async function toPdf(
   format: DocumentFormat,
   document: HeldDocument,
   installed: PdfConverters,
   limits: PdfLimits,
 ): Promise<HeldDocument | Refusal> {
-  // Copy the PDF rather than return it, because inspecting it later appends repaired objects to it, and the
-  // input must not change.
-  if (format === "application/pdf")
-    return holdDocument(streamHeldDocument(document), {
-      maxBytes: limits.maxBytes,
-      directory: tmpfsDirectory,
-    });
+  if (format === "application/pdf") return document;
   const path = installed.found[format];
   const converter = converters[format];
   if (path === undefined || converter === undefined) return refuse("document-format-not-supported");

@@ -42,11 +42,8 @@ export async function hasUnrenderedPicture(
 ): Promise<boolean> {
   if (pages.length === 0) return false;
   const file = new PdfFile(pdf);
-  const kids = file.resolve(file.pages()?.get("Kids"));
-  const pictures = (Array.isArray(kids) ? kids : []).map((kid) => {
-    const dict = file.resolve(kid);
-    const resources = isDict(dict) ? file.resolve(dict.get("Resources")) : null;
-    const images = isDict(resources) ? file.resolve(resources.get("XObject")) : null;
+  const pictures = [file.lookUp(file.pages(), "Kids")].flat().map((page) => {
+    const images = file.lookUp(page, "Resources", "XObject");
     return isDict(images) ? [...images.values()].find(isRef)?.ref : undefined;
   });
   // A picture that is cut over several pages may be blank on some of them.

@@ -11,8 +11,6 @@ export const frameKinds = {
   bytes: 3,
   /** To the inspector process: all bytes of the document have been sent. */
   end: 4,
-  /** The document will not be completed, so the inspector should discard it. */
-  abort: 5,
   /** From the inspector: it has finished a printed side. */
   side: 6,
   /**
@@ -56,11 +54,8 @@ export function* encodeBytesFrames(bytes: Uint8Array): Generator<Uint8Array> {
 
 /** Builds a frame with a JSON payload. */
 export const encodeJsonFrame = (kind: FrameKind, value: unknown): Uint8Array => {
-  const payload = new TextEncoder().encode(JSON.stringify(value));
-  const frame = new Uint8Array(headerBytes + payload.length);
-  frame.set(encodeFrameHeader(kind, payload.length));
-  frame.set(payload, headerBytes);
-  return frame;
+  const payload = Buffer.from(JSON.stringify(value));
+  return Buffer.concat([encodeFrameHeader(kind, payload.length), payload]);
 };
 
 /** Thrown when a frame declares a longer payload than the reader allows. */

@@ -4,22 +4,6 @@ import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } fr
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { ByteSource } from "./pdf/pdf-syntax.ts";
 
-export interface HeldDocument extends ByteSource, Disposable {
-  /** See `HoldingLimits`. */
-  readonly directory: string | undefined;
-  readonly length: number;
-  slice(start: number, end: number): Uint8Array;
-  append(bytes: Uint8Array): void;
-  /** Discards everything beyond this length. */
-  truncate(length: number): void;
-  /**
-   * Returns the descriptor of a seekable file, for programs that open /proc/self/fd/N. Throws if the machine
-   * has no memory file system.
-   */
-  file(): number;
-  close(): void;
-}
-
 export interface HoldingLimits {
   readonly maxBytes: number;
   /** The tmpfs directory for large documents. If undefined, everything stays in process memory. */
@@ -52,7 +36,7 @@ export async function holdDocument(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   limits: HoldingLimits,
 ): Promise<HeldDocument | Refusal> {
-  const held = createHeldDocument(limits.directory);
+  const held = new HeldDocument(limits.directory);
   try {
     for await (const chunk of chunks) {
       if (held.length + chunk.length > limits.maxBytes) {
@@ -68,12 +52,8 @@ export async function holdDocument(
   }
 }
 
-/** Creates an empty held document, to be filled piece by piece. */
-export const createHeldDocument = (directory: string | undefined): HeldDocument =>
-  new BufferedHeldDocument(directory);
-
 export function holdPieces(pieces: Iterable<Uint8Array>, directory: string | undefined): HeldDocument {
-  const held = createHeldDocument(directory);
+  const held = new HeldDocument(directory);
   for (const piece of pieces) held.append(piece);
   return held;
 }
@@ -87,7 +67,9 @@ export async function* streamHeldDocument(document: HeldDocument): AsyncGenerato
 
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);
 
-class BufferedHeldDocument implements HeldDocument {
+/** Begins empty, and is filled piece by piece. */
+export class HeldDocument implements ByteSource, Disposable {
+  /** See `HoldingLimits`. */
   readonly directory: string | undefined;
   #memory: Uint8Array = new Uint8Array(64 * 1024);
   #length = 0;
@@ -120,6 +102,7 @@ class BufferedHeldDocument implements HeldDocument {
     this.#length += bytes.length;
   }
 
+  /** Discards everything beyond this length. */
   truncate(length: number): void {
     this.#length = Math.min(this.#length, length);
     if (this.#fd !== undefined) ftruncateSync(this.#fd, this.#length);
@@ -133,6 +116,10 @@ class BufferedHeldDocument implements HeldDocument {
     return bytes;
   }
 
+  /**
+   * Returns the descriptor of a seekable file, for programs that open /proc/self/fd/N. Throws if the machine
+   * has no memory file system.
+   */
   file(): number {
     if (this.#fd !== undefined) return this.#fd;
     if (this.directory === undefined) throw new Error("no memory file system");

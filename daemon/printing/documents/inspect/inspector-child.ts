@@ -27,6 +27,7 @@ import {
   type PreviewOrder,
   type SidesOrder,
   type SidesOutput,
+  type SidesTools,
   writeSides,
 } from "../convert/sides/write-sides.ts";
 import { toPdf } from "../convert/to-pdf.ts";
@@ -47,6 +48,7 @@ import {
 import {
   type HeldDocument,
   holdDocument,
+  holdPieces,
   streamHeldDocument,
   supportsUnnamedFiles,
   tmpfsDirectory,
@@ -76,14 +78,14 @@ export interface InspectionRequest {
   readonly format: DocumentFormat;
   /** The paper of a text or a picture, which states none. */
   readonly paper?: OfficePaper;
-  readonly place?: OfficePlace;
-  readonly title?: string;
+  readonly place?: OfficePlace | undefined;
+  readonly title?: string | undefined;
   /** If set, the PDF is not inspected; only this side (numbered from 1) is rendered. */
   readonly picture?: { readonly side: number; readonly order?: PreviewOrder | undefined };
   /** If set, the picture is not inspected; it is sent back smaller, as its width in two bytes and its RGB pixels. */
   readonly shrink?: ShrinkOrder;
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
-  readonly firstPage?: true;
+  readonly firstPage?: boolean;
   /** Also send back the PDF that the document was converted to. */
   readonly pdf?: true;
   /** The password that opens the document. The PDF sent back is decrypted. */
@@ -91,7 +93,7 @@ export interface InspectionRequest {
   /** If set, the PDF is not inspected; its printed sides are sent back. */
   readonly sides?: SidesOrder;
   /** The commands of the driver that the document's queue is tied to. */
-  readonly commands?: readonly DriverCommand[];
+  readonly commands?: readonly DriverCommand[] | undefined;
 }
 
 /** Placeholder facts for the reply to a request that draws pages instead of counting them. */
@@ -128,35 +130,22 @@ function sendPicture(bytes: Uint8Array): void {
 class InspectionAborted extends Error {}
 
 class InspectorProcess {
-  readonly #frames: AsyncGenerator<Frame>;
-  #setup: InspectorSetup | undefined;
+  readonly #settings: InspectSettings;
+  readonly #converters: PdfConverters;
   #pdfium: Promise<Pdfium> | undefined;
   #isSpent = false;
 
-  constructor(input: AsyncIterable<Uint8Array>) {
-    this.#frames = readFrames(input);
+  constructor({ settings, makers }: InspectorSetup) {
+    this.#settings = settings;
+    this.#converters = makers;
   }
 
-  async run(): Promise<void> {
-    for (let frame = await this.#next(); frame !== undefined; frame = await this.#next()) {
-      if (frame.kind === frameKinds.hello) this.#setup = JSON.parse(payloadTextOf(frame)) as InspectorSetup;
-      else if (frame.kind === frameKinds.begin && this.#setup)
-        await this.#handleDocument(JSON.parse(payloadTextOf(frame)) as InspectionRequest, this.#setup);
-    }
-  }
-
-  async #next(): Promise<Frame | undefined> {
-    const { value, done } = await this.#frames.next();
-    return done ? undefined : value;
-  }
-
-  async #handleDocument(request: InspectionRequest, setup: InspectorSetup): Promise<void> {
+  async handleDocument(request: InspectionRequest, bytes: FramedDocument): Promise<void> {
     setPlaceUsage(request);
-    const bytes = new FramedDocument(() => this.#next());
     let found: DocumentFacts | Refusal;
     try {
-      found = await this.#inspect(request, setup, bytes);
-      await bytes.drain();
+      found = await this.#inspect(request, bytes);
+      for await (const _ of bytes.chunks()); // discard the rest of the document
     } catch (error) {
       // The daemon ignores the result of an inspection that it has aborted itself.
       if (error instanceof InspectionAborted || error instanceof PdfDamage)
@@ -169,30 +158,25 @@ class InspectorProcess {
     send(encodeJsonFrame(frameKinds.answer, result));
   }
 
-  async #inspect(
-    request: InspectionRequest,
-    setup: InspectorSetup,
-    bytes: FramedDocument,
-  ): Promise<DocumentFacts | Refusal> {
-    if (request.pdf) return this.#inspectBuffered(request, setup, bytes);
+  async #inspect(request: InspectionRequest, bytes: FramedDocument): Promise<DocumentFacts | Refusal> {
+    if (request.pdf) return this.#inspectBuffered(request, bytes);
     switch (request.format) {
       case "image/pwg-raster":
-        return decodeRaster(createPwgDecoder(setup.settings), bytes);
+        return decodeRaster(createPwgDecoder(this.#settings), bytes);
       case "image/urf":
-        return decodeRaster(createUrfDecoder(setup.settings), bytes);
+        return decodeRaster(createUrfDecoder(this.#settings), bytes);
       case "application/vnd.hp-PCL":
       case "application/vnd.hp-PCLXL":
-        return decodeRaster(createPclDecoder(request.format, setup.settings, request.commands), bytes);
+        return decodeRaster(createPclDecoder(request.format, this.#settings, request.commands), bytes);
       case "application/octet-stream":
         return refuse("document-format-not-supported");
       default:
-        return this.#inspectBuffered(request, setup, bytes);
+        return this.#inspectBuffered(request, bytes);
     }
   }
 
   async #inspectBuffered(
     request: InspectionRequest,
-    setup: InspectorSetup,
     bytes: FramedDocument,
   ): Promise<DocumentFacts | Refusal> {
     const directory = supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined;
@@ -201,29 +185,23 @@ class InspectorProcess {
       ? new DriverFileReader(request.format, request.commands)
       : undefined;
     const counted = driver ? streamForCounting(request.format, file, driver) : file;
-    const document = await holdDocument(counted, { maxBytes: setup.settings.maxBytes, directory });
+    const document = await holdDocument(counted, { maxBytes: this.#settings.maxBytes, directory });
     if (isRefusal(document)) return document;
     using _ = document;
-    if (request.sides) return await this.#sendSides(document, request.sides, setup);
+    if (request.sides) return await this.#sendSides(document, request.sides);
     if (request.shrink) return await sendPixels(document, request.shrink);
     if (request.picture) {
       const { side, order = thumbnail.order } = request.picture;
-      const dpi = request.picture.order ? previewDpi : setup.settings.dpi;
-      await this.#sendPicture(await this.#prepare(document, setup), setup, {
-        side,
-        order,
-        dpi,
-      });
+      const dpi = request.picture.order ? previewDpi : this.#settings.dpi;
+      await this.#sendPicture(await this.#prepare(document), { side, order, dpi });
       return withoutFacts;
     }
-    if (request.format === "image/jpeg" && !request.pdf)
-      return await this.#inspectJpeg(request, document, setup);
+    if (request.format === "image/jpeg" && !request.pdf) return await this.#inspectJpeg(request, document);
     if (toPrintFormat(request.format) !== request.format || request.pdf)
-      return await this.#convertAndInspect(request, document, setup, driver);
+      return await this.#convertAndInspect(request, document, driver);
     return await this.#inspectPdf(
       request,
       document,
-      setup,
       async (facts, blank) => driver?.describe(facts, {}, blank) ?? facts,
     );
   }
@@ -232,7 +210,6 @@ class InspectorProcess {
   async #convertAndInspect(
     request: InspectionRequest,
     document: HeldDocument,
-    setup: InspectorSetup,
     driver: DriverFileReader | undefined,
   ): Promise<DocumentFacts | Refusal> {
     // PostScript that names no paper is rendered on the paper from the driver's header.
@@ -240,7 +217,7 @@ class InspectorProcess {
     let requests: FileSettings = {};
     const onRequests = (requested: FileSettings): void => void (requests = requested);
     let layout: OfficeLayout = {};
-    const { maxBytes, maxPages, timeoutMs } = setup.settings;
+    const { maxBytes, maxPages, timeoutMs } = this.#settings;
     const limits = {
       maxBytes,
       maxPages,
@@ -253,16 +230,16 @@ class InspectorProcess {
     };
     const pdf =
       request.password === undefined
-        ? await toPdf(request.format, document, setup.makers, limits)
+        ? await toPdf(request.format, document, this.#converters, limits)
         : await this.#unlock(document, request.password);
     if (pdf !== document) document.close(); // its memory is needed for rendering
     // If a converter or document left files behind, retire this inspector so that they are deleted with it.
     if (readdirSync(scratchFolder).length > 0) this.#isSpent = true;
     if (isRefusal(pdf)) return pdf;
     using _ = pdf;
-    const found = await this.#inspectPdf(request, pdf, setup, async (facts, blank) =>
+    const found = await this.#inspectPdf(request, pdf, async (facts, blank) =>
       // Refuse an image that would print blank, so that nobody pays for an empty page.
-      request.format.startsWith("image/") && (await hasUnrenderedPicture(pdf, blank, setup.settings))
+      request.format.startsWith("image/") && (await hasUnrenderedPicture(pdf, blank, this.#settings))
         ? refuse("document-unreadable")
         : (driver?.describe(facts, requests, blank) ?? facts),
     );
@@ -275,29 +252,27 @@ class InspectorProcess {
   async #inspectPdf(
     { firstPage }: InspectionRequest,
     pdf: HeldDocument,
-    setup: InspectorSetup,
     complete: (facts: DocumentFacts, blankPages: readonly number[]) => Promise<DocumentFacts | Refusal>,
   ): Promise<DocumentFacts | Refusal> {
-    const prepared = await this.#prepare(pdf, setup);
+    const prepared = await this.#prepare(pdf);
     const onPage = (count: number): void => {
       if (count % pagesPerTimeout === 0) send(encodeFrameHeader(frameKinds.progress, 0));
     };
-    const tools = { settings: setup.settings, pdfium: await this.#getPdfium(), onPage };
+    const tools = { settings: this.#settings, pdfium: await this.#getPdfium(), onPage };
     using _ = await shrinkJpegs(prepared, tools);
     const { facts, blankPages } = inspectPdf(prepared, tools);
     const found = await complete(facts, blankPages);
-    if (firstPage && !isRefusal(found)) await this.#sendPicture(prepared, setup, thumbnail);
+    if (firstPage && !isRefusal(found)) await this.#sendPicture(prepared, thumbnail);
     return found;
   }
 
-  async #prepare(pdf: HeldDocument, { settings }: InspectorSetup): Promise<PreparedPdf> {
-    return preparePdf(pdf, settings, await this.#getPdfium());
+  async #prepare(pdf: HeldDocument): Promise<PreparedPdf> {
+    return preparePdf(pdf, this.#settings, await this.#getPdfium());
   }
 
-  async #sendSides(pdf: HeldDocument, order: SidesOrder, setup: InspectorSetup): Promise<DocumentFacts> {
-    const tools = { pdfium: await this.#getPdfium(), converters: setup.makers };
+  async #sendSides(pdf: HeldDocument, order: SidesOrder): Promise<DocumentFacts> {
     const output = createSidesOutput();
-    await writeSides(await this.#prepare(pdf, setup), order, tools, output);
+    await writeSides(await this.#prepare(pdf), order, await this.#getSidesTools(), output);
     output.flush();
     return withoutFacts;
   }
@@ -308,36 +283,34 @@ class InspectorProcess {
     return document;
   }
 
-  async #inspectJpeg(
-    request: InspectionRequest,
-    document: HeldDocument,
-    setup: InspectorSetup,
-  ): Promise<DocumentFacts | Refusal> {
+  async #inspectJpeg(request: InspectionRequest, document: HeldDocument): Promise<DocumentFacts | Refusal> {
     const bytes = document.slice(0, document.length);
     const picture = readJpegPicture(bytes);
     if (picture && isLong(turnUpright(picture))) {
-      const found = await this.#convertAndInspect(request, document, setup, undefined);
+      const found = await this.#convertAndInspect(request, document, undefined);
       // A printer that reads JPEG would shrink it onto one page.
       return isRefusal(found) || found.pages.length === 1 ? found : { ...found, needsCorrection: true };
     }
     document.close();
-    const jpeg = await inspectJpeg(bytes, setup.settings);
+    const jpeg = await inspectJpeg(bytes, this.#settings);
     if (isRefusal(jpeg)) return jpeg;
     const { facts, thumbnailPdf } = jpeg;
-    if (!request.firstPage) return facts;
-    const pdf = await holdDocument(thumbnailPdf, { maxBytes: setup.settings.maxBytes, directory: undefined });
-    if (!isRefusal(pdf)) await this.#sendPicture(await this.#prepare(pdf, setup), setup, thumbnail);
+    if (request.firstPage)
+      await this.#sendPicture(await this.#prepare(holdPieces(thumbnailPdf, undefined)), thumbnail);
     return facts;
   }
 
-  async #sendPicture(
-    pdf: PreparedPdf,
-    { makers }: InspectorSetup,
-    { side, order, dpi }: typeof thumbnail,
-  ): Promise<void> {
-    const tools = { pdfium: await this.#getPdfium(), converters: makers };
-    const png = await drawPreview(pdf, order, tools, { side, dpi, maxPixels: maxPreviewPixels });
+  async #sendPicture(pdf: PreparedPdf, { side, order, dpi }: typeof thumbnail): Promise<void> {
+    const png = await drawPreview(pdf, order, await this.#getSidesTools(), {
+      side,
+      dpi,
+      maxPixels: maxPreviewPixels,
+    });
     if (png && png.length <= maxFramePayloadBytes) sendPicture(png);
+  }
+
+  async #getSidesTools(): Promise<SidesTools> {
+    return { pdfium: await this.#getPdfium(), converters: this.#converters };
   }
 
   #getPdfium(): Promise<Pdfium> {
@@ -390,29 +363,21 @@ function addReflow(
 
 /** Reads the bytes of one document from the frame stream. */
 class FramedDocument {
-  readonly #next: () => Promise<Frame | undefined>;
+  readonly #frames: AsyncIterator<Frame, undefined>;
   #isDone = false;
 
-  constructor(next: () => Promise<Frame | undefined>) {
-    this.#next = next;
+  constructor(frames: AsyncIterator<Frame, undefined>) {
+    this.#frames = frames;
   }
 
+  /** Each call goes on where the last one stopped. */
   async *chunks(): AsyncGenerator<Uint8Array> {
-    for (let chunk = await this.#chunk(); chunk !== undefined; chunk = await this.#chunk()) yield chunk;
-  }
-
-  /** Reads and discards the rest of the document. */
-  async drain(): Promise<void> {
-    while ((await this.#chunk()) !== undefined);
-  }
-
-  async #chunk(): Promise<Uint8Array | undefined> {
-    if (this.#isDone) return undefined;
-    const frame = await this.#next();
-    if (frame?.kind === frameKinds.bytes) return frame.payload;
-    this.#isDone = true;
-    if (frame?.kind !== frameKinds.end) throw new InspectionAborted();
-    return undefined;
+    while (!this.#isDone) {
+      const { value: frame } = await this.#frames.next();
+      this.#isDone = frame?.kind !== frameKinds.bytes;
+      if (frame?.kind === frameKinds.bytes) yield frame.payload;
+      else if (frame?.kind !== frameKinds.end) throw new InspectionAborted();
+    }
   }
 }
 
@@ -423,17 +388,22 @@ async function decodeRaster(decoder: RasterDecoder, bytes: FramedDocument): Prom
   return decoder.finish();
 }
 
-async function* readFrames(input: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
+async function* readFrames(input: AsyncIterable<Uint8Array>): AsyncGenerator<Frame, undefined> {
   const reader = createFrameReader();
   for await (const chunk of input) yield* reader.push(chunk);
 }
 
-const payloadTextOf = (frame: Frame): string => new TextDecoder().decode(frame.payload);
+const parsePayload = <T>({ payload }: Frame): T => JSON.parse(new TextDecoder().decode(payload));
 
 if (import.meta.main) {
   // Lower this process's own priority, in case the sandbox started it before the daemon could renice it. If
   // the priority is already lower, leave it, because it cannot be raised again.
   if (getPriority() < niceness) setPriority(niceness);
-  await new InspectorProcess(process.stdin).run();
+  const frames = readFrames(process.stdin);
+  let inspector: InspectorProcess | undefined;
+  for await (const frame of frames)
+    if (frame.kind === frameKinds.hello) inspector = new InspectorProcess(parsePayload(frame));
+    else if (frame.kind === frameKinds.begin)
+      await inspector?.handleDocument(parsePayload(frame), new FramedDocument(frames));
   process.exit(0);
 }

@@ -13,20 +13,14 @@ import type { Log } from "#runtime/logs/log.ts";
 import { createMemoryFault, memoryQueue } from "#runtime/memory-queue.ts";
 import { findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
-import { findPdfConverters } from "../convert/pdf-converters.ts";
+import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
 import type { Pixels, ShrinkOrder } from "../convert/pictures/decode-picture.ts";
 import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { createDocumentQueue } from "../document-queue.ts";
 import { estimateInspection, estimatePixels, growsInspector, isLongOfficeWork } from "../memory-needs.ts";
-import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
+import { HeldDocument, tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
-import {
-  type InspectionTask,
-  type Inspector,
-  InspectorLost,
-  type InspectorOptions,
-  startInspector,
-} from "./inspector-process.ts";
+import { type InspectionTask, Inspector, InspectorLost } from "./inspector-process.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -72,7 +66,7 @@ export interface Inspection {
   writeSides(
     open: () => AsyncIterable<Uint8Array>,
     order: SidesOrder,
-    take: NonNullable<InspectionTask["sides"]>["take"],
+    take: NonNullable<InspectionTask["takeSides"]>,
     signal: AbortSignal,
   ): Promise<Refusal | undefined>;
   /** Decrypts a password-protected PDF. The caller closes the result. */
@@ -124,8 +118,6 @@ const builtInFormats: readonly DocumentFormat[] = [
 /** If an inspector dies, the document gets one more attempt. */
 const maxAttempts = 2;
 
-type InstalledTools = Pick<InspectorOptions, "sandbox" | "makers">;
-
 /** Creates the inspection service, with its queues and its pool of inspectors. */
 export function createInspection(options: InspectionOptions): Inspection {
   const { clock, log } = options;
@@ -150,14 +142,12 @@ export function createInspection(options: InspectionOptions): Inspection {
   });
   const allInspectors = new Set<Inspector>();
   const idleInspectors: { inspector: Inspector; cancel: () => void }[] = [];
-  let tools: Promise<InstalledTools> | undefined;
+  let converters: Promise<PdfConverters> | undefined;
   let closing = false;
 
-  const findTools = async (): Promise<InstalledTools> => {
-    const sandbox = options.sandbox ?? (await findSandbox());
-    return { sandbox, makers: await findPdfConverters(sandbox) };
-  };
-  const getTools = (): Promise<InstalledTools> => (tools ??= findTools());
+  const findConverters = async (): Promise<PdfConverters> =>
+    findPdfConverters(options.sandbox ?? (await findSandbox()));
+  const getConverters = (): Promise<PdfConverters> => (converters ??= findConverters());
 
   const acquireInspector = async ({ isLong }: SizedTask): Promise<Inspector> => {
     // Starting an inspector takes longer than inspecting a letter, so long tasks leave one idle for short ones.
@@ -167,9 +157,9 @@ export function createInspection(options: InspectionOptions): Inspection {
       idleEntry.cancel();
       if (idleEntry.inspector.fit) return idleEntry.inspector;
     }
-    const found = await getTools();
+    const makers = await getConverters();
     if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later" });
-    const inspector = startInspector({ clock, settings, ...found });
+    const inspector = new Inspector({ settings, makers }, clock);
     allInspectors.add(inspector);
     void inspector.gone.then(() => allInspectors.delete(inspector));
     return inspector;
@@ -227,9 +217,9 @@ export function createInspection(options: InspectionOptions): Inspection {
 
   const convert = async (task: SizedTask, signal: AbortSignal) => {
     let converted: HeldDocument | undefined;
-    const pdf = () => {
+    const beginPdf = () => {
       converted?.close(); // close the partial PDF of an earlier attempt, whose inspector process died
-      const document = createHeldDocument(tmpfsDirectory);
+      const document = new HeldDocument(tmpfsDirectory);
       converted = document;
       return (piece: Uint8Array): void => {
         if (document.length + piece.length > settings.maxBytes) throw new RangeError("a PDF without end");
@@ -237,7 +227,7 @@ export function createInspection(options: InspectionOptions): Inspection {
       };
     };
     try {
-      const facts = await inspect({ ...task, pdf }, signal);
+      const facts = await inspect({ ...task, pdf: true, beginPdf }, signal);
       if (!isRefusal(facts) && converted) return { facts, pdf: converted };
       converted?.close();
       return isRefusal(facts) ? facts : refuse("document-unreadable");
@@ -247,29 +237,50 @@ export function createInspection(options: InspectionOptions): Inspection {
     }
   };
 
+  const convertForPrinter = async (request: InspectionTask, size: number, signal?: AbortSignal) => {
+    if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
+    const task = { ...request, ...(await sizeTask(request.format, request.open, size)) };
+    return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
+  };
+
   return {
     async picture(open, size, side, order) {
       if (size > settings.maxBytes) return undefined;
       let png: Uint8Array | undefined;
-      const picture = { side, order, take: (image: Uint8Array) => void (png = image) };
-      const task = { ...(await sizeTask("application/pdf", open, size)), picture };
+      const takePicture = (image: Uint8Array): void => void (png = image);
+      const task = {
+        ...(await sizeTask("application/pdf", open, size)),
+        picture: { side, order },
+        takePicture,
+      };
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
     },
     async shrink(png, order) {
       let answer = Buffer.alloc(2);
-      const shrink = { order, take: (pixels: Uint8Array) => void (answer = Buffer.from(pixels)) };
-      const task = { ...(await sizeTask("image/png", () => Readable.from([png]), png.length)), shrink };
+      const takePicture = (pixels: Uint8Array): void => void (answer = Buffer.from(pixels));
+      const task = {
+        ...(await sizeTask("image/png", () => Readable.from([png]), png.length)),
+        shrink: order,
+        takePicture,
+      };
       const found = await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       if (isRefusal(found)) return found;
       const [width, rgb] = [answer.readUInt16BE(0), answer.subarray(2)];
       return { width, height: rgb.length / 3 / width, rgb };
     },
-    async inspect(format, open, size, signal, firstPage, commands, onPdf, title) {
+    async inspect(format, open, size, signal, takePicture, commands, onPdf, title) {
       const heldBytes = isHeldWhole(format) ? size : 0;
       if (heldBytes > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
       const isLong = await isLongOfficeWork(format, open, size);
-      const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands, title, isLong };
+      const task = {
+        ...(await sizeTask(format, open, heldBytes)),
+        firstPage: takePicture !== undefined,
+        takePicture,
+        commands,
+        title,
+        isLong,
+      };
       const work = async (turn: AbortSignal) => {
         if (!onPdf) return inspect(task, turn);
         const converted = await convert(task, turn);
@@ -279,25 +290,14 @@ export function createInspection(options: InspectionOptions): Inspection {
       };
       return queue.run({ bytes: task.bytes, isLong, signal }, work).catch(refuseForMemory);
     },
-    async toPdf(format, open, size, signal, title) {
-      if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
-      const task = { ...(await sizeTask(format, open, size)), title };
-      return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
-    },
-    async writeSides(open, order, take, signal) {
-      const found = await inspect(
-        { format: "application/pdf", open, bytes: 0, sides: { order, take } },
-        signal,
-      );
+    toPdf: (format, open, size, signal, title) => convertForPrinter({ format, open, title }, size, signal),
+    async writeSides(open, sides, takeSides, signal) {
+      const found = await inspect({ format: "application/pdf", open, bytes: 0, sides, takeSides }, signal);
       return isRefusal(found) ? found : undefined;
     },
-    async unlock(open, size, password) {
-      if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
-      const task = { ...(await sizeTask("application/pdf", open, size)), password };
-      return printingQueue.run(task, (turn) => convert(task, turn));
-    },
+    unlock: (open, size, password) => convertForPrinter({ format: "application/pdf", open, password }, size),
     formats: async () => [
-      ...new Set([...builtInFormats, ...(Object.keys((await getTools()).makers.found) as DocumentFormat[])]),
+      ...new Set([...builtInFormats, ...(Object.keys((await getConverters()).found) as DocumentFormat[])]),
     ],
     pause: queue.pause,
     idle: queue.idle,

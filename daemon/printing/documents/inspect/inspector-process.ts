@@ -5,9 +5,7 @@ import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { defined } from "#domain/defined.ts";
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "#domain/jobs/document.ts";
-import type { DriverCommand } from "#domain/printers/queue-driver.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { packagesFolder, productFolder } from "#runtime/installation.ts";
@@ -16,15 +14,10 @@ import {
   killGroup,
   maxNestedCpuSeconds,
   ownNode,
-  type Sandbox,
   startConfined,
   wasKilledForMemory,
 } from "#runtime/sandbox.ts";
 import { usualPaper } from "#words/place-usage.ts";
-import type { OfficePlace } from "../convert/converter-interface.ts";
-import type { PdfConverters } from "../convert/pdf-converters.ts";
-import type { ShrinkOrder } from "../convert/pictures/decode-picture.ts";
-import type { PreviewOrder, SidesOrder } from "../convert/sides/write-sides.ts";
 import { fontFolders } from "../convert/text/system-fonts.ts";
 import {
   createFrameReader,
@@ -39,52 +32,15 @@ import { type InspectSettings, maxTimeouts } from "./inspection-limits.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
 import { parseInspectorResult } from "./result-validation.ts";
 
-export interface InspectionTask {
-  readonly format: DocumentFormat;
+/** A request, with its document and the functions that receive what the inspector sends back. */
+export interface InspectionTask extends InspectionRequest {
   readonly open: () => AsyncIterable<Uint8Array>;
-  readonly place?: OfficePlace | undefined;
-  readonly title?: string | undefined;
-  /**
-   * Asks the inspector to render this side (numbered from 1), and to pass it to `take` as PNG if that
-   * succeeds. When this option is set, the result of `inspect` is meaningless.
-   */
-  readonly picture?: {
-    readonly side: number;
-    readonly order: PreviewOrder | undefined;
-    readonly take: (png: Uint8Array) => void;
-  };
-  /** Asks for a picture's pixels instead, in the form that `InspectionRequest` describes. */
-  readonly shrink?: { readonly order: ShrinkOrder; readonly take: (pixels: Uint8Array) => void };
-  /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */
-  readonly firstPage?: ((png: Uint8Array) => void) | undefined;
-  /**
-   * Called at the start of each attempt. The function it returns receives the pieces of the converted PDF.
-   */
-  readonly pdf?: () => (piece: Uint8Array) => void;
-  readonly password?: string;
-  /**
-   * Asks the inspector to write the printed sides instead. `take` gets an empty piece after each side, and may
-   * return a promise for which the inspector then waits.
-   */
-  readonly sides?: {
-    readonly order: SidesOrder;
-    readonly take: (piece: Uint8Array) => Promise<void> | undefined;
-  };
-  readonly commands?: readonly DriverCommand[] | undefined;
-}
-
-export interface Inspector {
-  readonly pid: number | undefined;
-  /** True while the inspector can be given another document. */
-  readonly fit: boolean;
-  /**
-   * Inspects one document. Rejects with InspectorLost if the process dies, with the source's error if the
-   * source fails, or with the signal's reason.
-   */
-  inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal>;
-  kill(): void;
-  /** Resolves when the process has exited. */
-  readonly gone: Promise<void>;
+  /** Receives what `picture`, `shrink` or `firstPage` asks for. */
+  readonly takePicture?: ((picture: Uint8Array) => void) | undefined;
+  /** Called at the start of each attempt. The function it returns receives the pieces of the converted PDF. */
+  readonly beginPdf?: () => (piece: Uint8Array) => void;
+  /** Gets an empty piece after each side, and may return a promise for which the inspector then waits. */
+  readonly takeSides?: (piece: Uint8Array) => Promise<void> | undefined;
 }
 
 /** Thrown when an inspector exits or is killed before it sends a result. */
@@ -97,13 +53,6 @@ export class InspectorLost extends Error {
     this.exceededMs = exceededMs;
     this.lackedMemory = lackedMemory;
   }
-}
-
-export interface InspectorOptions {
-  readonly clock: Clock;
-  readonly sandbox: Sandbox;
-  readonly settings: InspectSettings;
-  readonly makers: PdfConverters;
 }
 
 /**
@@ -148,19 +97,15 @@ const maxDocuments = 2_000;
 const program = fileURLToPath(new URL("./inspector-child.ts", import.meta.url));
 const packages = join(packagesFolder, "node_modules");
 
-/** Starts an inspector in the sandbox, with limits on memory, processor time and files. */
-export function startInspector(options: InspectorOptions): Inspector {
-  const { settings, sandbox, makers } = options;
-  const child = startConfined(sandbox, ownNode, [...nodeFlags, program], {
+/** Starts an inspector process in the sandbox, with limits on memory, processor time and files. */
+const startProcess = ({ settings, makers }: InspectorSetup): ChildProcess =>
+  startConfined(makers.sandbox, ownNode, [...nodeFlags, program], {
     limits: { dataBytes, cpuSeconds, fileBytes: settings.maxBytes * 2, openFiles },
     stdio: ["pipe", "ignore", "ignore", "pipe"],
     // Room for a document, its converted PDF, and the converter's temporary files.
     scratchBytes: settings.maxBytes * 2,
     sees: [ownNode, join(productFolder, "daemon"), packages, join(productFolder, "package.json")],
   });
-  const setup: InspectorSetup = { settings, makers };
-  return new RunningInspector(child, setup, options.clock);
-}
 
 /**
  * Node's permissions for an inspector: read its own code and the fonts, write to tmpfs, start programs, and
@@ -180,24 +125,24 @@ const nodeFlags = [
   `--wasm-max-mem-pages=${wasmPages}`,
 ];
 
-class RunningInspector implements Inspector {
+export class Inspector {
+  /** Resolves when the process has exited. */
   readonly gone: Promise<void>;
   readonly #child: ChildProcess;
   readonly #input: Writable;
   readonly #output: Readable | null;
-  readonly #timeoutMs: number;
-  readonly #maxPages: number;
+  readonly #settings: InspectSettings;
   readonly #clock: Clock;
   #onFrame: ((frame: Frame) => void) | undefined;
-  #onLost: ((error: Error) => void) | undefined;
+  #onLost: (() => void) | undefined;
   #documents = 0;
   #fit = true;
 
-  constructor(child: ChildProcess, setup: InspectorSetup, clock: Clock) {
+  constructor(setup: InspectorSetup, clock: Clock) {
+    const child = startProcess(setup);
     this.#child = child;
     this.#clock = clock;
-    this.#timeoutMs = setup.settings.timeoutMs;
-    this.#maxPages = setup.settings.maxPages;
+    this.#settings = setup.settings;
     this.#input = child.stdin as Writable;
     // A pipe breaks when the process is exiting. Killing it then would hide why it ended.
     const retire = (): void => void (this.#fit = false);
@@ -205,7 +150,7 @@ class RunningInspector implements Inspector {
     this.gone = new Promise((resolve) => {
       const end = (): void => {
         this.#fit = false;
-        this.#onLost?.(new Error("ended"));
+        this.#onLost?.();
         resolve();
       };
       child.once("exit", end);
@@ -229,6 +174,7 @@ class RunningInspector implements Inspector {
     return this.#child.pid;
   }
 
+  /** True while the inspector can be given another document. */
   get fit(): boolean {
     return this.#fit;
   }
@@ -238,13 +184,17 @@ class RunningInspector implements Inspector {
     killGroup(this.#child);
   }
 
-  async inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
-    signal?.throwIfAborted();
-    const takePdf = task.pdf?.();
-    const takePicture = (task.picture ?? task.shrink)?.take ?? task.firstPage;
+  /**
+   * Inspects one document. Rejects with InspectorLost if the process dies, with the source's error if the
+   * source fails, or with the signal's reason.
+   */
+  async inspect(task: InspectionTask, signal: AbortSignal): Promise<DocumentFacts | Refusal> {
+    signal.throwIfAborted();
+    const { takePicture, takeSides } = task;
+    const takePdf = task.beginPdf?.();
     const resultReceived = Promise.withResolvers<void>();
     const stop = (): void => this.kill();
-    const timeoutMs = this.#timeoutMs * (slowFormats.includes(task.format) ? slowTimeoutFactor : 1);
+    const timeoutMs = this.#settings.timeoutMs * (slowFormats.includes(task.format) ? slowTimeoutFactor : 1);
     let exceededMs: number | undefined;
     const expire = (): void => {
       exceededMs = timeoutMs;
@@ -256,13 +206,13 @@ class RunningInspector implements Inspector {
       cancelTimeout();
       if (this.#onFrame) cancelTimeout = this.#clock.after(timeoutMs, expire);
     };
-    signal?.addEventListener("abort", stop, { once: true });
+    signal.addEventListener("abort", stop, { once: true });
     const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
       this.#onLost = (): void => reject(new InspectorLost(wasKilledForMemory(this.#child), exceededMs));
       this.#onFrame = (frame): void => {
-        if (task.sides && (frame.kind === frameKinds.bytes || frame.kind === frameKinds.side)) {
+        if (takeSides && (frame.kind === frameKinds.bytes || frame.kind === frameKinds.side)) {
           cancelTimeout(); // the time for which the printer takes nothing does not count
-          this.#waitFor(task.sides.take(frame.payload), renewTimeout);
+          this.#waitFor(takeSides(frame.payload), renewTimeout);
         } else if (frame.kind === frameKinds.progress) {
           if (++timeouts <= maxTimeouts) renewTimeout();
         } else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);
@@ -277,16 +227,16 @@ class RunningInspector implements Inspector {
     });
     // avoid an unhandled rejection, since `result` is not awaited until the document has been sent
     result.catch(() => {});
-    if (!this.#fit) this.#onLost?.(new Error("ended"));
+    if (!this.#fit) this.#onLost?.();
     try {
       await this.#send(task, resultReceived.promise);
       return await result;
     } catch (error) {
-      signal?.throwIfAborted();
+      signal.throwIfAborted();
       throw error;
     } finally {
       cancelTimeout();
-      signal?.removeEventListener("abort", stop);
+      signal.removeEventListener("abort", stop);
       this.#onFrame = undefined;
       this.#onLost = undefined;
       this.#output?.resume();
@@ -306,7 +256,7 @@ class RunningInspector implements Inspector {
   }
 
   #acceptResult(frame: Frame): DocumentFacts | Refusal | undefined {
-    const result = parseInspectorResult(frame.payload, this.#maxPages);
+    const result = parseInspectorResult(frame.payload, this.#settings.maxPages);
     if (result === undefined) return undefined;
     this.#documents += 1;
     if (result.spent || result.resident > maxResidentBytes || this.#documents >= maxDocuments)
@@ -320,16 +270,8 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, picture, firstPage, pdf, password, sides, shrink, commands, place, title } = task;
-    const begin: InspectionRequest = {
-      format,
-      paper: usualPaper(),
-      ...(picture ? { picture: { side: picture.side, order: picture.order } } : {}),
-      ...(firstPage ? { firstPage: true } : {}),
-      ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, sides: sides?.order, shrink: shrink?.order, commands, place, title }),
-    };
-    this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
+    // JSON leaves out the task's functions.
+    this.#input.write(encodeJsonFrame(frameKinds.begin, { ...task, paper: usualPaper() }));
     // A race of each piece with one lasting promise would keep all pieces in memory until that settles.
     let isStopped = false;
     let wake: ((nothing: undefined) => void) | undefined;

@@ -2,13 +2,7 @@
 // compromised that process.
 import { z } from "zod";
 import { defined } from "#domain/defined.ts";
-import {
-  type DocumentFacts,
-  maxTicketCopies,
-  type Reflow,
-  type SizeClass,
-  sidesModes,
-} from "#domain/jobs/document.ts";
+import { type DocumentFacts, maxTicketCopies, type SizeClass, sidesModes } from "#domain/jobs/document.ts";
 import { driverOptions, removedCommands } from "#domain/jobs/driver-file.ts";
 import { allFinishes } from "#domain/jobs/options/finishings.ts";
 import { isOptionName } from "#domain/jobs/options/print-options.ts";
@@ -107,7 +101,14 @@ const factsSchema = z.object({
     }),
   ),
   estimated: flag,
-  reflow: hint(fields),
+  reflow: hint(
+    z.object({
+      pages: hint(z.object({ stated: count })),
+      replacedFont: flag,
+      linkedPicture: flag,
+      unprintedMarkup: flag,
+    }),
+  ),
   driver: hint(driverSchema),
   needsCorrection: flag,
   engine: z.string().max(maxEngineNameLength),
@@ -133,21 +134,10 @@ function parseFacts(value: unknown): DocumentFacts {
   return defined({
     ...facts,
     raster: raster && defined(raster),
-    reflow: reflow && parseReflow(reflow, pages),
+    reflow: reflow && defined({ ...reflow, pages: reflow.pages && { ...reflow.pages, counted: pages } }),
     driver: driver && defined(driver),
   }) as DocumentFacts;
 }
-
-const parseReflow = (
-  { pages, replacedFont, linkedPicture, unprintedMarkup }: Record<string, unknown>,
-  counted: number,
-): Reflow =>
-  defined({
-    pages: isObject(pages) && isCount(pages["stated"]) ? { stated: pages["stated"], counted } : undefined,
-    replacedFont: replacedFont === true || undefined,
-    linkedPicture: linkedPicture === true || undefined,
-    unprintedMarkup: unprintedMarkup === true || undefined,
-  });
 
 /** Of a refusal's details only numbers are accepted, such as the number of a page that is too large. */
 function parseRefusal(value: unknown): Refusal {
@@ -157,6 +147,3 @@ function parseRefusal(value: unknown): Refusal {
   );
   return refuse(refused, details && Object.fromEntries(numbers.slice(0, 4)));
 }
-
-const isCount = (value: unknown): value is number => count.safeParse(value).success;
-const isObject = (value: unknown): value is Record<string, unknown> => fields.safeParse(value).success;

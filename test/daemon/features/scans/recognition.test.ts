@@ -9,7 +9,7 @@ import { degrees, PDFDocument, PDFName } from "@cantoo/pdf-lib";
 import { isBlankPage } from "#features/scans/recognition/gray-page.ts";
 import type { RecognitionOptions } from "#features/scans/recognition/protocol.ts";
 import { findRecognizer } from "#features/scans/recognition/recognition-process.ts";
-import { firstTagValue, readTiffPages, tiffTags } from "#printing/documents/convert/pictures/tiff-pages.ts";
+import { readTiffPages } from "#printing/documents/convert/pictures/tiff-pages.ts";
 import { sniffFormat } from "#printing/documents/format-detection.ts";
 import {
   extractText,
@@ -158,8 +158,8 @@ if (isSweep) {
       if (!device.includes("-dMaxStripSize=0")) return;
       const [page] = readTiffPages(scan, 1) ?? [];
       assert.ok(page);
-      const strip = scan.subarray(firstTagValue(page, tiffTags.stripOffsets, 0));
-      assert.ok(pdf.includes(strip.subarray(0, firstTagValue(page, tiffTags.stripBytes, 0))));
+      const strip = scan.subarray(page.first("stripOffsets", 0));
+      assert.ok(pdf.includes(strip.subarray(0, page.first("stripBytes", 0))));
     });
 
   test("a 10 MB compact scan with a text mask and a colour profile becomes PDF/A", {

@@ -10,7 +10,7 @@ import type { BoxId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { createHeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { Locks } from "#printing/jobs/job-pin-and-password.ts";
 import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
@@ -26,7 +26,7 @@ const always = (): boolean => true;
 /** A fake inspection that accepts one password and returns the document's content unchanged. */
 const inspection: Pick<Inspection, "unlock"> = {
   unlock: async (open, _size, password) => {
-    const document = createHeldDocument(undefined);
+    const document = new HeldDocument(undefined);
     for await (const piece of open()) document.append(piece);
     if (password !== "sésame") return refuse("document-password-error");
     return {

@@ -2,7 +2,7 @@
 import { type SizeClass, sizeClass } from "#domain/jobs/paper/paper-size.ts";
 import { usualPaper } from "#words/place-usage.ts";
 import type { Picture } from "./picture-pdf.ts";
-import { readTiffPages, tiffTags } from "./tiff-pages.ts";
+import { readTiffPages } from "./tiff-pages.ts";
 
 export interface JpegPicture extends Picture {
   /** Set if its CMYK is the amount of ink. Adobe's programs store the opposite. */
@@ -66,7 +66,7 @@ export function readJpegPicture(jpeg: Uint8Array): JpegPicture | undefined {
     width: frame.readUInt16BE(7),
     height: frame.readUInt16BE(5),
     stream: { about: `${about}/Filter/DCTDecode`, bytes },
-    orientation: (exif && readTiffPages(exif, 1)?.[0]?.numbers(tiffTags.orientation)[0]) ?? 1,
+    orientation: (exif && readTiffPages(exif, 1)?.[0]?.numbers("orientation")[0]) ?? 1,
     storesInk,
     dpi:
       perInch && jfif && jfif.length >= 16

@@ -5,7 +5,7 @@ import { freeBuffer } from "#runtime/memory.ts";
 import { compressStream } from "../write-pdf.ts";
 import { readPixels } from "./decode-picture.ts";
 import type { Picture } from "./picture-pdf.ts";
-import { readTiffPages, tiffTags } from "./tiff-pages.ts";
+import { readTiffPages } from "./tiff-pages.ts";
 
 export async function packPicture(picture: Sharp, header: Metadata): Promise<Picture> {
   if (header.space === "cmyk") {
@@ -22,7 +22,7 @@ async function packBits(picture: Sharp): Promise<Picture> {
     .tiff({ compression: "none", predictor: "none", bitdepth: 1 })
     .toBuffer({ resolveWithObject: true });
   const { width, height } = info;
-  const start = readTiffPages(data, 1)?.[0]?.numbers(tiffTags.stripOffsets)[0] ?? 0;
+  const start = readTiffPages(data, 1)?.[0]?.numbers("stripOffsets")[0] ?? 0;
   const lines = data.subarray(start, start + Math.ceil(width / 8) * height);
   return { width, height, bits: 1, stream: compressStream(lines, "/ColorSpace/DeviceGray") };
 }

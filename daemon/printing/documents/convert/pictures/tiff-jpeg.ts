@@ -3,7 +3,7 @@
 import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 import { jpegBits, jpegMarkers, listJpegSegments, readJpegPicture } from "./jpeg-header.ts";
 import type { Picture } from "./picture-pdf.ts";
-import { firstTagValue, type TiffPage, tiffTags } from "./tiff-pages.ts";
+import type { TiffPage } from "./tiff-pages.ts";
 
 const oldJpegCompression = 6;
 const jpegCompression = 7;
@@ -29,30 +29,28 @@ interface Strip {
 
 /** Returns a page as one JPEG, or undefined if that is impossible and the page must be decoded. */
 export function readJpegPage(page: TiffPage, document: ByteSource): Picture | undefined {
-  const isOld = firstTagValue(page, tiffTags.compression, 1) === oldJpegCompression;
+  const isOld = page.first("compression", 1) === oldJpegCompression;
   const jpeg = isOld ? cutOldJpeg(page, document) : joinJpegStrips(page, document);
   return jpeg && readJpegPicture(jpeg);
 }
 
 /** In the obsolete scheme of TIFF 6.0 §22, which sharp lacks, a JPEG file runs to the end of the only strip. */
 function cutOldJpeg(page: TiffPage, document: ByteSource): Uint8Array | undefined {
-  const [strip = 0, ...others] = page.numbers(tiffTags.stripOffsets);
-  const end = strip + firstTagValue(page, tiffTags.stripBytes, 0);
-  return others.length > 0
-    ? undefined
-    : document.slice(firstTagValue(page, tiffTags.oldJpegOffset, strip), end);
+  const [strip = 0, ...others] = page.numbers("stripOffsets");
+  const end = strip + page.first("stripBytes", 0);
+  return others.length > 0 ? undefined : document.slice(page.first("oldJpegOffset", strip), end);
 }
 
 function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | undefined {
-  const [samples, transform] = colorLayouts[firstTagValue(page, tiffTags.photometric, 0)] ?? [0, 0];
+  const [samples, transform] = colorLayouts[page.first("photometric", 0)] ?? [0, 0];
   if (
-    firstTagValue(page, tiffTags.compression, 1) !== jpegCompression ||
-    firstTagValue(page, tiffTags.samples, 1) !== samples ||
-    firstTagValue(page, tiffTags.planes, 1) !== 1
+    page.first("compression", 1) !== jpegCompression ||
+    page.first("samples", 1) !== samples ||
+    page.first("planes", 1) !== 1
   )
     return undefined;
-  const offsets = page.numbers(tiffTags.stripOffsets);
-  const lengths = page.numbers(tiffTags.stripBytes);
+  const offsets = page.numbers("stripOffsets");
+  const lengths = page.numbers("stripBytes");
   if (offsets.length === 0 || offsets.length !== lengths.length) return undefined;
 
   const strips: Strip[] = [];
@@ -72,9 +70,9 @@ function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | unde
   const [firstStrip] = strips;
   if (!firstStrip) return undefined;
 
-  const width = firstTagValue(page, tiffTags.width, 0);
-  const height = firstTagValue(page, tiffTags.height, 0);
-  const rows = Math.min(height, firstTagValue(page, tiffTags.rowsPerStrip, height));
+  const width = page.first("width", 0);
+  const height = page.first("height", 0);
+  const rows = Math.min(height, page.first("rowsPerStrip", height));
   const interval = restartIntervalOf(firstStrip.frame, width, rows);
   if (strips.length !== Math.ceil(height / rows) || firstStrip.frame.readUInt16BE(7) !== width)
     return undefined;
@@ -84,7 +82,7 @@ function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | unde
   return Buffer.concat([
     Buffer.from([0xff, 0xd8]),
     Buffer.from([0xff, 0xee, 0, 14, ...Buffer.from("Adobe"), 0, 100, 0, 0, 0, 0, transform]),
-    extractTables(Buffer.from(page.bytes(tiffTags.jpegTables))),
+    extractTables(Buffer.from(page.bytes("jpegTables"))),
     firstStrip.tables,
     frame,
     strips.length > 1
@@ -124,11 +122,9 @@ const extractTables = (jpeg: Buffer): Buffer =>
   );
 
 function readStrip(jpeg: Buffer): Strip | undefined {
-  const found: Buffer[] = [];
   let frame: Buffer | undefined;
   for (const { marker, segment, end } of listJpegSegments(jpeg)) {
-    if (marker === quantization || marker === huffman) found.push(segment);
-    else if (marker === baseline || marker === extended) frame = segment;
+    if (marker === baseline || marker === extended) frame = segment;
     else if (marker === restart && (segment[4] || segment[5]))
       return undefined; // the strip has its own restart intervals
     else if (marker === scan) {
@@ -136,7 +132,7 @@ function readStrip(jpeg: Buffer): Strip | undefined {
       const isWhole =
         frame !== undefined && frame.length >= 11 && frame[4] === jpegBits && segment[4] === frame[9];
       return isWhole && frame && last !== undefined
-        ? { tables: Buffer.concat(found), frame, header: segment, data: jpeg.subarray(end, last) }
+        ? { tables: extractTables(jpeg), frame, header: segment, data: jpeg.subarray(end, last) }
         : undefined;
     }
   }

@@ -4,12 +4,14 @@ import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 
 export interface TiffPage {
   /** The values of a tag; empty if the page lacks it. */
-  numbers(tag: number): readonly number[];
+  numbers(tag: TiffTag): readonly number[];
+  /** The first value of a tag, or `fallback` if the page lacks it. */
+  first(tag: TiffTag, fallback: number): number;
   /** The raw bytes of a tag's value. */
-  bytes(tag: number): Uint8Array;
+  bytes(tag: TiffTag): Uint8Array;
 }
 
-export const tiffTags = {
+const tiffTags = {
   subfile: 254,
   width: 256,
   height: 257,
@@ -27,14 +29,13 @@ export const tiffTags = {
   planes: 284,
   group4Options: 293,
   resolutionUnit: 296,
+  pageNumber: 297,
   extraSamples: 338,
   jpegTables: 347,
   oldJpegOffset: 513,
 } as const;
 
-/** The first value of a page's tag, or `fallback` if the tag is absent. */
-export const firstTagValue = (page: TiffPage, tag: number, fallback: number): number =>
-  page.numbers(tag)[0] ?? fallback;
+export type TiffTag = keyof typeof tiffTags;
 
 /**
  * The file layouts by magic number (42 is TIFF, 43 is BigTIFF). Each gives the position at which the first
@@ -78,8 +79,8 @@ export function readTiffPages(document: ByteSource, maxPages: number): readonly 
     const entryOffsets = new Map<number, number>();
     for (let at = 0; at + entry <= table.length; at += entry)
       entryOffsets.set(toNumber(table.subarray(at, at + 2)), entries + at);
-    const read = (tag: number): { bytes: Uint8Array; type: number; size: number } => {
-      const entryOffset = entryOffsets.get(tag);
+    const read = (tag: TiffTag): { bytes: Uint8Array; type: number; size: number } => {
+      const entryOffset = entryOffsets.get(tiffTags[tag]);
       const type = entryOffset === undefined ? 0 : readNumber(entryOffset + 2, 2);
       const size = typeSizes[type - 1] ?? 0;
       if (entryOffset === undefined || size === 0) return { bytes: new Uint8Array(0), type, size: 1 };
@@ -89,6 +90,9 @@ export function readTiffPages(document: ByteSource, maxPages: number): readonly 
     };
     return {
       bytes: (tag) => read(tag).bytes,
+      first(tag, fallback) {
+        return this.numbers(tag)[0] ?? fallback;
+      },
       numbers(tag) {
         const { bytes, type, size } = read(tag);
         return Array.from({ length: Math.floor(bytes.length / size) }, (_, i) => {

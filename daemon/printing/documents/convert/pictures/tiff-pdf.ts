@@ -9,7 +9,7 @@ import { type PicturePage, streamPicturesPdf } from "./pictures-pdf.ts";
 import { readFaxPage } from "./tiff-fax.ts";
 import { readJpegPage } from "./tiff-jpeg.ts";
 import { isPage, isWithinFile, placeOnPage } from "./tiff-layout.ts";
-import { firstTagValue, readTiffPages, type TiffPage, tiffTags } from "./tiff-pages.ts";
+import { readTiffPages, type TiffPage } from "./tiff-pages.ts";
 
 /** TIFFs with deeper samples hold measurement data. */
 const maxBitsPerSample = 16;
@@ -42,12 +42,12 @@ export async function convertTiffToPdf(
 }
 
 async function decodePage(document: HeldDocument, page: TiffPage, index: number): Promise<Picture | Refusal> {
-  const bits = firstTagValue(page, tiffTags.bits, 1);
-  const photometric = firstTagValue(page, tiffTags.photometric, 0);
+  const bits = page.first("bits", 1);
+  const photometric = page.first("photometric", 0);
   if (bits > (photometric === cmyk ? 8 : maxBitsPerSample)) return refuse("document-unreadable");
   // Only these two kinds of extra sample are transparency: premultiplied and straight alpha.
-  const hasAlpha = [1, 2].includes(firstTagValue(page, tiffTags.extraSamples, 0));
-  const isBilevel = bits === 1 && firstTagValue(page, tiffTags.samples, 1) === 1 && photometric <= 1;
+  const hasAlpha = [1, 2].includes(page.first("extraSamples", 0));
+  const isBilevel = bits === 1 && page.first("samples", 1) === 1 && photometric <= 1;
   return decodePicture(
     document,
     { page: index, maxPixels: maxPixels * (isBilevel ? 8 : 1) },

@@ -50,25 +50,22 @@ export class LineAssembler implements PixelSink {
 /** Transforms a line. The result is valid only until the next call. */
 export type LineFilter = (line: Uint8Array) => Uint8Array;
 
-/**
- * Creates the filter that converts a page's lines to 8-bit brightness values, with 1 (grey) or 3 (RGB)
- * channels.
- */
+/** Creates the filter that converts a page's lines to 8-bit brightness values: grey, or RGB for a colour page. */
 export function createPixelReader(page: RasterPage, channels: 1 | 3): LineFilter {
-  const { width, bits, unitBytes, bytesPerSample: step, color, isInk } = page;
+  const { width, bits, unitBytes, color, isInk } = page;
+  const step = bits >> 3;
   if (bits === 8 && !isInk && unitBytes === channels) return (line) => line;
   const pixels = new Uint8Array(width * channels);
   const invert = isInk ? 0xff : 0;
   if (color === "gray") {
     const mask = (1 << Math.min(bits, 8)) - 1;
     return (line) => {
-      for (let x = 0, to = 0; x < width; x++) {
+      for (let x = 0; x < width; x++) {
         const sample =
           bits >= 8
             ? (line[x * step] as number)
             : ((line[(x * bits) >> 3] as number) >> (8 - bits - ((x * bits) & 7))) & mask;
-        const light = ((sample * 0xff) / mask) ^ invert;
-        for (let channel = 0; channel < channels; channel++) pixels[to++] = light;
+        pixels[x] = ((sample * 0xff) / mask) ^ invert;
       }
       return pixels;
     };

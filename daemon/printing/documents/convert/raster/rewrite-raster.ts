@@ -107,20 +107,20 @@ class PageWriter {
     this.#write(writePageHeader(target as RasterFormat, header, this.#keepsHeaders ? original : undefined));
 
     const [across, down] = page.transform ?? uprightTransform;
-    const channels = isColorType(type) ? 3 : 1;
     const isMirrored = across !== transform[0];
     const lines = this.#createLineSink(down !== transform[1]);
-    const dropsColor = (gray || isTintedPage(this.#order, number)) && channels === 3;
+    const dropsColor = (gray || isTintedPage(this.#order, number)) && isColorType(type);
     const keepsPixels = page.type === type && !page.isInk && !dropsColor;
     if (keepsPixels && width === page.width && height === page.height)
       return isMirrored ? new RunMirror(page, lines) : new RunCopier(page, lines);
-    const readPixels = dropsColor ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
+    const channels = isColorType(type) && page.color !== "gray" && !dropsColor ? 3 : 1;
+    const readPixels = createPixelReader(page, channels);
     const scaleLine = createLineScaler(page.width, width, channels, isMirrored);
     const addLine = createRowScaler(
       page.height,
       height,
       width * channels,
-      createLineEncoder(width, type, lines.add),
+      createLineEncoder(header, channels, lines.add),
     );
     return new LineAssembler(page, (line, repeat, isLast) => {
       addLine(scaleLine(readPixels(line)), repeat);
@@ -166,14 +166,4 @@ class PageWriter {
     this.#block = this.#block.subarray(this.#blockFilled);
     this.#blockFilled = 0;
   }
-}
-
-/** Reads the pixels of a grey job for a printer that takes RGB only. */
-function createGrayAsRgbReader(page: RasterPage): (line: Uint8Array) => Uint8Array {
-  const toGray = createPixelReader(page, 1);
-  const toRgb = createPixelReader(
-    { ...page, color: "gray", bits: 8, bytesPerSample: 1, unitBytes: 1, isInk: false },
-    3,
-  );
-  return (line) => toRgb(toGray(line));
 }

@@ -99,13 +99,10 @@ const maxLineRepeat = 256;
 /** The most pixels that one code can stand for. */
 export const maxRun = 128;
 
-/**
- * Creates the encoder for a page's lines. Its input is brightness values: three bytes per pixel for RGB
- * types, otherwise one.
- */
+/** Creates the encoder for a page's lines. Its input is brightness values, with `channels` bytes for each pixel. */
 export function createLineEncoder(
-  width: number,
-  type: RasterType,
+  { width, type }: PageHeader,
+  channels: 1 | 3,
   write: (encoded: Uint8Array) => void,
 ): (line: Uint8Array, repeat: number) => void {
   const unitBytes = type.includes("rgb") ? 3 : 1;
@@ -117,6 +114,10 @@ export function createLineEncoder(
       write(encoded.subarray(0, length));
     }
   };
+  if (channels < unitBytes) {
+    const rgb = new Uint8Array(width * 3);
+    return (line, repeat) => encode(spreadGray(line, rgb), repeat);
+  }
   if (!type.startsWith("black")) return encode;
   const ink = new Uint8Array(type === "black_8" ? width : Math.ceil(width / 8));
   let row = 0;
@@ -128,6 +129,11 @@ export function createLineEncoder(
     else for (let i = 0; i < repeat; i++) encode(dither(line, row + i, ink), 1);
     row += repeat;
   };
+}
+
+function spreadGray(gray: Uint8Array, rgb: Uint8Array): Uint8Array {
+  for (let x = 0; x < gray.length; x++) rgb[3 * x] = rgb[3 * x + 1] = rgb[3 * x + 2] = gray[x] as number;
+  return rgb;
 }
 
 /** The 4 × 4 Bayer dither matrix, as brightness thresholds. */

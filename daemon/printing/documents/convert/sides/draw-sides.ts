@@ -35,45 +35,56 @@ export async function* drawSides(
   const sides = spec.impressions / spec.copies;
   const isLong = sides >= minLongSides;
   const isShared = isRaster(spec.target) && isLong && !memoryQueue.isTight && availableParallelism() > 1;
-  const pipes = new SidePipes(isShared ? 2 : 1);
+  const pipes = Array.from({ length: isShared ? 2 : 1 }, () => new SidePipe());
+  const begun = Promise.withResolvers<void>();
+  let hasBegun = false;
   const ended = new AbortController();
   const need = {
-    bytes: pipes.count * (await estimateConversion(spec, bytes, document)),
+    bytes: pipes.length * (await estimateConversion(spec, bytes, document)),
     isLong,
     // Once its first bytes are sent, a conversion runs at the printer's pace, so it counts as long work.
-    isOverdue: () => pipes.hasBegun,
+    isOverdue: () => hasBegun,
     urgency: "printer",
     signal: AbortSignal.any([signal, ended.signal]),
   } as const;
   const fill = async (turn: AbortSignal): Promise<void> => {
     // The memory queue reruns work that it has aborted, which here would send sides twice.
-    if (pipes.hasBegun) throw new Fault("engine-failed", "memory ran out amid the sides", { retry: "later" });
+    if (hasBegun) throw new Fault("engine-failed", "memory ran out amid the sides", { retry: "later" });
     const failed = new AbortController();
     const stop = AbortSignal.any([turn, failed.signal]);
     const writeShare = async (first: number): Promise<void> => {
+      const pipe = pipes[first] as SidePipe;
       try {
-        const share = { first, of: pipes.count };
-        const take = (piece: Uint8Array) => pipes.write(first, piece);
+        const share = { first, of: pipes.length };
+        const take = (piece: Uint8Array) => {
+          hasBegun = true;
+          begun.resolve();
+          return pipe.write(piece);
+        };
         const refusal = await inspection.writeSides(document, { ...order, share }, take, stop);
         if (refusal) throw toFault(refusal, order);
       } catch (error) {
         // Once sides have been made, the other process goes on, because it may still owe an earlier one.
-        if (pipes.hasBegun) pipes.end(first, turn.aborted ? turn.reason : error);
+        if (hasBegun) pipe.end(turn.aborted ? turn.reason : error);
         else failed.abort(error);
       }
     };
     // The first side does not wait for the start of a second process.
     const own = writeShare(0);
-    await Promise.race([own, pipes.begun.promise]);
-    await Promise.all([own, pipes.count > 1 && pipes.hasBegun && writeShare(1)]);
+    await Promise.race([own, begun.promise]);
+    await Promise.all([own, pipes.length > 1 && hasBegun && writeShare(1)]);
     failed.signal.throwIfAborted();
   };
-  memoryQueue.run(need, fill).then(
-    () => pipes.endAll(),
-    (error: unknown) => pipes.endAll(error),
-  );
+  const endAll = (error?: unknown): void => {
+    for (const pipe of pipes) pipe.end(error);
+  };
+  memoryQueue.run(need, fill).then(endAll, endAll);
   try {
-    for (let side = 0, piece = await pipes.read(0); piece; piece = await pipes.read(side % pipes.count)) {
+    for (
+      let side = 0, piece = await pipes[0]?.read();
+      piece;
+      piece = await pipes[side % pipes.length]?.read()
+    ) {
       signal.throwIfAborted();
       if (piece.length > 0) yield piece;
       else if (isRaster(spec.target)) {
@@ -86,54 +97,36 @@ export async function* drawSides(
   }
 }
 
-/** One buffer for each process. An error comes out after all that was written before it. */
-class SidePipes {
-  hasBegun = false;
-  readonly begun = Promise.withResolvers<void>();
-  readonly count: number;
-  readonly #pipes;
-
-  constructor(count: number) {
-    this.count = count;
-    this.#pipes = Array.from({ length: count }, () => {
-      const strategy = new ByteLengthQueuingStrategy({ highWaterMark: maxAheadBytes });
-      const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>({}, strategy);
-      return {
-        reader: readable.getReader(),
-        writer: writable.getWriter(),
-        isEnded: false,
-        error: undefined as unknown,
-      };
-    });
-  }
+/** The buffer of one process. An error comes out after all that was written before it. */
+class SidePipe {
+  readonly #stream = new TransformStream<Uint8Array, Uint8Array>(
+    {},
+    new ByteLengthQueuingStrategy({ highWaterMark: maxAheadBytes }),
+  );
+  readonly #reader = this.#stream.readable.getReader();
+  readonly #writer = this.#stream.writable.getWriter();
+  #isEnded = false;
+  #error: unknown;
 
   /** Returns a promise if the buffer is full, which resolves when it has room again. */
-  write(index: number, piece: Uint8Array): Promise<void> | undefined {
-    const pipe = this.#pipes[index];
-    if (!pipe || pipe.isEnded) return undefined;
-    this.hasBegun = true;
-    this.begun.resolve();
-    void pipe.writer.write(piece);
-    return (pipe.writer.desiredSize ?? 0) > 0 ? undefined : pipe.writer.ready;
+  write(piece: Uint8Array): Promise<void> | undefined {
+    if (this.#isEnded) return undefined;
+    void this.#writer.write(piece);
+    return (this.#writer.desiredSize ?? 0) > 0 ? undefined : this.#writer.ready;
   }
 
-  end(index: number, error?: unknown): void {
-    const pipe = this.#pipes[index];
-    if (!pipe || pipe.isEnded) return;
-    Object.assign(pipe, { isEnded: true, error });
-    void pipe.writer.close();
-  }
-
-  endAll(error?: unknown): void {
-    for (const index of this.#pipes.keys()) this.end(index, error);
+  end(error: unknown): void {
+    if (this.#isEnded) return;
+    this.#isEnded = true;
+    this.#error = error;
+    void this.#writer.close();
   }
 
   /** Returns undefined at the end. */
-  async read(index: number): Promise<Uint8Array | undefined> {
-    const pipe = this.#pipes[index];
-    const piece = (await pipe?.reader.read())?.value;
-    if (!piece && pipe?.error !== undefined) throw pipe.error;
-    return piece;
+  async read(): Promise<Uint8Array | undefined> {
+    const { value } = await this.#reader.read();
+    if (!value && this.#error !== undefined) throw this.#error;
+    return value;
   }
 }
 

@@ -84,3 +84,7 @@ export const uprightSizeOf = ({ size, isTurned }: Side): PaperSize => (isTurned 
 /** Maps points on the side as its reader holds it to points on the sheet. */
 export const uprightToSheet = ({ size, isTurned }: Pick<Side, "size" | "isTurned">): Matrix =>
   isTurned ? [0, 1, -1, 0, size[0], 0] : quarterTurns[0];
+
+/** The inverse of `uprightToSheet`. */
+export const sheetToUpright = ({ size, isTurned }: Side): Matrix =>
+  isTurned ? [0, -1, 1, 0, 0, size[0]] : quarterTurns[0];

@@ -4,9 +4,10 @@ import {
   isDict,
   isName,
   isRef,
-  PdfDamage,
   type PdfRef,
   type PdfValue,
+  unescapeName,
+  unlessDamaged,
 } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 
 const maxContentBytes = 192 * 1024 * 1024;
@@ -15,14 +16,9 @@ const maxContentBytes = 192 * 1024 * 1024;
 export function readContents(file: PdfFile, streams: readonly PdfRef[]): Buffer {
   let bytesLeft = maxContentBytes;
   const parts = streams.flatMap(({ ref }) => {
-    try {
-      const bytes = file.readContentStream(ref, bytesLeft);
-      bytesLeft -= bytes.length;
-      return [bytes, Buffer.from("\n")];
-    } catch (error) {
-      if (error instanceof PdfDamage) return [];
-      throw error;
-    }
+    const bytes = unlessDamaged(() => file.readContentStream(ref, bytesLeft));
+    bytesLeft -= bytes?.length ?? 0;
+    return bytes ? [bytes, Buffer.from("\n")] : [];
   });
   return Buffer.concat(parts);
 }
@@ -61,7 +57,5 @@ function listNames(file: PdfFile, streams: readonly PdfRef[]): string[] {
       .toString("latin1")
       .match(/(?<=\/)[^\0\t\n\f\r /[\]()<>{}%]+/g),
   );
-  return Array.from(written, (name) =>
-    name.replaceAll(/#([0-9a-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))),
-  );
+  return Array.from(written, unescapeName);
 }

@@ -3,7 +3,7 @@
 // profiles, and names of glyphs.
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
-import { buildPdfUpdate } from "#printing/documents/inspect/pdf/pdf-repair.ts";
+import { buildPdfUpdate, type Correction } from "#printing/documents/inspect/pdf/pdf-repair.ts";
 import {
   isArray,
   isDict,
@@ -12,15 +12,13 @@ import {
   PdfDamage,
   type PdfDict,
   type PdfValue,
-  serializePdfValue,
 } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
-import { type PdfStream, writePdf } from "../write-pdf.ts";
+import { writePdf } from "../write-pdf.ts";
 
 /** Has Ghostscript write a PDF anew. */
 type Distil = (pdf: Iterable<Uint8Array>) => Promise<Buffer>;
 
 const fontKeys = ["FontFile", "FontFile2", "FontFile3"];
-const filterKeys = ["Filter", "DecodeParms"];
 const maxFontBytes = 64 * 1024 * 1024;
 const nothing = Buffer.alloc(0);
 
@@ -30,7 +28,7 @@ const cleanName = (name: string): string => name.replaceAll(/[^!-~]|[()<>[\]{}/%
 /** Makes those parts harmless, in a PDF that the box has written. Throws PdfTooLarge. */
 export async function disarmForPdftops(pdf: HeldDocument, distil: Distil): Promise<void> {
   const file = new PdfFile(pdf);
-  const objects = new Map<number, string | PdfStream>();
+  const objects: Correction[] = [];
   const fonts = new Map<number, Buffer>();
   let bytesLeft = maxFontBytes;
   const unpack = (ref: number): Buffer => {
@@ -47,25 +45,27 @@ export async function disarmForPdftops(pdf: HeldDocument, distil: Distil): Promi
         fonts.getOrInsertComputed(font.ref, unpack);
     }
     if (!isDict(value) || !file.isStream(ref)) {
-      if (isChanged) objects.set(ref, serializePdfValue(value));
-    } else if (isName(file.lookUp(value, "Subtype"), "PS")) objects.set(ref, "null");
+      if (isChanged) objects.push({ ref, value });
+    } else if (isName(file.lookUp(value, "Subtype"), "PS")) objects.push({ ref, value: null });
     // A profile has `N` components. pdftops also turns grey ones into PostScript that fails.
-    else if (value.has("N")) objects.set(ref, buildStream(value, nothing, filterKeys));
+    else if (value.has("N")) objects.push({ ref, value: withoutFilters(value), bytes: nothing });
     else if (file.lookUp(value, "FunctionType") === 4) {
       const code = unpack(ref).toString("latin1").replaceAll(/%.*/g, "");
-      objects.set(ref, buildStream(value, Buffer.from(code), filterKeys));
-    } else if (isChanged) objects.set(ref, buildStream(value, file.readEncodedStream(ref), []));
+      objects.push({ ref, value: withoutFilters(value), bytes: Buffer.from(code) });
+    } else if (isChanged) objects.push({ ref, value, bytes: file.readEncodedStream(ref) });
   }
   // Fonts come last, because an object may also pose as something else. Those that stay unsafe are removed.
   const replaceFont = (ref: number, font: Buffer = nothing): boolean => {
     const bytes = ignoreDamage(() => cleanFont(font));
-    objects.set(ref, bytes ? { about: "/Subtype/Type1C", bytes } : "null");
+    objects.push(
+      bytes ? { ref, value: new Map([["Subtype", { name: "Type1C" }]]), bytes } : { ref, value: null },
+    );
     return bytes !== undefined;
   };
   const programs = new Map([...fonts].filter(([ref, font]) => !replaceFont(ref, font)));
   const converted = await convertToCff([...programs.values()], distil);
   for (const ref of programs.keys()) replaceFont(ref, converted.shift());
-  if (objects.size > 0) pdf.append(buildPdfUpdate(file, [], objects));
+  if (objects.length > 0) pdf.append(buildPdfUpdate(file, objects));
 }
 
 function ignoreDamage<T>(read: () => T): T | undefined {
@@ -77,10 +77,8 @@ function ignoreDamage<T>(read: () => T): T | undefined {
   }
 }
 
-function buildStream(dict: PdfDict, bytes: Uint8Array, dropped: readonly string[]): PdfStream {
-  const kept = new Map([...dict].filter(([key]) => key !== "Length" && !dropped.includes(key)));
-  return { about: serializePdfValue(kept).slice(2, -2), bytes };
-}
+const withoutFilters = (dict: PdfDict): PdfDict =>
+  new Map([...dict].filter(([key]) => key !== "Filter" && key !== "DecodeParms"));
 
 function* listDictionaries(value: PdfValue): Generator<PdfDict> {
   if (isDict(value)) yield value;

@@ -9,7 +9,7 @@ import {
   sharpText,
 } from "#printing/documents/inspect/pdf/pdfium-document.ts";
 import type { Pdfium } from "#printing/documents/inspect/pdf/pdfium-library.ts";
-import type { Side } from "./imposition.ts";
+import { type NumberedSide, type Side, sheetToUpright, uprightSizeOf } from "./imposition.ts";
 import { boundsOf, type Matrix, multiply } from "./matrix.ts";
 
 export interface PaintOptions {
@@ -17,6 +17,8 @@ export interface PaintOptions {
   readonly channels: 1 | 3;
   /** How the printer wants the back of a sheet mirrored. */
   readonly transform?: Transform;
+  /** Draws the side as its reader holds it, instead of as it lies in the printer. */
+  readonly isUpright?: boolean;
   /** Every band but the last has a multiple of this many lines. */
   readonly stripHeight?: number;
 }
@@ -52,18 +54,23 @@ export class SidePainter {
   }
 
   /** Draws a side in bands from the top. Each band is valid until the next is asked for. */
-  *paint(side: Side, index: number, options: PaintOptions): Generator<Bitmap> {
+  *paint(side: NumberedSide, options: PaintOptions, watermarkPage = side.index + 1): Generator<Bitmap> {
     const { dpi, channels, transform: [across, down] = uprightTransform, stripHeight = 1 } = options;
-    const [width, height] = toDots(side.size, dpi);
+    const size = options.isUpright ? uprightSizeOf(side) : side.size;
+    const [width, height] = toDots(size, dpi);
     const toSideDots: Matrix = [
-      (across * width) / side.size[0],
+      (across * width) / size[0],
       0,
       0,
-      (-down * height) / side.size[1],
+      (-down * height) / size[1],
       across < 0 ? width : 0,
       down < 0 ? 0 : height,
     ];
-    const layers = this.#listLayers(side, index, toSideDots);
+    const layers = this.#listLayers(
+      side,
+      watermarkPage,
+      options.isUpright ? multiply(sheetToUpright(side), toSideDots) : toSideDots,
+    );
     const bandHeight = Math.max(1, Math.floor(maxBandBytes / (width * channels * stripHeight))) * stripHeight;
     try {
       for (let top = 0; top < height; top += bandHeight) {
@@ -81,14 +88,14 @@ export class SidePainter {
     this.#watermarks?.[Symbol.dispose]();
   }
 
-  #listLayers({ placements, size }: Side, index: number, toSideDots: Matrix): Layer[] {
+  #listLayers({ placements, size }: Side, watermarkPage: number, toSideDots: Matrix): Layer[] {
     const layers = placements.map(({ page, matrix }) => ({
       open: () => this.#document.openPage(page),
       matrix: multiply(matrix, toSideDots),
     }));
     const watermarks = this.#watermarks;
     const matrix = multiply([size[0], 0, 0, size[1], 0, 0], toSideDots);
-    return watermarks ? [...layers, { open: () => watermarks.openPage(index + 1), matrix }] : layers;
+    return watermarks ? [...layers, { open: () => watermarks.openPage(watermarkPage), matrix }] : layers;
   }
 }
 

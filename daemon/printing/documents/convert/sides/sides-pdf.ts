@@ -65,7 +65,7 @@ class SidesPdf {
     );
     const firstWatermark = this.#objects.length + 1;
     for (const object of watermarks?.listObjects(firstWatermark) ?? []) this.#add(() => object);
-    const pages = sides.map((side, i) => this.#describeSide(side, i, firstWatermark));
+    const pages = sides.map((side) => this.#describeSide(side, firstWatermark));
     for (let copy = 0; copy < copies; copy++) for (const page of pages) kids.push(this.#add(() => page));
     // Making an object adds those that it refers to.
     for (const make of this.#objects) yield make();
@@ -75,14 +75,14 @@ class SidesPdf {
     return this.#objects.push(make);
   }
 
-  #describeSide(side: NumberedSide, index: number, firstWatermark: number): string {
+  #describeSide(side: NumberedSide, firstWatermark: number): string {
     const { watermarks, pictureOf, source } = this.#options;
     const [width, height] = side.size;
     const picture = pictureOf?.(side);
     const drawn = picture
       ? [{ object: this.#add(picture), matrix: [width, 0, 0, height, 0, 0] }]
       : side.placements.map((placement) => this.#placePage(placement));
-    const watermark = watermarks?.place(index, firstWatermark);
+    const watermark = watermarks?.place(side.index, firstWatermark);
     const all = watermark ? [...drawn, watermark] : drawn;
     const unit = Math.max(1, width / maxPageUnits, height / maxPageUnits);
     const operators = [

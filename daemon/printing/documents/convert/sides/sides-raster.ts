@@ -31,21 +31,15 @@ export function writeRasterPage(
   const transform = transformOf(spec, side.index);
   const header = { width, height, dpi, size: side.size, type, sides, transform, pages };
   write(writePageHeader(spec.target as RasterFormat, header));
-  const encode = createLineEncoder(width, type, write);
-  const rgb = channels === 1 && isColorType(type) ? new Uint8Array(width * 3) : undefined;
+  const encode = createLineEncoder(header, channels, write);
   const lineBytes = width * channels;
-  for (const { pixels } of painter.paint(side, side.index, { dpi, channels, transform }))
+  for (const { pixels } of painter.paint(side, { dpi, channels, transform }))
     for (let at = 0, end = 0; at < pixels.length; at = end) {
       const line = pixels.subarray(at, at + lineBytes);
       end = at + lineBytes;
       while (end < pixels.length && line.compare(pixels, end, end + lineBytes) === 0) end += lineBytes;
-      encode(rgb ? spreadGray(line, rgb) : line, (end - at) / lineBytes);
+      encode(line, (end - at) / lineBytes);
     }
-}
-
-function spreadGray(gray: Uint8Array, rgb: Uint8Array): Uint8Array {
-  for (let x = 0; x < gray.length; x++) rgb[3 * x] = rgb[3 * x + 1] = rgb[3 * x + 2] = gray[x] as number;
-  return rgb;
 }
 
 /** Each entry has a line of its own, as in Ghostscript's PCLm, because printers read it with simple parsers. */
@@ -54,10 +48,10 @@ const describePicture = (width: number, height: number, channels: number): strin
   "\n/BitsPerComponent 8\n/Filter /FlateDecode\n";
 
 /** Draws a side as one grey picture of a PDF. */
-export function drawGrayPicture(painter: SidePainter, side: Side, index: number, dpi: number): PdfStream {
+export function drawGrayPicture(painter: SidePainter, side: NumberedSide, dpi: number): PdfStream {
   const [width, height] = toDots(side.size, dpi);
   const packed = new PackedLines(width);
-  for (const { pixels } of painter.paint(side, index, { dpi, channels: 1 }))
+  for (const { pixels } of painter.paint(side, { dpi, channels: 1 }))
     for (let at = 0; at < pixels.length; at += width) packed.add(pixels.subarray(at, at + width));
   return { about: describePicture(width, height, 1), bytes: packed.end() };
 }
@@ -84,7 +78,7 @@ function* generatePclmObjects(
     yield* describePclmPage(side, { page, tree, dpi, stripHeight });
     const channels = side.isBlack ? 1 : 3;
     const options = { dpi, channels, stripHeight, transform: transformOf(spec, side.index) } as const;
-    for (const { pixels, width } of painter.paint(side, side.index, options))
+    for (const { pixels, width } of painter.paint(side, options))
       for (let at = 0, bytes = stripHeight * width * channels; at < pixels.length; at += bytes) {
         const strip = pixels.subarray(at, at + bytes);
         const about = describePicture(width, strip.length / (width * channels), channels);

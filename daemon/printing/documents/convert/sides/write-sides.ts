@@ -12,7 +12,6 @@ import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import type { StampOrder, Watermarks } from "../watermarks/watermarks.ts";
 import { type Imposition, listSides, type NumberedSide, uprightSizeOf } from "./imposition.ts";
-import { multiply } from "./matrix.ts";
 import { translateSides } from "./printer-languages.ts";
 import { SidePainter, toDots } from "./side-painter.ts";
 import { writeSidesPdf } from "./sides-pdf.ts";
@@ -68,7 +67,7 @@ export async function writeSides(
     placements.some(({ page }) => isTintedPage(spec, page));
   const pictureOf = (side: NumberedSide) =>
     side.isBlack && (isTinted(side) || (spec.isStrictlyGray && hasColor(side, order)))
-      ? () => drawGrayPicture(painter, side, side.index, spec.dpi)
+      ? () => drawGrayPicture(painter, side, spec.dpi)
       : undefined;
   const pdf = isDrawn
     ? writePclm(painter, sides, spec)
@@ -92,15 +91,15 @@ export async function drawPreview(
   const { sides, watermarks } = await planSides(source, order, converters);
   const side = sides[number - 1];
   if (!side) return undefined;
-  const upright = turnUpright(side);
-  using painter = openPainter(pdfium, source, [upright], watermarks && selectWatermark(watermarks, side));
+  using painter = openPainter(pdfium, source, [side], watermarks);
   const fitting = Math.min(dpi, 72 * Math.sqrt(maxPixels / (side.size[0] * side.size[1])));
   const channels = side.isBlack ? 1 : 3;
-  const bands = Array.from(painter.paint(upright, 0, { dpi: fitting, channels }), ({ pixels }) =>
-    Buffer.from(pixels),
+  const bands = Array.from(
+    painter.paint(side, { dpi: fitting, channels, isUpright: true }, 1),
+    ({ pixels }) => Buffer.from(pixels),
   );
   const pixels = Buffer.concat(bands);
-  const [columns, rows] = toDots(upright.size, fitting);
+  const [columns, rows] = toDots(uprightSizeOf(side), fitting);
   if (order.edge) shadeEdge(pixels, columns * channels, Math.round((order.edge * fitting) / 72), channels);
   return encodePng(pixels, columns, rows, channels);
 }
@@ -116,28 +115,6 @@ function shadeEdge(pixels: Uint8Array, rowBytes: number, width: number, channels
     if (!isInside) pixels[at] = 140 + (pixels[at] as number) * 0.3;
   }
 }
-
-const sheetToUpright = ({ isTurned, size }: NumberedSide) =>
-  isTurned ? ([0, -1, 1, 0, 0, size[0]] as const) : ([1, 0, 0, 1, 0, 0] as const);
-
-const turnUpright = (side: NumberedSide): NumberedSide => ({
-  ...side,
-  size: uprightSizeOf(side),
-  isTurned: false,
-  placements: side.placements.map(({ page, matrix }) => ({
-    page,
-    matrix: multiply(matrix, sheetToUpright(side)),
-  })),
-});
-
-/** Keeps the watermark of one side, turned upright. */
-const selectWatermark = (watermarks: Watermarks, side: NumberedSide): Watermarks => ({
-  ...watermarks,
-  place(_, first) {
-    const placed = watermarks.place(side.index, first);
-    return placed && { ...placed, matrix: multiply(placed.matrix, sheetToUpright(side)) };
-  },
-});
 
 const hasColor = ({ placements }: Pick<NumberedSide, "placements">, { colorPages }: PreviewOrder): boolean =>
   placements.some(({ page }) => colorPages?.[page - 1] ?? true);

@@ -11,22 +11,23 @@ interface Glyph {
 
 const glyphsPerFont = 256;
 
+export const toHex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
+
 /** Collects the glyphs that a text uses, and writes them as Type 3 fonts. */
 export class GlyphFonts {
   readonly #glyphs: Glyph[] = [];
   readonly #codes = new Map<string, number>();
 
-  /** Registers a glyph, and returns the font name and character code that draw it. */
+  /** Registers a glyph, and returns the font name and character code, in hex, that draw it. */
   place(
     font: Font,
     number: number,
     glyph: number,
     text: string,
-  ): { readonly name: string; readonly code: number } {
+  ): { readonly name: string; readonly code: string } {
     const key = `${number}.${glyph}`;
-    const at = this.#codes.get(key) ?? this.#glyphs.push({ font, glyph, text }) - 1;
-    this.#codes.set(key, at);
-    return { name: `G${Math.floor(at / glyphsPerFont)}`, code: at % glyphsPerFont };
+    const at = this.#codes.getOrInsertComputed(key, () => this.#glyphs.push({ font, glyph, text }) - 1);
+    return { name: `G${Math.floor(at / glyphsPerFont)}`, code: toHex(at % glyphsPerFont, 1) };
   }
 
   /**
@@ -122,10 +123,9 @@ export function buildUnicodeMap(
   letters: readonly (readonly [code: number, text: string])[],
   bytes: 1 | 2,
 ): string {
-  const hex = (value: number): string => value.toString(16).padStart(2 * bytes, "0");
   const known = letters.filter(([, text]) => text !== "");
   const lines = known.map(
-    ([code, text]) => `<${hex(code)}> <${Buffer.from(text, "utf16le").swap16().toString("hex")}>`,
+    ([code, text]) => `<${toHex(code, bytes)}> <${Buffer.from(text, "utf16le").swap16().toString("hex")}>`,
   );
   const maxEntries = 100; // PDF's limit for one `bfchar` list
   const lists = Array.from({ length: Math.ceil(lines.length / maxEntries) }, (_, i) =>
@@ -133,7 +133,7 @@ export function buildUnicodeMap(
   );
   return [
     "/CIDInit/ProcSet findresource begin 12 dict begin begincmap/CMapName/letters def/CMapType 2 def",
-    `1 begincodespacerange <${hex(0)}> <${"ff".repeat(bytes)}> endcodespacerange`,
+    `1 begincodespacerange <${toHex(0, bytes)}> <${"ff".repeat(bytes)}> endcodespacerange`,
     ...lists.map((list) => `${list.length} beginbfchar\n${list.join("\n")}\nendbfchar`),
     "endcmap end end",
   ].join("\n");

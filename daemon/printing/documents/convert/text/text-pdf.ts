@@ -5,8 +5,8 @@ import { readFileSync } from "node:fs";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Sandbox } from "#runtime/sandbox.ts";
 import { usualPaperPoints } from "#words/place-usage.ts";
-import { compressStream, type PdfStream, writePdf } from "../write-pdf.ts";
-import { buildUnicodeMap, GlyphFonts } from "./glyph-fonts.ts";
+import { compressStream, formatNumbers, type PdfStream, writePdf } from "../write-pdf.ts";
+import { buildUnicodeMap, GlyphFonts, toHex } from "./glyph-fonts.ts";
 import { findFontsFor } from "./system-fonts.ts";
 import { decodeText } from "./text-encoding.ts";
 import { paginate } from "./text-lines.ts";
@@ -116,14 +116,14 @@ class TextSetter {
       const { name, code, advance } = this.#place(shaper, each);
       const isNext = run?.name === name && each.y === 0 && Math.abs(run.x - each.x) < 0.001;
       if (!isNext || run === undefined) {
-        out += `${closeRun()}/${name} ${packetBytes} Tf ${formatNumber(scale)} 0 0 ${formatNumber(scale)} ${formatNumber(start + each.x * packetBytes * scale)} ${formatNumber(y + each.y * packetBytes * scale)} Tm `;
+        out += `${closeRun()}/${name} ${packetBytes} Tf ${formatNumbers(scale, 0, 0, scale, start + each.x * packetBytes * scale, y + each.y * packetBytes * scale)} Tm `;
         run = { name, codes: "", x: each.x };
       }
       run.codes += code;
       // A glyph that is raised, or wider than its font says, ends the current run of glyphs.
       run.x = each.y === 0 ? run.x + advance : Number.NaN;
     }
-    return `${out}${closeRun()}/F ${packetBytes} Tf 1 0 0 1 ${left} ${formatNumber(y)} Tm`;
+    return `${out}${closeRun()}/F ${packetBytes} Tf 1 0 0 1 ${left} ${y} Tm`;
   }
 
   #place(
@@ -136,13 +136,9 @@ class TextSetter {
       if (text !== "" && !this.letters.has(glyph)) this.letters.set(glyph, text);
       return { name: "F", code: toHex(glyph, 2), advance };
     }
-    const { name, code } = this.others.place(shapedFont, font, glyph, text);
-    return { name, code: toHex(code, 1), advance };
+    return { ...this.others.place(shapedFont, font, glyph, text), advance };
   }
 }
-
-const toHex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
-const formatNumber = (value: number): string => String(Number(value.toFixed(3)));
 
 function* generateObjects(
   contents: readonly PdfStream[],

@@ -50,8 +50,6 @@ const shapedScripts = [
   "Oriya",
   "Tamil",
   "Telugu",
-];
-const moreShapedScripts = [
   "Kannada",
   "Malayalam",
   "Sinhala",
@@ -64,9 +62,7 @@ const moreShapedScripts = [
   "Khmer",
   "Mongolian",
 ];
-const scripts = [...shapedScripts, ...moreShapedScripts].map(
-  (name) => [name, new RegExp(`\\p{Script=${name}}`, "u")] as const,
-);
+const scripts = shapedScripts.map((name) => [name, new RegExp(`\\p{Script=${name}}`, "u")] as const);
 const scriptOf = (text: string): string => scripts.find(([, test]) => test.test(text))?.[0] ?? "";
 
 /** Limit on font searches per text, because each one starts `fc-list`. */
@@ -179,8 +175,7 @@ export class TextShaper {
   }
 
   #fontFor(cluster: string): number {
-    const found = this.#fontOf.has(cluster) ? this.#fontOf.get(cluster) : this.#search(cluster);
-    this.#fontOf.set(cluster, found);
+    const found = this.#fontOf.getOrInsertComputed(cluster, () => this.#search(cluster));
     if (found === undefined && /[\p{L}\p{N}]/u.test(cluster)) this.missing++;
     return found ?? 0;
   }

@@ -69,7 +69,7 @@ export class WatermarkDrawing {
       return glyphs.map(({ font, glyph, text, x, y }) => {
         const { name, code } = this.fonts.place(this.#shaper.fonts[font] as Font, font, glyph, text);
         const at = formatNumbers(left + (start + x) * size, bottom + (descent + y) * size);
-        return `/${name} ${formatNumbers(size)} Tf 1 0 0 1 ${at} Tm <${code.toString(16).padStart(2, "0")}> Tj`;
+        return `/${name} ${formatNumbers(size)} Tf 1 0 0 1 ${at} Tm <${code}> Tj`;
       });
     });
     const strip = formatNumbers(left, bottom, widthOf(parts) * size, lineHeight * size);

@@ -1,8 +1,7 @@
 // Locates the objects of a PDF through its cross-reference tables and streams, their updates (ISO 32000-1
 // §7.5) and its object streams, or by searching the whole file if those are broken. It reads only what the
 // page tree needs; an engine renders the pages.
-import { inflateSync } from "node:zlib";
-import { decodeStreamFilters } from "./pdf-filters.ts";
+import { decodeStreamFilters, inflate } from "./pdf-filters.ts";
 import {
   type ByteSource,
   isArray,
@@ -15,8 +14,9 @@ import {
   PdfLocked,
   PdfProtected,
   PdfScanner,
-  PdfTooLarge,
   type PdfValue,
+  toLatin1,
+  unlessDamaged,
 } from "./pdf-syntax.ts";
 import {
   findXref,
@@ -65,15 +65,11 @@ export class PdfFile implements ObjectReader {
 
   /** The root of the page tree. */
   pages(): PdfDict | undefined {
-    try {
+    return unlessDamaged(() => {
       this.#refuseEncrypted();
-      const catalog = this.resolve(this.xref.trailer.get("Root"));
-      const pages = isDict(catalog) ? this.resolve(catalog.get("Pages")) : null;
+      const pages = this.lookUp(this.xref.trailer, "Root", "Pages");
       return isDict(pages) ? pages : undefined;
-    } catch (error) {
-      if (error instanceof PdfDamage) return undefined;
-      throw error;
-    }
+    });
   }
 
   #refuseEncrypted(): void {
@@ -120,7 +116,7 @@ export class PdfFile implements ObjectReader {
   /** Reads "n g obj …" at an offset; throws PdfDamage when another object, or none, is there. */
   objectAt(offset: number, ref?: number): PdfObject {
     for (let window = firstWindowBytes; ; window *= 8) {
-      const bytes = this.source.slice(offset, Math.min(this.source.length, offset + window));
+      const bytes = this.source.slice(offset, offset + window);
       try {
         const scanner = new PdfScanner(bytes);
         const number = scanner.integer();
@@ -158,7 +154,9 @@ export class PdfFile implements ObjectReader {
     if (filters.length > 1 || !isName(first) || (first.name !== "FlateDecode" && first.name !== "Fl"))
       throw new PdfDamage("stream filter");
     const parameters = this.resolve(dict.get("DecodeParms"));
-    return unpredict(this.#inflate(bytes), isArray(parameters) ? this.resolve(parameters[0]) : parameters);
+    const unpacked = inflate(bytes, maxUnpackedBytes - this.#unpacked);
+    this.#unpacked += unpacked.length;
+    return unpredict(unpacked, isArray(parameters) ? this.resolve(parameters[0]) : parameters);
   }
 
   /**
@@ -192,8 +190,7 @@ export class PdfFile implements ObjectReader {
 
   /** Many files state a wrong length. Like PDFium, this then reads up to the next `endstream`. */
   #findStreamEnd(start: number, length: PdfValue): number {
-    const read = (at: number, bytes: number): string =>
-      Buffer.from(this.source.slice(at, at + bytes)).toString("latin1");
+    const read = (at: number, bytes: number): string => toLatin1(this.source.slice(at, at + bytes));
     if (typeof length === "number" && length >= 0 && /^\s*endstream/.test(read(start + length, keywordBytes)))
       return start + length;
     for (let at = start; at < this.source.length; at += firstWindowBytes) {
@@ -203,39 +200,22 @@ export class PdfFile implements ObjectReader {
     throw new PdfDamage("stream length");
   }
 
-  #stream(ref: number): { readonly value: PdfDict; readonly bytes: Uint8Array } {
+  #offsetOfStream(ref: number): number {
     const entry = this.xref.entries.get(ref);
     if (entry === undefined || entry.pack !== undefined) throw new PdfDamage("no stream");
-    const { value, streamAt } = this.objectAt(entry.at, ref);
+    return entry.at;
+  }
+
+  #stream(ref: number): { readonly value: PdfDict; readonly bytes: Uint8Array } {
+    const { value, streamAt } = this.objectAt(this.#offsetOfStream(ref), ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("no stream");
     const bytes = this.source.slice(streamAt, this.#findStreamEnd(streamAt, this.lookUp(value, "Length")));
     return { value, bytes };
   }
 
-  #inflate(bytes: Uint8Array): Uint8Array {
-    try {
-      // With Z_SYNC_FLUSH (2), a truncated stream yields what it has instead of failing.
-      const out = inflateSync(bytes, {
-        maxOutputLength: Math.max(1, maxUnpackedBytes - this.#unpacked),
-        finishFlush: 2,
-      });
-      this.#unpacked += out.length;
-      return out;
-    } catch (error) {
-      if (error instanceof RangeError) throw new PdfTooLarge("unpacks without end");
-      throw new PdfDamage("stream does not unpack");
-    }
-  }
-
   /** Loads and caches an object stream (§7.5.7): pairs of object number and offset, then the objects. */
   #loadObjectStream(ref: number): ObjectStream {
-    const cached = this.#objectStreams.get(ref);
-    if (cached) return cached;
-    const entry = this.xref.entries.get(ref);
-    if (entry === undefined || entry.pack !== undefined) throw new PdfDamage("object stream missing");
-    const pack = this.readPack(entry.at, ref);
-    this.#objectStreams.set(ref, pack);
-    return pack;
+    return this.#objectStreams.getOrInsertComputed(ref, () => this.readPack(this.#offsetOfStream(ref), ref));
   }
 
   readPack(offset: number, ref: number): ObjectStream {

@@ -1,13 +1,13 @@
 // Decodes the filters used on PDF content streams (ISO 32000-1 §7.4).
-import { inflateRawSync } from "node:zlib";
-import { PdfDamage, PdfTooLarge } from "./pdf-syntax.ts";
+import { constants, inflateRawSync, inflateSync } from "node:zlib";
+import { PdfDamage, PdfTooLarge, toLatin1 } from "./pdf-syntax.ts";
 
 type Filter = (bytes: Uint8Array, maxBytes: number) => Uint8Array;
 
 /** The filters by full and abbreviated name. Image filters are not supported. */
 const filters: Readonly<Record<string, Filter>> = {
-  FlateDecode: inflate,
-  Fl: inflate,
+  FlateDecode: decodeFlate,
+  Fl: decodeFlate,
   ASCII85Decode: decodeAscii85,
   A85: decodeAscii85,
   ASCIIHexDecode: decodeHex,
@@ -34,16 +34,15 @@ export function decodeStreamFilters(
   }, bytes);
 }
 
-/** zlib's Z_SYNC_FLUSH, with which a truncated stream yields what it has instead of failing. */
-const syncFlush = 2;
+/** Like PDF readers, this ignores the checksum, and so skips the two bytes of the header too. */
+function decodeFlate(bytes: Uint8Array, maxBytes: number): Uint8Array {
+  return inflate(bytes.subarray(2), maxBytes, inflateRawSync);
+}
 
-function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array {
+/** A truncated stream yields what it has instead of failing. */
+export function inflate(bytes: Uint8Array, maxBytes: number, unpack = inflateSync): Uint8Array {
   try {
-    // Like PDF readers, this ignores the checksum, and so skips the two bytes of the header too.
-    return inflateRawSync(bytes.subarray(2), {
-      maxOutputLength: Math.max(1, maxBytes),
-      finishFlush: syncFlush,
-    });
+    return unpack(bytes, { maxOutputLength: Math.max(1, maxBytes), finishFlush: constants.Z_SYNC_FLUSH });
   } catch (error) {
     if (error instanceof RangeError) throw new PdfTooLarge("unpacks without end");
     throw new PdfDamage("stream does not unpack");
@@ -51,12 +50,12 @@ function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array {
 }
 
 function decodeHex(bytes: Uint8Array): Uint8Array {
-  const [digits = ""] = Buffer.from(bytes).toString("latin1").replace(/\s/g, "").split(">");
+  const [digits = ""] = toLatin1(bytes).replace(/\s/g, "").split(">");
   return Buffer.from(digits.length % 2 === 0 ? digits : `${digits}0`, "hex");
 }
 
 function decodeAscii85(bytes: Uint8Array): Uint8Array {
-  const [text = ""] = Buffer.from(bytes).toString("latin1").replace(/\s/g, "").split("~");
+  const [text = ""] = toLatin1(bytes).replace(/\s/g, "").split("~");
   const out: number[] = [];
   for (let at = 0; at < text.length;) {
     if (text[at] === "z") {

@@ -78,23 +78,23 @@ export class PdfLayers {
       ...this.#catalog,
       ["OCProperties", this.#layers.length > 0 ? properties : null],
     ]);
-    const corrections: Correction[] = [{ ref: root, dict: catalog }];
-    for (const [number, { gen }] of this.#file.xref.entries) {
-      const correction = this.#correctObject({ ref: number, gen });
+    const corrections: Correction[] = [{ ref: root.ref, value: catalog }];
+    for (const ref of this.#file.xref.entries.keys()) {
+      const correction = this.#correctObject(ref);
       if (correction) corrections.push(correction);
     }
     return corrections;
   }
 
-  #correctObject(ref: PdfRef): Correction | undefined {
-    const dict = this.#file.lookUp(ref);
+  #correctObject(ref: number): Correction | undefined {
+    const dict = this.#file.lookUp({ ref, gen: 0 });
     if (!isDict(dict)) return undefined;
     if (isName(dict.get("Type"), "OCG"))
-      return { ref, dict: new Map([...dict].filter(([key]) => key !== "Usage" && key !== "Intent")) };
-    if (isName(dict.get("Type"), "OCMD")) return { ref, dict: this.#simplifyMembership(dict) };
+      return { ref, value: new Map([...dict].filter(([key]) => key !== "Usage" && key !== "Intent")) };
+    if (isName(dict.get("Type"), "OCMD")) return { ref, value: this.#simplifyMembership(dict) };
     const isDrawing = isName(dict.get("Subtype"), "Form") || isName(dict.get("Subtype"), "Image");
     return isDrawing && !this.isPrinted(dict.get("OC"))
-      ? { ref, dict: emptyForm, isEmptyStream: true }
+      ? { ref, value: emptyForm, bytes: new Uint8Array(0) }
       : undefined;
   }
 

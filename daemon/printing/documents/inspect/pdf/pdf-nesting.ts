@@ -14,6 +14,8 @@ import {
   PdfOvergrown,
   PdfTooLarge,
   type PdfValue,
+  toLatin1,
+  unescapeName,
 } from "./pdf-syntax.ts";
 
 /** Real programs nest drawings about a dozen deep. */
@@ -106,7 +108,7 @@ class Nesting {
           for (const value of this.#dict(entries)?.values() ?? []) this.#weigh(category, value, page, 1);
       }
     }
-    const annotationList = this.#resolve(annotations);
+    const annotationList = this.#file.lookUp(annotations);
     for (const annotation of isArray(annotationList) ? annotationList : []) {
       this.#checkExpression(this.#dict(annotation)?.get("OC"));
       const appearance = this.#dict(this.#dict(annotation)?.get("AP"))?.get("N") ?? null;
@@ -201,7 +203,7 @@ class Nesting {
     const terms: PdfValue[] = [dict?.get("VE") ?? null];
     for (let visited = 0; terms.length > 0; visited++) {
       if (visited + terms.length > maxTerms) throw new PdfEndless("a layer's expression has no end");
-      const term = this.#resolve(terms.pop());
+      const term = this.#file.lookUp(terms.pop());
       if (isArray(term)) terms.push(...term.slice(0, maxTerms + 1));
     }
   }
@@ -234,7 +236,7 @@ class Nesting {
     try {
       const bytes = this.#file.readContentStream(ref, this.#bytesLeft);
       this.#bytesLeft -= bytes.length;
-      return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+      return toLatin1(bytes);
     } catch (error) {
       // Treat an unreadable content stream as empty: it either draws nothing or is left for the rendering
       // engine to deal with.
@@ -243,20 +245,8 @@ class Nesting {
     }
   }
 
-  #resolve(value: PdfValue | undefined): PdfValue {
-    try {
-      return this.#file.resolve(value);
-    } catch (error) {
-      if (error instanceof PdfDamage) return null;
-      throw error;
-    }
-  }
-
   #dict(value: PdfValue | undefined): PdfDict | undefined {
-    const resolved = this.#resolve(value);
+    const resolved = this.#file.lookUp(value);
     return isDict(resolved) ? resolved : undefined;
   }
 }
-
-const unescapeName = (name: string): string =>
-  name.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));

@@ -152,7 +152,7 @@ function listCorrections(
 ): Omit<PdfPageTree, "pages"> {
   const counts = nodes.flatMap(({ ref, dict, pages }): Correction[] =>
     ref && file.resolve(dict.get("Count")) !== pages
-      ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }]
+      ? [{ ref: ref.ref, value: new Map(dict).set("Count", pages) }]
       : [],
   );
   const changed = annotated.filter(({ annotations }) => annotations.needsCorrection);
@@ -161,7 +161,7 @@ function listCorrections(
     // When PDFium draws annotations into a page, it overlooks what the page inherits.
     const own = { Annots: printed, MediaBox: box, CropBox: box, Resources: page.resources };
     return isRef(ref)
-      ? [{ ref, dict: new Map<string, PdfValue>([...page.dict, ...Object.entries(own)]) }]
+      ? [{ ref: ref.ref, value: new Map<string, PdfValue>([...page.dict, ...Object.entries(own)]) }]
       : [];
   });
   return {
@@ -187,7 +187,7 @@ function kidsOf(
   if (isRoot) return isArray(kids) ? kids : [];
   if (!isArray(kids)) return undefined;
   const type = file.resolve(dict.get("Type"));
-  const isNode = isName(type) && type.name === "Pages";
+  const isNode = isName(type, "Pages");
   if (kids.length === 0) return isNode ? kids : undefined;
   return isNode || type === null ? kids : "contradictory";
 }

@@ -4,7 +4,7 @@
 import { measureJpegCoefficients } from "#runtime/formats/picture-size.ts";
 import { mebibyte } from "#runtime/free-memory.ts";
 import type { PdfFile } from "./pdf-file.ts";
-import { isArray, isName, PdfDamage, type PdfDict } from "./pdf-syntax.ts";
+import { isArray, isName, type PdfDict, unlessDamaged } from "./pdf-syntax.ts";
 
 /** The largest unpacked picture that fits into PDFium's memory limit. */
 export const maxPictureBytes = 672 * mebibyte;
@@ -17,13 +17,8 @@ export function isPictureTooLarge(file: PdfFile, ref: number, picture: PdfDict):
 
 /** Returns undefined if the picture is no JPEG, or if it is damaged. PDFium may still read it then. */
 export function readJpegStream(file: PdfFile, ref: number, picture: PdfDict): Buffer | undefined {
-  try {
-    const filters = file.resolve(picture.get("Filter"));
-    if (!isName(isArray(filters) ? file.resolve(filters.at(-1)) : filters, "DCTDecode")) return undefined;
-    const jpeg = file.readEncodedStream(ref);
-    return Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length);
-  } catch (error) {
-    if (error instanceof PdfDamage) return undefined;
-    throw error;
-  }
+  const filters = file.lookUp(picture, "Filter");
+  if (!isName(isArray(filters) ? file.lookUp(filters.at(-1)) : filters, "DCTDecode")) return undefined;
+  const jpeg = unlessDamaged(() => file.readEncodedStream(ref));
+  return jpeg && Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length);
 }

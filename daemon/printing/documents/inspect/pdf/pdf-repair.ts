@@ -1,41 +1,30 @@
 // Repairs a PDF for PDFium by appending an incremental update (ISO 32000-1
 // §7.5.6). The spool keeps the original. Without the repair PDFium would stop at a wrong /Count, and might
 // find other objects than our parser where the cross-reference is broken.
-import type { PdfStream } from "#printing/documents/convert/write-pdf.ts";
 import type { PdfFile } from "./pdf-file.ts";
-import { type PdfDict, type PdfRef, type PdfValue, serializePdfValue } from "./pdf-syntax.ts";
+import { type PdfDict, type PdfValue, serializePdfValue, toLatin1 } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";
 
 /** The replacement for one object. If there are several for the same object, the last wins. */
 export interface Correction {
-  readonly ref: PdfRef;
-  readonly dict: PdfDict;
-  readonly isEmptyStream?: true;
+  readonly ref: number;
+  readonly value: PdfValue;
+  /** Makes the object a stream, whose dictionary is `value`. */
+  readonly bytes?: Uint8Array;
 }
 
 /**
  * Builds the bytes to append to a PDF for these corrections. If the objects had to be found by searching, the
- * update lists them all, so that no engine has to search again. `added` holds new objects by their numbers.
+ * update lists them all, so that no engine has to search again.
  */
-export function buildPdfUpdate(
-  file: PdfFile,
-  corrections: readonly Correction[],
-  added: ReadonlyMap<number, string | PdfStream> = new Map(),
-): Uint8Array {
+export function buildPdfUpdate(file: PdfFile, corrections: readonly Correction[]): Uint8Array {
   const { xref, source } = file;
-  const rows = new Map<number, Row>();
-  if (xref.kind === "searched") for (const [ref, entry] of xref.entries) rows.set(ref, entry);
+  const rows = new Map(xref.kind === "searched" ? xref.entries : []);
   let text = "\n";
-  for (const { ref, dict, isEmptyStream } of corrections) {
-    rows.set(ref.ref, { at: source.length + text.length, gen: ref.gen });
-    const body = isEmptyStream
-      ? `${serializePdfValue(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream`
-      : serializePdfValue(dict);
-    text += `${ref.ref} ${ref.gen} obj\n${body}\nendobj\n`;
-  }
-  for (const [ref, object] of added) {
-    rows.set(ref, { at: source.length + text.length, gen: 0 });
-    text += `${ref} 0 obj\n${typeof object === "string" ? object : serializeStream(object)}\nendobj\n`;
+  for (const correction of corrections) {
+    const gen = xref.entries.get(correction.ref)?.gen ?? 0;
+    rows.set(correction.ref, { at: source.length + text.length, gen });
+    text += `${correction.ref} ${gen} obj\n${serializeObject(correction)}\nendobj\n`;
   }
   const at = source.length + text.length;
   const trailer = new Map<string, PdfValue>();
@@ -56,12 +45,12 @@ export function buildPdfUpdate(
   return Buffer.from(`${text}startxref\n${at - xref.base}\n%%EOF\n`, "latin1");
 }
 
-const serializeStream = ({ about, bytes }: PdfStream): string =>
-  `<<${about}/Length ${bytes.length}>>\nstream\n${Buffer.from(bytes).toString("latin1")}\nendstream`;
+const serializeObject = ({ value, bytes }: Correction): string =>
+  bytes
+    ? `${serializePdfValue(new Map(value as PdfDict).set("Length", bytes.length))}\nstream\n${toLatin1(bytes)}\nendstream`
+    : serializePdfValue(value);
 
-type Row = Pick<XrefEntry, "at" | "gen" | "pack" | "index">;
-
-function writeXrefTable(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: number): string {
+function writeXrefTable(trailer: PdfDict, rows: ReadonlyMap<number, XrefEntry>, base: number): string {
   const lines = [...rows].map(
     ([ref, { at, gen }]) =>
       `${ref} 1\n${String(at - base).padStart(10, "0")} ${String(gen).padStart(5, "0")} n \n`,
@@ -74,7 +63,7 @@ function writeXrefTable(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: 
  */
 function writeXrefStream(
   trailer: PdfDict,
-  rows: ReadonlyMap<number, Row>,
+  rows: ReadonlyMap<number, XrefEntry>,
   xrefNumber: number,
   base: number,
 ): string {

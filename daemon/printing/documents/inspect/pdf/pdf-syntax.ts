@@ -12,7 +12,7 @@ export interface PdfRef {
   readonly gen: number;
 }
 
-/** Random access to a document's bytes, in memory or in a file. */
+/** Random access to a document's bytes, in memory or in a file. A slice stops at the document's end. */
 export interface ByteSource {
   readonly length: number;
   slice(start: number, end: number): Uint8Array;
@@ -44,6 +44,25 @@ export class PdfContradiction extends Error {}
 
 /** Thrown when the bytes read so far end inside an object. The caller reads more and tries again. */
 export class PdfCutShort extends PdfDamage {}
+
+/** Returns what `read` returns, or undefined if it throws PdfDamage. */
+export function unlessDamaged<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof PdfDamage) return undefined;
+    throw error;
+  }
+}
+
+export const toLatin1 = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+
+/** Resolves the escapes in a name (§7.3.5). */
+export const unescapeName = (name: string): string =>
+  name.includes("#")
+    ? name.replace(/#([0-9a-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
+    : name;
 
 /**
  * The PDF dictionary keys that lead to the pages. If one occurs twice in a dictionary, some PDF readers use
@@ -99,6 +118,10 @@ export class PdfScanner {
   /** A run of regular characters, such as a number or a keyword. */
   word(): string {
     this.skipSpace();
+    return this.#regularCharacters();
+  }
+
+  #regularCharacters(): string {
     const start = this.at;
     while (isRegular(this.bytes[this.at])) this.at += 1;
     return Buffer.from(this.bytes.buffer, this.bytes.byteOffset + start, this.at - start).toString("latin1");
@@ -158,16 +181,8 @@ export class PdfScanner {
   }
 
   #name(): PdfName {
-    const start = ++this.at;
-    while (isRegular(this.bytes[this.at])) this.at += 1;
-    const raw = Buffer.from(this.bytes.buffer, this.bytes.byteOffset + start, this.at - start).toString(
-      "latin1",
-    );
-    return {
-      name: raw.includes("#")
-        ? raw.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
-        : raw,
-    };
+    this.at += 1;
+    return { name: unescapeName(this.#regularCharacters()) };
   }
 
   #array(depth: number): readonly PdfValue[] {
@@ -251,9 +266,7 @@ export class PdfScanner {
   #hex(): Uint8Array {
     const end = this.bytes.indexOf(0x3e, this.at);
     if (end < 0) throw new PdfCutShort("ends inside a string");
-    const digits = Buffer.from(this.bytes.subarray(this.at + 1, end))
-      .toString("latin1")
-      .replace(/[^0-9a-fA-F]/g, "");
+    const digits = toLatin1(this.bytes.subarray(this.at + 1, end)).replace(/[^0-9a-fA-F]/g, "");
     this.at = end + 1;
     return Buffer.from(digits.length % 2 === 0 ? digits : `${digits}0`, "hex");
   }

@@ -12,6 +12,8 @@ import {
   PdfScanner,
   PdfTooLarge,
   type PdfValue,
+  toLatin1,
+  unlessDamaged,
 } from "./pdf-syntax.ts";
 
 export interface XrefEntry {
@@ -82,18 +84,13 @@ const overlapBytes = 64;
 /** Follows startxref and the chain of updates; undefined when anything in it is broken. */
 export function findXref(file: ObjectReader): Xref | undefined {
   const { source } = file;
-  const tail = readLatin1(source, Math.max(0, source.length - tailBytes), source.length);
+  const tail = toLatin1(source.slice(Math.max(0, source.length - tailBytes), source.length));
   const found = /startxref\s+(\d{1,12})(?![\s\S]*startxref)/.exec(tail)?.[1];
-  const header = readLatin1(source, 0, Math.min(source.length, headBytes)).indexOf("%PDF-");
+  const header = toLatin1(source.slice(0, headBytes)).indexOf("%PDF-");
   if (found === undefined) return undefined;
-  for (const base of header > 0 ? [header, 0] : [0]) {
-    try {
-      return readChain(file, Number(found), base);
-    } catch (error) {
-      if (!(error instanceof PdfDamage)) throw error;
-    }
-  }
-  return undefined;
+  const readFrom = (base: number): Xref | undefined =>
+    unlessDamaged(() => readChain(file, Number(found), base));
+  return (header > 0 ? readFrom(header) : undefined) ?? readFrom(0);
 }
 
 function readChain(file: ObjectReader, startxref: number, base: number): Xref {
@@ -127,7 +124,7 @@ function readSection(
   const { source } = file;
   if (offset >= source.length) throw new PdfDamage("cross-reference past the end");
   for (let window = firstTableBytes; ; window *= 8) {
-    const bytes = source.slice(offset, Math.min(source.length, offset + window));
+    const bytes = source.slice(offset, offset + window);
     if (!new PdfScanner(bytes).keyword("xref"))
       return { kind: "stream", trailer: readStreamSection(file, offset, base, entries) };
     try {
@@ -287,9 +284,7 @@ export function searchXref(file: ObjectReader): Xref {
   for (const found of findObjectsAndTrailers(source)) {
     try {
       if (found.ref === undefined) {
-        takeTrailer(
-          new PdfScanner(source.slice(found.at, Math.min(source.length, found.at + pieceBytes))).value(),
-        );
+        takeTrailer(new PdfScanner(source.slice(found.at, found.at + pieceBytes)).value());
         continue;
       }
       if (entries.size >= maxObjects) throw new PdfTooLarge("too many objects");
@@ -305,13 +300,9 @@ export function searchXref(file: ObjectReader): Xref {
   }
   if (catalog && !trailer.has("Root")) trailer.set("Root", catalog);
   for (const pack of objectStreams) {
-    try {
-      const refs = [...file.readPack(pack.at, pack.ref).offsets.keys()];
-      for (const [index, ref] of refs.entries())
-        if (!entries.has(ref)) entries.set(ref, { at: 0, gen: 0, pack: pack.ref, index });
-    } catch (error) {
-      if (!(error instanceof PdfDamage)) throw error;
-    }
+    const refs = unlessDamaged(() => [...file.readPack(pack.at, pack.ref).offsets.keys()]) ?? [];
+    for (const [index, ref] of refs.entries())
+      if (!entries.has(ref)) entries.set(ref, { at: 0, gen: 0, pack: pack.ref, index });
   }
   return file.xref;
 }
@@ -320,7 +311,7 @@ export function searchXref(file: ObjectReader): Xref {
 function* findObjectsAndTrailers(source: ByteSource): Generator<{ at: number; ref?: number; gen: number }> {
   const pattern = /(?<![0-9])(\d{1,10})[\s\0]{1,8}(\d{1,5})[\s\0]{1,8}obj(?![a-z])|\btrailer(?=[\s<])/g;
   for (let start = 0; start < source.length; start += pieceBytes) {
-    const text = readLatin1(source, start, Math.min(source.length, start + pieceBytes + overlapBytes));
+    const text = toLatin1(source.slice(start, start + pieceBytes + overlapBytes));
     for (const match of text.matchAll(pattern)) {
       if (match.index >= pieceBytes) break;
       const at = start + match.index;
@@ -328,9 +319,4 @@ function* findObjectsAndTrailers(source: ByteSource): Generator<{ at: number; re
       else yield { at, ref: Number(match[1]), gen: Number(match[2]) };
     }
   }
-}
-
-function readLatin1(source: ByteSource, start: number, end: number): string {
-  const bytes = source.slice(start, end);
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("latin1");
 }

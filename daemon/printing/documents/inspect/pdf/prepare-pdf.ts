@@ -2,7 +2,7 @@
 // layers and annotations count. PDFium repairs a damaged file, decrypts one that needs no password, and draws
 // fields and annotations into their pages.
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { createHeldDocument, type HeldDocument } from "../held-document.ts";
+import { HeldDocument } from "../held-document.ts";
 import { type InspectSettings, minBannerDpi, refuseLargePage } from "../inspection-limits.ts";
 import { PdfFile } from "./pdf-file.ts";
 import { type PdfPage, type PdfPageTree, walkPages } from "./pdf-pages.ts";
@@ -20,13 +20,9 @@ import {
 import { PdfiumDocument, PdfRefused } from "./pdfium-document.ts";
 import type { Pdfium } from "./pdfium-library.ts";
 
-export interface PreparedPdf {
+export interface PreparedPdf extends Pick<PdfPageTree, "pages" | "needsCorrection" | "hasUnprintedMarkup"> {
   readonly document: HeldDocument;
   readonly file: PdfFile;
-  readonly pages: readonly PdfPage[];
-  /** True if a printer might render the original file differently from the prepared one. */
-  readonly needsCorrection: boolean;
-  readonly hasUnprintedMarkup: boolean;
 }
 
 /** Modifies `document` in place. Throws PdfRefused. */
@@ -36,15 +32,10 @@ export function preparePdf(document: HeldDocument, settings: InspectSettings, pd
     return parsePdf(document, settings) ?? throwRefusal(refuse("document-damaged"));
   };
   const asSent = parsePdf(document, settings);
-  const { tree, file } = asSent ?? rewrite([]);
-  const final = tree.annotatedPages.length > 0 ? rewrite(tree.annotatedPages) : { tree, file };
-  return {
-    document,
-    file: final.file,
-    pages: final.tree.pages,
-    needsCorrection: !asSent || tree.needsCorrection,
-    hasUnprintedMarkup: tree.hasUnprintedMarkup,
-  };
+  const parsed = asSent ?? rewrite([]);
+  const { file, pages } = parsed.annotatedPages.length > 0 ? rewrite(parsed.annotatedPages) : parsed;
+  const { needsCorrection, hasUnprintedMarkup } = parsed;
+  return { document, file, pages, needsCorrection: !asSent || needsCorrection, hasUnprintedMarkup };
 }
 
 /** Replaces the document by PDFium's decrypted copy. Throws PdfRefused. */
@@ -53,7 +44,7 @@ export function rewritePdf(
   document: HeldDocument,
   { flattened = [], password }: { readonly flattened?: readonly number[]; readonly password?: string },
 ): void {
-  using copy = createHeldDocument(document.directory);
+  using copy = new HeldDocument(document.directory);
   {
     using opened = new PdfiumDocument(pdfium, document, password);
     if (opened.pageCount === 0) throwRefusal(refuse("document-empty"));
@@ -73,10 +64,7 @@ function throwRefusal(refusal: Refusal): never {
 export const highestDpiOf = ({ width, height }: PdfPage, { maxPagePixels }: InspectSettings): number =>
   Math.floor(72 * Math.sqrt(maxPagePixels / Math.max(1, width * height)));
 
-interface ParsedPdf {
-  readonly tree: PdfPageTree;
-  readonly file: PdfFile;
-}
+type ParsedPdf = PdfPageTree & Pick<PreparedPdf, "file">;
 
 /**
  * Reads a PDF's page tree, and appends corrections to the file. Returns undefined if the file is damaged or
@@ -92,9 +80,9 @@ function parsePdf(document: HeldDocument, settings: InspectSettings): ParsedPdf 
     const dpi = Math.min(minBannerDpi, settings.dpi);
     if (tree.pages.some((page) => highestDpiOf(page, settings) < dpi))
       throwRefusal(refuseLargePage(settings.maxPagePixels, dpi));
-    if (tree.corrections.length === 0 && file.xref.kind !== "searched") return { tree, file };
+    if (tree.corrections.length === 0 && file.xref.kind !== "searched") return { ...tree, file };
     document.append(buildPdfUpdate(file, tree.corrections));
-    return { tree, file: new PdfFile(document) };
+    return { ...tree, file: new PdfFile(document) };
   } catch (error) {
     if (error instanceof PdfProtected) throwRefusal(refuse("document-protected"));
     if (error instanceof PdfTooLarge || error instanceof PdfOvergrown)

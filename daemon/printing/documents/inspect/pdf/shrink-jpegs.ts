@@ -3,13 +3,12 @@
 import { isRefusal } from "#domain/refusal.ts";
 import { decodePicture } from "#printing/documents/convert/pictures/decode-picture.ts";
 import { readJpegPicture } from "#printing/documents/convert/pictures/jpeg-header.ts";
-import type { PdfStream } from "#printing/documents/convert/write-pdf.ts";
 import { measureJpegCoefficients } from "#runtime/formats/picture-size.ts";
 import type { PdfTools } from "./pdf.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { readJpegStream } from "./pdf-pictures.ts";
-import { buildPdfUpdate } from "./pdf-repair.ts";
-import { isArray, isDict, isRef, serializePdfValue } from "./pdf-syntax.ts";
+import { buildPdfUpdate, type Correction } from "./pdf-repair.ts";
+import { isArray, isDict, isRef } from "./pdf-syntax.ts";
 import type { PreparedPdf } from "./prepare-pdf.ts";
 
 /** PDFium unpacks fewer pixels sooner than sharp is loaded. */
@@ -29,22 +28,22 @@ export async function shrinkJpegs(
     for (const { ref } of isDict(pictures) ? pictures.values().filter(isRef) : [])
       sides.set(ref, Math.max(side, sides.get(ref) ?? 0));
   }
-  const shrunk = new Map<number, PdfStream>();
+  const shrunk: Correction[] = [];
   const waiting = sides.entries();
   const shrinkWaiting = async (): Promise<void> => {
     for (const [ref, side] of waiting) {
       const picture = await shrinkJpeg(file, ref, side);
-      if (picture) onPage(shrunk.set(ref, picture).size);
+      if (picture) onPage(shrunk.push(picture));
     }
   };
   await Promise.all([shrinkWaiting(), shrinkWaiting()]); // sharp works in threads, so this uses two cores
   const { length } = document;
-  if (shrunk.size > 0) document.append(buildPdfUpdate(file, [], shrunk));
+  if (shrunk.length > 0) document.append(buildPdfUpdate(file, shrunk));
   return { [Symbol.dispose]: () => document.truncate(length) };
 }
 
 /** Returns undefined for any picture that is unusual or damaged, so that PDFium judges it. */
-async function shrinkJpeg(file: PdfFile, ref: number, side: number): Promise<PdfStream | undefined> {
+async function shrinkJpeg(file: PdfFile, ref: number, side: number): Promise<Correction | undefined> {
   const dict = file.lookUp({ ref, gen: 0 });
   const pixels = Number(file.lookUp(dict, "Width")) * Number(file.lookUp(dict, "Height"));
   if (!isDict(dict) || !(pixels >= Math.max(minPixels, 4 * side ** 2))) return undefined;
@@ -66,7 +65,6 @@ async function shrinkJpeg(file: PdfFile, ref: number, side: number): Promise<Pdf
             .toBuffer({ resolveWithObject: true }),
   );
   if (!small || isRefusal(small)) return undefined;
-  const described = new Map([...dict, ["Width", small.info.width], ["Height", small.info.height]]);
-  described.delete("Length");
-  return { about: serializePdfValue(described).slice(2, -2), bytes: small.data };
+  const value = new Map(dict).set("Width", small.info.width).set("Height", small.info.height);
+  return { ref, value, bytes: small.data };
 }

@@ -4,6 +4,7 @@ import { type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
+  describePixels,
   type LineSinkFactory,
   type RasterDecoder,
   type RasterDialect,
@@ -54,16 +55,10 @@ export const pwgColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
   [20, { name: "adobe-rgb", color: "rgb", samples: 3 }],
 ]);
 
-/** The colour spaces that measure ink, in which 0 is white. */
-const inkColorSpaces: readonly number[] = [3, 4, 6];
-
 const pwgDialect: RasterDialect = {
   engine: "pwg-raster",
   fileHeaderBytes: 4,
-  readFile: (header) =>
-    header[0] === 0x52 && header[1] === 0x61 && header[2] === 0x53 && header[3] === 0x32
-      ? undefined
-      : refuse("document-damaged"),
+  magic: "RaS2",
   pageHeaderBytes: 1796,
   readPage,
   fillsLines: false,
@@ -82,9 +77,8 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
     (bits === 8 || bits === 16 || (space.color === "gray" && [1, 2, 4].includes(bits)));
   if (!fits) return refuse("document-unreadable", { bitsPerPixel: readField("bitsPerPixel") });
   const width = readField("width");
-  const unitBytes = Math.max(1, readField("bitsPerPixel") / 8);
-  const bytesPerLine = Math.ceil((width * readField("bitsPerPixel")) / 8);
-  if (readField("bytesPerLine") !== bytesPerLine) return refuse("document-damaged");
+  const pixels = describePixels(space, bits, width);
+  if (readField("bytesPerLine") !== pixels.unitsPerLine * pixels.unitBytes) return refuse("document-damaged");
   const dpiX = readField("resolutionX");
   const dpiY = readField("resolutionY");
   const hasPageSize = readField("pageWidth") > 0 && readField("pageHeight") > 0;
@@ -94,17 +88,10 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   // Apply the flip only to back sides, because some programs also write it into the headers of front sides.
   const isTurned = isEven && readField("duplex") !== 0 && transform.includes(-1);
   return {
-    width,
+    ...pixels,
     height: readField("height"),
     dpiX,
     dpiY,
-    color: space.color,
-    type: `${space.name}_${bits}`,
-    bytesPerSample: bits === 16 ? 2 : 1,
-    bits,
-    isInk: inkColorSpaces.includes(readField("colorSpace")),
-    unitBytes,
-    unitsPerLine: bytesPerLine / unitBytes,
     size: hasPageSize
       ? [readField("pageWidth"), readField("pageHeight")]
       : [(width * 72) / dpiX, (readField("height") * 72) / dpiY],

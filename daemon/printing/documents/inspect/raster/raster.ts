@@ -28,7 +28,6 @@ export interface RasterPage {
   readonly color: RasterColor;
   /** IPP's raster type keyword, such as `srgb_8`. */
   readonly type: string;
-  readonly bytesPerSample: 1 | 2;
   /** Bits of one sample. */
   readonly bits: number;
   /** True if samples measure ink (0 is white) instead of brightness. */
@@ -47,11 +46,25 @@ export interface RasterPage {
   readonly transform?: Transform;
 }
 
+/** Describes the lines of a page that is `width` pixels wide, with `bits` to a sample. */
+export function describePixels({ name, color, samples }: ColorSpace, bits: number, width: number) {
+  const unitBytes = Math.max(1, (bits * samples) / 8);
+  return {
+    width,
+    color,
+    type: `${name}_${bits}`,
+    bits,
+    isInk: ["black", "cmy", "cmyk"].includes(name),
+    unitBytes,
+    unitsPerLine: Math.ceil((width * bits * samples) / 8) / unitBytes,
+  };
+}
+
 export interface RasterDialect {
   readonly engine: string;
   readonly fileHeaderBytes: number;
-  /** Checks the file header. Returns a refusal if it is not this format. */
-  readFile(header: Uint8Array): Refusal | undefined;
+  /** The text with which the file header begins. */
+  readonly magic: string;
   readonly pageHeaderBytes: number;
   readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal;
   /**
@@ -121,7 +134,8 @@ export function createRasterDecoder(
     while (refusal === undefined) {
       if (!fileSeen) {
         if (bytes.length < dialect.fileHeaderBytes) return at;
-        refusal = dialect.readFile(bytes);
+        if (String.fromCharCode(...bytes.subarray(0, dialect.magic.length)) !== dialect.magic)
+          refusal = refuse("document-damaged");
         fileSeen = true;
         at = dialect.fileHeaderBytes;
       } else if (lines === undefined || header === undefined) {
@@ -278,7 +292,8 @@ export interface CodeSink extends Pick<PixelSink, "endLine"> {
  * cell's mean difference between channels.
  */
 function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
-  const { unitBytes, bytesPerSample: step, color: kind } = page;
+  const { unitBytes, bits, color: kind } = page;
+  const step = bits >> 3;
   const perX = Math.min(1, rule.dpi / page.dpiX);
   const perY = Math.min(1, rule.dpi / page.dpiY);
   const columns = Math.floor((page.width - 1) * perX) + 1;

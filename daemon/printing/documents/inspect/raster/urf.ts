@@ -6,6 +6,7 @@ import { type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
+  describePixels,
   type LineSinkFactory,
   type RasterDecoder,
   type RasterDialect,
@@ -15,8 +16,6 @@ import {
 
 export const createUrfDecoder = (limits: RasterLimits, createSink?: LineSinkFactory): RasterDecoder =>
   createRasterDecoder(urfDialect, limits, createSink);
-
-const magic = [0x55, 0x4e, 0x49, 0x52, 0x41, 0x53, 0x54, 0x00];
 
 /** Colour spaces by their numbers in a page header. */
 export const urfColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
@@ -32,8 +31,7 @@ export const urfColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
 const urfDialect: RasterDialect = {
   engine: "urf",
   fileHeaderBytes: 12,
-  readFile: (header) =>
-    magic.every((byte, i) => header[i] === byte) ? undefined : refuse("document-damaged"),
+  magic: "UNIRAST\0",
   pageHeaderBytes: 32,
   readPage,
   fillsLines: true,
@@ -50,17 +48,10 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
   const height = view.getUint32(16);
   const dpi = view.getUint32(20);
   return {
-    width,
+    ...describePixels(space, bits, width),
     height,
     dpiX: dpi,
     dpiY: dpi,
-    color: space.color,
-    type: `${space.name}_${bits}`,
-    bytesPerSample: bits === 16 ? 2 : 1,
-    bits,
-    isInk: view.getUint8(1) >= 6,
-    unitBytes: bitsPerPixel / 8,
-    unitsPerLine: width,
     size: [(width * 72) / dpi, (height * 72) / dpi],
     sides: toSides(view.getUint8(2)),
     copies: 1,

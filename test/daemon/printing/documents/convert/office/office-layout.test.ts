@@ -8,7 +8,7 @@ import { officeLocale } from "#printing/documents/convert/office/office-locale.t
 import { convertOfficeToPdf } from "#printing/documents/convert/office/office-pdf.ts";
 import { openOfficeFile } from "#printing/documents/convert/office/printable-file.ts";
 import { readStatedPages } from "#printing/documents/convert/office/stated-pages.ts";
-import { createHeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { quietLog } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
@@ -96,7 +96,7 @@ test("a chart is drawn with its labels, and its bars in proportion", { skip }, a
 });
 
 test("where LibreOffice lacks Math, a document with an equation is refused", async () => {
-  const document = createHeldDocument(undefined);
+  const document = new HeldDocument(undefined);
   document.append(wordDocument(fraction, 1));
   const limits = { maxBytes: 1024, maxPages: 1, cpuSeconds: 1 };
   const made = await convertOfficeToPdf(document, "soffice", {}, limits, {

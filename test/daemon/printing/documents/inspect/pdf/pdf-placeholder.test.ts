@@ -6,7 +6,7 @@ import { PDFDocument } from "@cantoo/pdf-lib";
 import type { RefusalCode } from "#domain/refusal.ts";
 import { detectOfficeProtection } from "#printing/documents/convert/office/office-flaw.ts";
 import { openOfficeFile } from "#printing/documents/convert/office/printable-file.ts";
-import { createHeldDocument, type HeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
 import { PdfRefused } from "#printing/documents/inspect/pdf/pdfium-document.ts";
 import { loadPdfium } from "#printing/documents/inspect/pdf/pdfium-library.ts";
@@ -17,7 +17,7 @@ import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
 const pdfium = loadPdfium();
 
 function hold(bytes: Uint8Array): HeldDocument {
-  const document = createHeldDocument(undefined);
+  const document = new HeldDocument(undefined);
   document.append(bytes);
   return document;
 }
