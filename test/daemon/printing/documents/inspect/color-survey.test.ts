@@ -132,24 +132,25 @@ test("colour is found on a page whose texts and paths are all black, if a resour
 
 test("a scan of 300 dpi, which is shrunk before it is drawn, keeps its colours, its ink and its mask", async () => {
   const [width, height] = [2_480, 3_508];
-  const scan = (marks: string, space = "srgb"): Promise<Buffer> => {
-    const lines = `<path d="M200 300H2200" stroke="#333" stroke-width="30" stroke-dasharray="5 9"/>`;
-    const svg = `<svg width="${width}" height="${height}"><rect width="100%" height="100%" fill="#f4f1e7"/>${lines}${marks}</svg>`;
-    return sharp(Buffer.from(svg)).toColourspace(space).jpeg({ quality: 70 }).toBuffer();
+  type Mark = readonly [left: number, top: number, columns: number, rows: number, color: string];
+  const letters = Array.from({ length: 140 }, (_, i): Mark => [200 + 14 * i, 300, 5, 30, "333333"]);
+  const scan = (marks: readonly Mark[], space = "srgb"): Promise<Buffer> => {
+    const pixels = Buffer.alloc(3 * width * height, "f4f1e7", "hex");
+    for (const [left, top, columns, rows, color] of [...letters, ...marks])
+      for (let at = top * width + left, row = 0; row < rows; row++, at += width)
+        pixels.fill(color, 3 * at, 3 * (at + columns), "hex");
+    const picture = sharp(pixels, { raw: { width, height, channels: 3 } });
+    return picture.toColourspace(space).jpeg({ quality: 70 }).toBuffer();
   };
-  const tick = await scan(`<path d="M900 900l15 20l30 -50" stroke="red" stroke-width="3" fill="none"/>`);
+  const tick = await scan([[900, 900, 3, 60, "ff0000"]]);
   const rgb = "/ColorSpace /DeviceRGB";
   const cases: Readonly<Record<string, readonly [picture: Buffer, about: string, color: boolean]>> = {
-    "yellowed paper": [await scan(""), rgb, false],
+    "yellowed paper": [await scan([]), rgb, false],
     "a teacher's small red tick": [tick, rgb, true],
-    "a pale blue cell": [
-      await scan(`<rect x="400" y="900" width="300" height="90" fill="#dce6f1"/>`),
-      rgb,
-      true,
-    ],
+    "a pale blue cell": [await scan([[400, 900, 300, 90, "dce6f1"]]), rgb, true],
     "a tick that a mask hides": [tick, `${rgb} /SMask 6 0 R`, false],
     "grey samples of a red ink": [
-      await scan("", "b-w"),
+      await scan([], "b-w"),
       `/ColorSpace [/Separation /Warm ${tint("0 1 1 0")}]`,
       true,
     ],
