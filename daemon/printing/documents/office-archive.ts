@@ -6,45 +6,30 @@ import { type DocumentFormat, xpsFormat } from "#domain/jobs/document.ts";
 const opendocument = "application/vnd.oasis.opendocument";
 const openxml = "application/vnd.openxmlformats-officedocument";
 
-interface Kind {
-  /**
-   * Matches the content type of the format's main part, in `[Content_Types].xml` (ECMA-376 part 2 §10.1.2).
-   */
-  readonly part?: RegExp;
-  /** Matches the name of an entry that only this format has. */
-  readonly entry?: RegExp;
-  readonly format: DocumentFormat;
-}
+type Signs = readonly (readonly [sign: RegExp, format: DocumentFormat])[];
 
-const kinds: readonly Kind[] = [
-  {
-    part: /(?:wordprocessingml|ms-word)\.[\w.]{1,64}\.main\+xml/,
-    entry: /^word\//,
-    format: `${openxml}.wordprocessingml.document`,
-  },
-  {
-    part: /(?:spreadsheetml|ms-excel)\.[\w.]{1,64}\.main\+xml/,
-    entry: /^xl\//,
-    format: `${openxml}.spreadsheetml.sheet`,
-  },
-  {
-    part: /(?:presentationml|ms-powerpoint)\.[\w.]{1,64}\.main\+xml/,
-    entry: /^ppt\//,
-    format: `${openxml}.presentationml.presentation`,
-  },
-  {
-    part: /xps-fixeddocumentsequence\+xml/,
-    entry: /\.(?:fdseq|fdoc|fpage)(?:$|\/|\.rels)/i,
-    format: xpsFormat,
-  },
-  { format: `${opendocument}.text` },
-  { format: `${opendocument}.spreadsheet` },
-  { format: `${opendocument}.presentation` },
+const word = `${openxml}.wordprocessingml.document`;
+
+/** Each matches the name of an entry that only this format has, or the type that the archive declares. */
+const sureSigns: Signs = [
+  [/^word[/\\]|(?:wordprocessingml|ms-word)\.[\w.]{1,64}\.main\+xml/, word],
+  [/^xl[/\\]|(?:spreadsheetml|ms-excel)\.[\w.]{1,64}\.main\+xml/, `${openxml}.spreadsheetml.sheet`],
+  [
+    /^ppt[/\\]|(?:presentationml|ms-powerpoint)\.[\w.]{1,64}\.main\+xml/,
+    `${openxml}.presentationml.presentation`,
+  ],
+  [/\.(?:fdseq|fdoc|fpage)(?:$|[/\\]|\.rels)|xps-fixeddocumentsequence\+xml/i, xpsFormat],
+  [/oasis\.opendocument\.text/, `${opendocument}.text`],
+  [/oasis\.opendocument\.spreadsheet/, `${opendocument}.spreadsheet`],
+  [/oasis\.opendocument\.presentation/, `${opendocument}.presentation`],
 ];
 
+const findFormat = (signs: Signs, texts: readonly string[]): DocumentFormat | undefined =>
+  signs.find(([sign]) => texts.some((text) => sign.test(text)))?.[1];
+
 /**
- * The entries that declare the archive's type, each with a pattern for the relevant part of its content (ODF
- * 1.3 part 2 §3.2 and §3.3).
+ * The entries that declare the archive's type, each with a pattern for the relevant part of its content (ECMA-376
+ * part 2 §10.1.2; ODF 1.3 part 2 §3.2 and §3.3).
  */
 const typeDeclarations: Readonly<Record<string, RegExp>> = {
   "[Content_Types].xml": /[\s\S]*/,
@@ -53,9 +38,9 @@ const typeDeclarations: Readonly<Record<string, RegExp>> = {
 };
 
 /** Other entries that only office programs write. */
-const typicalEntries: readonly (readonly [entry: RegExp, format: DocumentFormat])[] = [
+const typicalEntries: Signs = [
   [/^Documents\/\d+\/(?:Resources|Metadata)\/|^Metadata\/\w+_PT\.xml|^Resources\/[\w/-]+\.odttf/i, xpsFormat],
-  [/^(?:_rels|docProps|customXml)\//, `${openxml}.wordprocessingml.document`],
+  [/^(?:_rels|docProps|customXml)\//, word],
   [/^(?:Configurations2|Thumbnails)\/|^(?:content|styles|settings|meta)\.xml$/, `${opendocument}.text`],
 ];
 
@@ -68,13 +53,8 @@ export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefine
   const unread = new Set(Object.keys(typeDeclarations));
   for (const { name, read } of readEntries(start)) {
     const [declaration = ""] = (unread.delete(name) && typeDeclarations[name]?.exec(read())) || [];
-    // Some programs write paths with backslashes.
-    const path = name.replaceAll("\\", "/");
-    const kind = kinds.find(
-      ({ part, entry, format }) =>
-        (part ? part.test(declaration) : declaration.includes(format)) || entry?.test(path),
-    );
-    if (kind) return kind.format;
+    const format = findFormat(sureSigns, [name, declaration]);
+    if (format) return format;
   }
   return undefined;
 }
@@ -84,10 +64,8 @@ export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefine
  * megabyte is mostly pictures, so that its type declaration was not seen. Conversion later shows whether the
  * guess was right.
  */
-export function guessOfficeFormat(start: Uint8Array): DocumentFormat | undefined {
-  const names = listEntryNames(start);
-  return typicalEntries.find(([entry]) => names.some((name) => entry.test(name)))?.[1];
-}
+export const guessOfficeFormat = (start: Uint8Array): DocumentFormat | undefined =>
+  findFormat(typicalEntries, listEntryNames(start));
 
 /** Lists the entries that begin in these bytes; none if they are no archive. */
 export const listEntryNames = (start: Uint8Array): string[] =>

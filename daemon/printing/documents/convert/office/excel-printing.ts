@@ -3,11 +3,12 @@ import { posix } from "node:path";
 import { usualPaper } from "#words/place-usage.ts";
 import { matchElements, type OfficePackage } from "./office-package.ts";
 
-/** What a sheet's page setup asks for. */
 export interface SheetSetup {
+  /** LibreOffice loads a hidden sheet as a visible one if it is the active one. */
+  readonly hidden: boolean;
   readonly black: boolean;
-  readonly openNotes: boolean;
-  readonly notesAtEnd: boolean;
+  readonly openNotes?: boolean;
+  readonly notesAtEnd?: boolean;
 }
 
 const setupWithoutPaper = /<(?:\w+:)?pageSetup(?=[\s/>])(?![^>]{0,999}\bpaper(?:Size|Width)=)/;
@@ -18,107 +19,137 @@ const a4 = 9;
 const setPaper = (sheet: string): string =>
   usualPaper() === "letter" ? sheet : sheet.replace(setupWithoutPaper, `$& paperSize="${a4}"`);
 
-/** In a header or footer, `&Z` stands for the file's folder, a temporary one, and `&&` for an ampersand. */
-const dropFolder = (sheet: string): string =>
-  sheet.replace(matchElements("headerFooter"), (texts) => texts.replace(/(&amp;&amp;)|&amp;Z/g, "$1"));
-
-/** LibreOffice unhides the active sheet as it loads a workbook, so a visible one becomes the active one. */
-function activateVisibleSheet(workbook: string): string {
-  const hidden = (workbook.match(matchElements("sheet")) ?? []).map((sheet) =>
-    /hidden/i.test(readAttribute(sheet, "state")),
-  );
-  if (!hidden.includes(true)) return workbook;
-  const view = `<$1bookViews><$1workbookView activeTab="${hidden.indexOf(false)}"/></$1bookViews>$&`;
-  return workbook.replace(matchElements("bookViews"), "").replace(/<(\w+:)?sheets>/, view);
-}
-
-/** Drops the pictures and shapes whose "Print object" is off. */
+/** Drops the objects whose "Print object" is off. Controls and embedded files are shapes of VML. */
 const dropUnprintedObjects = (drawing: string): string =>
-  drawing.replace(matchElements("(?:twoCell|oneCell|absolute)Anchor"), (object) =>
-    /\bfPrintsWithSheet=["'](?:0|false)/.test(object) ? "" : object,
+  drawing.replace(matchElements("(?:(?:twoCell|oneCell|absolute)Anchor|shape)"), (object) =>
+    /\bfPrintsWithSheet=["'](?:0|false)|PrintObject>\s*f/i.test(object) ? "" : object,
   );
 
-/** Matches a colour scale, bar or icon, unless it hides the cell's value. */
-const coloredRule = /^(?![\s\S]*\sshowValue=["'](?:0|false))[^>]*\stype=["'](?:colorScale|dataBar|iconSet)/;
-
-/** Drops what keeps the macro from making a sheet black: the protection of its cells, and those rules. */
-const dropFixedColors = (sheet: string): string =>
-  sheet
-    .replace(matchElements("sheetProtection"), "")
-    .replace(matchElements("cfRule"), (rule) => (coloredRule.test(rule) ? "" : rule));
-
-/** Lists the parts of a workbook's sheets, in the order of their tabs. */
-function listSheets(workbook: OfficePackage): string[] {
-  const links = workbook.read("xl/_rels/workbook.xml.rels").match(matchElements("Relationship")) ?? [];
-  const targets = new Map(links.map((link) => [readAttribute(link, "Id"), readAttribute(link, "Target")]));
-  return (workbook.read("xl/workbook.xml").match(matchElements("sheet")) ?? []).map((sheet) =>
-    posix.resolve("/xl", targets.get(readAttribute(sheet, "\\w+:id")) ?? "").slice(1),
+/** Drops the colour scales, bars and icons, unless they hide the cell's value. */
+const dropColoredRules = (sheet: string): string =>
+  sheet.replace(matchElements("cfRule"), (rule) =>
+    /\stype=["'](?:colorScale|dataBar|iconSet)/.test(rule) && !/\sshowValue=["'](?:0|false)/.test(rule)
+      ? ""
+      : rule,
   );
-}
 
 const readAttribute = (element: string, name: string): string =>
   new RegExp(`\\s${name}=["']([^"']*)`).exec(element)?.[1] ?? "";
 
-/** Edits a workbook, and returns the setups of its sheets. */
+/** Edits an XLSX or XLSB workbook, and returns the setups of its sheets in the order of their tabs. */
 export function prepareWorkbook(workbook: OfficePackage): SheetSetup[] {
-  for (const name of workbook.list(/^xl\/drawings\/[^/]+\.xml$/)) workbook.edit(name, dropUnprintedObjects);
-  workbook.edit("xl/workbook.xml", activateVisibleSheet);
-  return listSheets(workbook).map((name) => {
-    let setup = "";
-    const isBlack = (): boolean => ["1", "true"].includes(readAttribute(setup, "blackAndWhite"));
-    workbook.edit(name, (sheet) => {
-      setup = sheet.match(matchElements("pageSetup"))?.at(-1) ?? "";
-      return dropFolder(setPaper(isBlack() ? dropFixedColors(sheet) : sheet));
-    });
-    const notes = readAttribute(setup, "cellComments");
-    return { black: isBlack(), openNotes: notes === "asDisplayed", notesAtEnd: notes === "atEnd" };
-  });
+  for (const name of workbook.list(/^xl\/drawings\/[^/]+\.[xv]ml$/))
+    workbook.edit(name, dropUnprintedObjects);
+  const links = ["xml", "bin"].flatMap(
+    (kind) => workbook.read(`xl/_rels/workbook.${kind}.rels`).match(matchElements("Relationship")) ?? [],
+  );
+  const targets = new Map(links.map((link) => [readAttribute(link, "Id"), readAttribute(link, "Target")]));
+  const findPart = (id: string): string => posix.resolve("/xl", targets.get(id) ?? "").slice(1);
+  return [...prepareXlsx(workbook, findPart), ...prepareXlsb(workbook, findPart)];
 }
 
-/** Records of a binary workbook ([MS-XLS] §2.3). */
-const records = {
-  protect: 0x12,
-  header: 0x14,
-  footer: 0x15,
-  object: 0x5d,
-  sheet: 0x85,
-  setup: 0xa1,
-  begin: 0x809,
-  end: 0x0a,
-};
-/** Kinds of object ([MS-XLS] §2.5.143). LibreOffice leaves out one whose kind it does not know. */
-const objectKinds = { note: 0x19, unknown: 0xff };
+// Each format loses the protection of its sheets, which would keep the macro from making them black.
 
-/** Yields the type and content of each record of the substream at an offset, without those of its embedded charts. */
-function* readRecords(stream: Buffer, start: number): Generator<[type: number, content: Buffer]> {
+function* prepareXlsx(workbook: OfficePackage, findPart: (id: string) => string): Generator<SheetSetup> {
+  for (const tab of workbook.read("xl/workbook.xml").match(matchElements("sheet")) ?? []) {
+    let setup = "";
+    const isBlack = (): boolean => ["1", "true"].includes(readAttribute(setup, "blackAndWhite"));
+    workbook.edit(findPart(readAttribute(tab, "\\w+:id")), (sheet) => {
+      setup = sheet.match(matchElements("pageSetup"))?.at(-1) ?? "";
+      return setPaper(
+        isBlack() ? dropColoredRules(sheet).replace(matchElements("sheetProtection"), "") : sheet,
+      );
+    });
+    const notes = readAttribute(setup, "cellComments");
+    yield {
+      hidden: /hidden/i.test(readAttribute(tab, "state")),
+      black: isBlack(),
+      openNotes: notes === "asDisplayed",
+      notesAtEnd: notes === "atEnd",
+    };
+  }
+}
+
+/** Reads the setups of a workbook in Excel 2003's XML. LibreOffice does not load its notes. */
+export const readXmlSetups = (workbook: string): SheetSetup[] =>
+  (workbook.match(matchElements("Worksheet")) ?? []).map((sheet) => ({
+    hidden: /Visible>Sheet(?:Very)?Hidden</.test(sheet),
+    black: /<(?:\w+:)?BlackAndWhite\b/.test(sheet),
+  }));
+
+type BinaryRecord = [type: number, content: Buffer];
+
+/** [MS-XLS] §2.3 and [MS-XLSB] §2.3. */
+const xls = { protect: 0x12, object: 0x5d, sheet: 0x85, setup: 0xa1, begin: 0x809, end: 0x0a };
+const xlsb = { protect: 535, sheet: 156, setup: 478 };
+const [hsState, fNoColor, fNotes, fPrint] = [0x03, 0x08, 0x20, 0x10];
+
+/** The two binary formats have the same flags, except for that of notes at the end. */
+function decodeSetup(state: number, flags: number, fEndNotes: number): SheetSetup {
+  const notes = flags & (fNotes | fEndNotes);
+  return {
+    hidden: (state & hsState) !== 0,
+    black: (flags & fNoColor) !== 0,
+    openNotes: notes === fNotes,
+    notesAtEnd: notes > fEndNotes,
+  };
+}
+
+/** A record begins with its type and its length, each in groups of seven bits ([MS-XLSB] §2.1.4). */
+function* readXlsbRecords(part: Buffer): Generator<BinaryRecord> {
+  let at = 0;
+  const readNumber = (): number => {
+    const byte = part.readUInt8(at++);
+    return byte < 128 ? byte : byte - 128 + 128 * readNumber();
+  };
+  while (at < part.length) {
+    const [type, length] = [readNumber(), readNumber()];
+    yield [type, part.subarray(at, at + length)];
+    at += length;
+  }
+}
+
+function* prepareXlsb(workbook: OfficePackage, findPart: (id: string) => string): Generator<SheetSetup> {
+  for (const [kind, tab] of readXlsbRecords(Buffer.from(workbook.read("xl/workbook.bin"), "latin1"))) {
+    if (kind !== xlsb.sheet) continue;
+    let flags = 0;
+    workbook.edit(findPart(tab.toString("utf16le", 12, 12 + 2 * tab.readUInt32LE(8))), (text) => {
+      const sheet = Buffer.from(text, "latin1");
+      for (const [type, content] of readXlsbRecords(sheet)) {
+        if (type === xlsb.setup) flags = content.readUInt16LE(32);
+        if (type === xlsb.protect) content.fill(0);
+      }
+      return flags & fNoColor ? sheet.toString("latin1") : text;
+    });
+    yield decodeSetup(tab.readUInt8(0), flags, 0x100);
+  }
+}
+
+/** Yields the records of the substream at an offset, without those of its embedded charts. */
+export function* readXlsRecords(stream: Buffer, start = 0): Generator<BinaryRecord> {
   let depth = 0;
   for (let at = start + 4; at <= stream.length; at += 4 + stream.readUInt16LE(at - 2)) {
     const type = stream.readUInt16LE(at - 4);
-    if (type === records.begin) depth++;
-    if (type === records.end && --depth <= 0) return;
+    if (type === xls.begin) depth++;
+    if (type === xls.end && --depth <= 0) return;
     if (depth === 1) yield [type, stream.subarray(at, at + stream.readUInt16LE(at - 2))];
   }
 }
 
-/** Does the same for a binary workbook, in the bytes of its main stream. */
-export const prepareBinaryWorkbook = (stream: Buffer): SheetSetup[] =>
-  readRecords(stream, 0)
-    .filter(([type]) => type === records.sheet)
-    .map(([, sheet]) => prepareBinarySheet(stream, sheet.readUInt32LE(0)))
-    .toArray();
+/** Kinds of object ([MS-XLS] §2.5.143). LibreOffice leaves out one whose kind it does not know. */
+const objectKinds = { note: 0x19, unknown: 0xff };
 
-function prepareBinarySheet(stream: Buffer, start: number): SheetSetup {
-  let flags = 0;
-  const [fNoColor, fNotes, fEndNotes, fPrint] = [0x08, 0x20, 0x200, 0x10];
-  for (const [type, content] of readRecords(stream, start)) {
-    if (type === records.setup) flags = content.readUInt16LE(10);
-    if (type === records.protect) content.fill(0);
-    if (type === records.object && content[4] !== objectKinds.note && !(content.readUInt16LE(8) & fPrint))
-      content[4] = objectKinds.unknown;
-    if (type === records.header || type === records.footer)
-      for (const code of content.toString("latin1").matchAll(/&\0?([&Z])/g))
-        if (code[1] === "Z") content.write("H", code.index + code[0].length - 1); // &H has no effect
+/** Edits the bytes of the workbook's main stream. */
+export function* prepareXls(stream: Buffer): Generator<SheetSetup> {
+  for (const [kind, tab] of readXlsRecords(stream)) {
+    if (kind !== xls.sheet) continue;
+    let flags = 0;
+    for (const [type, content] of readXlsRecords(stream, tab.readUInt32LE(0))) {
+      if (type === xls.setup) flags = content.readUInt16LE(10);
+      if (type === xls.protect) content.fill(0);
+      if (type === xls.object && content[4] !== objectKinds.note && !(content.readUInt16LE(8) & fPrint))
+        content[4] = objectKinds.unknown;
+    }
+    yield decodeSetup(tab.readUInt8(4), flags, 0x200);
   }
-  const notes = flags & (fNotes | fEndNotes);
-  return { black: (flags & fNoColor) !== 0, openNotes: notes === fNotes, notesAtEnd: notes > fEndNotes };
 }

@@ -28,6 +28,7 @@ Sub Export
   ElseIf doc.supportsService("com.sun.star.text.GenericTextDocument") Then
     filter = "writer_pdf_Export"
     HideUnprinted(doc.DrawPage)
+    DropFolder(doc.TextFields)
   Else
     filter = "impress_pdf_Export"
     For Each page In doc.DrawPages : HideUnprinted(page) : Next
@@ -62,6 +63,14 @@ Sub HideUnprinted(shapes)
   Next
 End Sub
 
+' The file's folder is a temporary one.
+Sub DropFolder(fields)
+  For Each field In fields
+    If Has(field, "FileFormat") Then If field.FileFormat < com.sun.star.text.FilenameDisplayFormat.NAME Then _
+      field.FileFormat = com.sun.star.text.FilenameDisplayFormat.NAME_AND_EXT
+  Next
+End Sub
+
 Sub PrepareSheets
   doc.IsChangeReadOnlyEnabled = True
   doc.IsAdjustHeightEnabled = False
@@ -70,18 +79,33 @@ Sub PrepareSheets
   Next
   For n = 0 To doc.Sheets.Count - 1
     sheet = doc.Sheets(n)
-    ' The export includes a hidden sheet if it has a print area.
-    If Not sheet.IsVisible Then sheet.setPrintAreas(Array())
+    style = doc.StyleFamilies.PageStyles.getByName(sheet.PageStyle)
+    ' The export includes a hidden sheet if it has a print area, and no sheet that has an empty one.
+    If Mid(hidden, n + 1, 1) = "1" Or Not sheet.IsVisible Then sheet.setPrintAreas(Array())
     HideUnprinted(sheet.DrawPage)
     ' Calc always prints open notes, and adds a page of all notes where Excel prints only the open ones.
-    If Not isCalcs And Mid(notesAtEnd, n + 1, 1) <> "1" Then _
-      doc.StyleFamilies.PageStyles.getByName(sheet.PageStyle).PrintAnnotations = False
+    If Not isCalcs And Mid(notesAtEnd, n + 1, 1) <> "1" Then style.PrintAnnotations = False
     If Not isCalcs And Mid(openNotes, n + 1, 1) <> "1" Then
       For Each note In sheet.Annotations
         If note.IsVisible Then note.IsVisible = False
       Next
     End If
-    If Mid(black, n + 1, 1) = "1" Then BlackenSheet(sheet)
+    isBlack = Mid(black, n + 1, 1) = "1"
+    PrepareHeaders(style, isBlack)
+    If isBlack Then BlackenSheet(sheet)
+  Next
+End Sub
+
+Sub PrepareHeaders(style, isBlack)
+  For Each entry In style.PropertySetInfo.Properties
+    If entry.Name Like "*Page*erContent" Then
+      content = style.getPropertyValue(entry.Name)
+      For Each part In Array(content.LeftText, content.CenterText, content.RightText)
+        DropFolder(part.TextFields)
+        If isBlack Then BlackenText(part)
+      Next
+      style.setPropertyValue(entry.Name, content)
+    End If
   Next
 End Sub
 
@@ -162,8 +186,8 @@ End Sub`;
 /** Installs the macro in a profile's folder `user`, and returns the argument that runs it. */
 export function writeExportMacro(user: string, sheets: readonly SheetSetup[]): string {
   // Each setting reaches Basic as a text with one digit for each sheet.
-  const constants = (["black", "openNotes", "notesAtEnd"] as const).map(
-    (key) => `Const ${key} = "${sheets.map((sheet) => Number(sheet[key])).join("")}"`,
+  const constants = (["hidden", "black", "openNotes", "notesAtEnd"] as const).map(
+    (key) => `Const ${key} = "${sheets.map((sheet) => (sheet[key] ? 1 : 0)).join("")}"`,
   );
   const library = 'xmlns:library="http://openoffice.org/2000/library"';
   const files = {

@@ -1,9 +1,9 @@
 // Finds out why LibreOffice cannot open an office document: it has a password, or is cut short. LibreOffice
 // itself reports these cases in the same way as a lack of memory.
-import type { DocumentFormat } from "#domain/jobs/document.ts";
 import type { DocumentCode } from "#domain/refusal.ts";
 import { detectOfficeFormat } from "#printing/documents/office-archive.ts";
 import type { CompoundFile } from "./compound-file.ts";
+import { readXlsRecords } from "./excel-printing.ts";
 import type { OfficePackage } from "./office-package.ts";
 import type { OfficeFile } from "./printable-file.ts";
 
@@ -15,11 +15,10 @@ const rightsEntries = ["\tDRMContent", "\tDRMDataSpace", "DRMEncryptedDataSpace"
 
 /** Finds a password or rights management, without starting LibreOffice. */
 export function detectOfficeProtection({ streams, parts }: OfficeFile): DocumentCode | undefined {
-  if (rightsEntries.some((name) => streams?.names.includes(name))) return "document-protected";
+  if (rightsEntries.some((name) => streams.names.includes(name))) return "document-protected";
   // The manifest of an OpenDocument file describes its encryption (ODF 1.3 part 2 §4.4).
-  const isEncrypted = streams
-    ? isLocked(streams)
-    : /<(?:\w+:)?encryption-data\b/.test(parts.read("META-INF/manifest.xml"));
+  const isEncrypted =
+    /<(?:\w+:)?encryption-data\b/.test(parts.read("META-INF/manifest.xml")) || isLocked(streams);
   return isEncrypted ? "document-locked" : undefined;
 }
 
@@ -41,41 +40,16 @@ export const hasLinkedPicture = (parts: OfficePackage): boolean =>
 const linkedPicture =
   /<a:blip (?![^<>]*r:embed="\w)[^<>]*r:link="\w|<draw:image [^<>]*xlink:href="(?:\w+:|\.\.|\/)/;
 
-/**
- * Picks the refusal for a document that LibreOffice failed to convert. `canRead` says whether the LibreOffice
- * component for a format is installed.
- */
-export function diagnoseOfficeFailure(
-  { bytes, streams }: OfficeFile,
-  canRead: (format: DocumentFormat) => boolean,
-): DocumentCode {
-  if (streams) {
-    const modernFormat = mainStreams.find(([name]) => streams.names.includes(name))?.[1];
-    // A compound file without the main stream of an Office format is something else, such as an Outlook mail
-    // or an installer.
-    return modernFormat !== undefined && canRead(modernFormat)
-      ? "document-unreadable"
-      : "document-format-not-supported";
-  }
-  if (Buffer.from(bytes.subarray(0, 2)).toString("latin1") !== "PK") return "document-unreadable";
-  if (detectOfficeFormat(bytes) === undefined) return "document-format-not-supported";
-  const hasDirectory = Buffer.from(bytes.subarray(-maxZipEndBytes)).includes("PK\x05\x06");
-  return hasDirectory ? "document-unreadable" : "document-damaged";
+/** The main streams of the old binary formats. An Outlook mail or an installer is a compound file without one. */
+const mainStreams = ["WordDocument", "Workbook", "Book", "PowerPoint Document"];
+
+/** Picks the refusal for a document that LibreOffice failed to convert. */
+export function diagnoseOfficeFailure({ bytes, streams, text }: OfficeFile): DocumentCode {
+  // Only an archive that does not open is taken for a text.
+  if (text) return text.startsWith("PK") ? "document-damaged" : "document-unreadable";
+  const isOffice = mainStreams.some((name) => streams.names.includes(name)) || detectOfficeFormat(bytes);
+  return isOffice ? "document-unreadable" : "document-format-not-supported";
 }
-
-/** The record that ends a ZIP archive, with the longest comment. */
-const maxZipEndBytes = 22 + 65_535;
-
-/**
- * The name of the main stream in each old binary Office format, such as .doc or .xls. Each is paired with a
- * modern format that the same LibreOffice component reads, to check whether that component is installed.
- */
-const mainStreams = [
-  ["WordDocument", "application/vnd.oasis.opendocument.text"],
-  ["Workbook", "application/vnd.oasis.opendocument.spreadsheet"],
-  ["Book", "application/vnd.oasis.opendocument.spreadsheet"],
-  ["PowerPoint Document", "application/vnd.oasis.opendocument.presentation"],
-] as const satisfies readonly (readonly [string, DocumentFormat])[];
 
 function isLocked(file: CompoundFile): boolean {
   // Since Office 2007, a password-protected document is an encrypted archive inside a compound file
@@ -87,16 +61,6 @@ function isLocked(file: CompoundFile): boolean {
   // PowerPoint marks encryption in headerToken ([MS-PPT] §2.3.2).
   const slides = file.read("Current User");
   if (slides.length >= 16 && slides.readUInt32LE(12) === 0xf3d1c4df) return true;
-  return ["Workbook", "Book"].some((name) => hasFilePass(file.read(name).subarray(0, 4096)));
-}
-
-/**
- * Looks for Excel's FilePass record, which marks encryption ([MS-XLS] §2.4.117). It is among the first
- * records, and record headers are never encrypted.
- */
-function hasFilePass(table: Buffer): boolean {
-  const filePass = 0x2f;
-  for (let at = 0; at + 4 <= table.length; at += 4 + table.readUInt16LE(at + 2))
-    if (table.readUInt16LE(at) === filePass) return true;
-  return false;
+  // Excel has the record FilePass, and never encrypts the type of a record ([MS-XLS] §2.4.117).
+  return ["Workbook", "Book"].some((name) => readXlsRecords(file.read(name)).some(([type]) => type === 0x2f));
 }

@@ -1,4 +1,4 @@
-// Reads and edits the XML parts of an office document that is a ZIP archive. The other parts are never unpacked.
+// Reads and edits the parts of an office document that is a ZIP archive. The other parts are never unpacked.
 import { ZipBuffer, type ZipEntry } from "node:zlib";
 import { toEntryName } from "#runtime/sheets/workbook-archive.ts";
 

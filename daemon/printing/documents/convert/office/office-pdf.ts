@@ -1,13 +1,13 @@
 // Converts text documents, spreadsheets and slides to PDF with LibreOffice, if it is installed. Each run has
 // a throwaway profile, none of the document's macros, and a bubblewrap sandbox, because a document can include any
 // file that LibreOffice is able to read.
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { type Sandbox, scratchFolder } from "#runtime/sandbox.ts";
-import type { OfficePlace, PdfLimits } from "../converter-interface.ts";
+import type { PdfLimits } from "../converter-interface.ts";
 import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import { blankProperties } from "../pdf-properties.ts";
@@ -42,30 +42,19 @@ function nameFile(title: string): string {
   return `${start}\u200b`;
 }
 
-/** Writes the profile and the file that LibreOffice opens, unless the file cannot be printed. */
-function prepareRun(
-  document: HeldDocument,
-  { locale, zone }: OfficePlace,
-  title: string,
-  lacksMath?: boolean,
-) {
-  const file = openOfficeFile(document.slice(0, document.length));
-  const protection = detectOfficeProtection(file);
-  if (protection) return refuse(protection);
-  // Without Math, LibreOffice leaves equations out and reports nothing.
-  if (lacksMath && hasEquations(file.parts)) return refuse("document-format-not-supported");
-  const layout = { statedPages: readStatedPages(file), linkedPicture: hasLinkedPicture(file.parts) };
-  const { bytes, ...habits } = preparePrintableFile(file);
-  const args = writeOfficeProfile(profile, locale, habits);
-  const source = join(folder, nameFile(title));
-  writeFileSync(source, bytes);
-  // Others can read a command line, so the job's title goes through the environment.
-  const env = {
-    TZ: zone,
-    QUOIN_SOURCE: pathToFileURL(source).href,
-    QUOIN_TARGET: pathToFileURL(output).href,
-  };
-  return { args, env, layout };
+/** Prepares the file that LibreOffice opens, unless it cannot be printed. */
+function prepareFile(document: HeldDocument, lacksMath?: boolean) {
+  try {
+    const file = openOfficeFile(document.slice(0, document.length));
+    const protection = detectOfficeProtection(file);
+    if (protection) return refuse(protection);
+    // Without Math, LibreOffice leaves equations out and reports nothing.
+    if (lacksMath && hasEquations(file.parts)) return refuse("document-format-not-supported");
+    const layout = { statedPages: readStatedPages(file), linkedPicture: hasLinkedPicture(file.parts) };
+    return { layout, failure: diagnoseOfficeFailure(file), ...preparePrintableFile(file) };
+  } catch {
+    return refuse("document-damaged");
+  }
 }
 
 export async function convertOfficeToPdf(
@@ -73,24 +62,29 @@ export async function convertOfficeToPdf(
   program: string,
   sandbox: Sandbox,
   { maxBytes, place = defaultPlace, title = "", onLayout }: PdfLimits,
-  { found, lacksMath }: PdfConverters,
+  { lacksMath }: PdfConverters,
 ): Promise<Iterable<Uint8Array> | Refusal> {
+  const file = prepareFile(document, lacksMath);
+  if (isRefusal(file)) return file;
   try {
-    const run = prepareRun(document, place, title, lacksMath);
-    if (isRefusal(run)) return run;
-    const { args, env, layout } = run;
+    const args = writeOfficeProfile(profile, place.locale, file);
+    const source = join(folder, nameFile(title));
+    writeFileSync(source, file.bytes);
+    // Others can read a command line, so the job's title goes through the environment.
+    const env = {
+      TZ: place.zone,
+      QUOIN_SOURCE: pathToFileURL(source).href,
+      QUOIN_TARGET: pathToFileURL(output).href,
+    };
     const messages = await runConverter(sandbox, program, args, document, { ...limits, maxBytes, env });
     if (isRefusal(messages)) return messages;
     messages.close();
+    // LibreOffice exits with 0 even when it converted nothing.
+    if (!existsSync(output)) return refuse(file.failure);
     const pdf = readFileSync(output);
-    onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) || hasMissingGlyph(pdf, sandbox) });
+    onLayout?.({ ...file.layout, replacedFont: hasReplacedFont(pdf) || hasMissingGlyph(pdf, sandbox) });
     blankProperties(pdf);
     return [pdf];
-  } catch (error) {
-    // LibreOffice exits with 0 even when it converted nothing.
-    if (!(error instanceof Error && "code" in error && error.code === "ENOENT")) throw error;
-    const file = openOfficeFile(document.slice(0, document.length));
-    return refuse(diagnoseOfficeFailure(file, (format) => found[format] !== undefined));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

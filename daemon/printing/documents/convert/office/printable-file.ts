@@ -3,77 +3,54 @@
 //
 // These differences remain:
 // - All visible sheets print, while Excel and Calc print only the selected ones.
-// - XLSB and Excel 2003's XML print no notes, and ignore the page setting "Black and white". XLSB also prints the
-//   objects whose "Print object" is off.
+// - Excel 2003's XML prints no notes.
 // - In a Word file with sections that begin on odd or even pages, a restart of the page numbers can add a blank page.
+//   The page count then differs from the stated one, which raises the notice.
 // - In a sheet's header or footer, LibreOffice 7.4 writes `#`, `%`, `?`, `;` and square brackets of the file's name
 //   as in a URL.
 // - Word's cross-references keep their stored text only in DOCX.
-// - Under "Black and white", headers, footers, and icons or bars that stand in for a value keep their colours.
-// - With tracked changes, moved text stays green, and changed rows of a table tinted.
-import { detectOfficeFormat } from "#printing/documents/office-archive.ts";
+// - Under "Black and white", icons or bars that stand in for a value keep their colours.
+// - With tracked changes, moved text is green and changed rows of a table are tinted, as in Word.
 import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
-import { prepareBinaryWorkbook, prepareWorkbook } from "./excel-printing.ts";
+import { prepareWorkbook, prepareXls, readXmlSetups } from "./excel-printing.ts";
 import { OfficePackage } from "./office-package.ts";
 import type { PrintHabits } from "./office-profile.ts";
-import {
-  binaryWordPrintsBlankPages,
-  dropFieldFolders,
-  prepareWordFields,
-  rtfPrintsBlankPages,
-  wordPrintsBlankPages,
-} from "./word-printing.ts";
+import { prepareWordFields, wordPrintsBlankPages } from "./word-printing.ts";
 
-interface PrintableFile extends PrintHabits {
-  readonly bytes: Uint8Array;
-}
-
-/** A document in whichever container it has. RTF and single XML files have neither. */
+/** A document in whichever container it has. The other two are empty, so a rule need not ask for the format. */
 export interface OfficeFile {
   readonly bytes: Uint8Array;
-  readonly streams: CompoundFile | undefined;
+  readonly streams: CompoundFile;
   readonly parts: OfficePackage;
+  /** The whole of an RTF or a single XML file. */
+  readonly text: string;
 }
 
-export const openOfficeFile = (bytes: Uint8Array): OfficeFile => ({
-  bytes,
-  streams: openCompoundFile(bytes),
-  parts: new OfficePackage(bytes),
-});
-
-export function preparePrintableFile({ bytes, streams, parts }: OfficeFile): PrintableFile {
-  // Word leaves out the colour of the page, unless its user has changed an option that no file records.
-  const usual = { bytes, printsBlankPages: false, printsPageColor: false, sheets: [] };
-  try {
-    if (streams) {
-      const sheets = prepareBinaryWorkbook(streams.read("Workbook"));
-      if (sheets.length > 0) return { ...usual, sheets, bytes: streams.pack() };
-      return {
-        ...usual,
-        bytes: dropFieldFolders(bytes),
-        printsBlankPages: binaryWordPrintsBlankPages(streams),
-      };
-    }
-    const format = detectOfficeFormat(bytes);
-    if (format === undefined)
-      return { ...usual, bytes: dropFieldFolders(bytes), printsBlankPages: rtfPrintsBlankPages(bytes) };
-    const prepare = format.includes("opendocument") ? prepareOpenDocument : prepareOpenXml;
-    return { ...usual, ...prepare(parts), bytes: parts.pack() ?? bytes };
-  } catch {
-    return usual; // the file is damaged, but LibreOffice may still open it
-  }
+export function openOfficeFile(bytes: Uint8Array): OfficeFile {
+  const [streams, parts] = [openCompoundFile(bytes), new OfficePackage(bytes)];
+  const isContainer = streams.names.length > 0 || parts.list(/./).length > 0;
+  return { bytes, streams, parts, text: isContainer ? "" : Buffer.from(bytes).toString("latin1") };
 }
 
-function prepareOpenXml(parts: OfficePackage): Partial<PrintHabits> {
+/** Throws if the file is damaged. */
+export function preparePrintableFile(file: OfficeFile): PrintHabits & { readonly bytes: Uint8Array } {
+  const { bytes, streams, parts, text } = file;
+  const isOpenDocument = parts.list(/^content\.xml$/).length > 0;
+  const workbook = streams.read("Workbook");
   prepareWordFields(parts);
-  return { printsBlankPages: wordPrintsBlankPages(parts), sheets: prepareWorkbook(parts) };
-}
-
-function prepareOpenDocument(parts: OfficePackage): Partial<PrintHabits> {
   for (const name of ["content.xml", "styles.xml"]) parts.edit(name, dropFolder);
-  const printsBlankPages = !/"PrintEmptyPages"[^<>]*>false/.test(parts.read("settings.xml"));
-  return { printsBlankPages, printsPageColor: true };
+  return {
+    sheets: [...prepareWorkbook(parts), ...prepareXls(workbook), ...readXmlSetups(text)],
+    printsBlankPages: isOpenDocument
+      ? !/"PrintEmptyPages"[^<>]*>false/.test(parts.read("settings.xml"))
+      : wordPrintsBlankPages(file),
+    // Word leaves out the colour of the page, unless its user has changed an option that no file records.
+    printsPageColor: isOpenDocument,
+    // LibreOffice opens a workbook's stream without its container, and shows embedded files as their stored pictures.
+    bytes: workbook.length > 0 ? workbook : (parts.pack() ?? bytes),
+  };
 }
 
+/** The macro does this too, but cannot list the fields of slides. */
 const dropFolder = (xml: string): string =>
   xml.replace(/(<text:file-name [^<>]*display=")(?:full|path)/g, "$1name-and-extension");

@@ -2,15 +2,13 @@
 import type { OfficeFile } from "./printable-file.ts";
 
 /** Undefined if the file states no number. Spreadsheets and slides never do. */
-export function readStatedPages({ bytes, streams, parts }: OfficeFile): number | undefined {
-  if (streams)
-    return streams.read("WordDocument").length > 0
-      ? readPageProperty(streams.read("\x05SummaryInformation"))
-      : undefined;
+export function readStatedPages({ streams, parts, text }: OfficeFile): number | undefined {
+  if (streams.read("WordDocument").length > 0)
+    return readPageProperty(streams.read("\x05SummaryInformation"));
   const [, count] =
     /<(?:\w+:)?Pages>(\d+)/.exec(parts.read("docProps/app.xml")) ??
     /\bmeta:page-count="(\d+)/.exec(parts.read("meta.xml")) ??
-    /^\{\\rtf.*?\\nofpages(\d+)/s.exec(Buffer.from(bytes.subarray(0, 1024 * 1024)).toString("latin1")) ??
+    /^\{\\rtf.*?\\nofpages(\d+)/s.exec(text) ??
     [];
   return Number(count) || undefined;
 }

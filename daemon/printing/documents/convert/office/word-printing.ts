@@ -1,21 +1,7 @@
 // Makes LibreOffice export what Word would print: its fields, and its blank pages before sections.
 import type { CompoundFile } from "./compound-file.ts";
 import type { OfficePackage } from "./office-package.ts";
-
-/** A field FILENAME up to its switch `\p`, in DOCX, RTF or DOC. The last may have its text in UTF-16. */
-const fieldWithFolder =
-  /((?:\x13|fldinst|w:instr).{0,200}?F\0?I\0?L\0?E\0?N\0?A\0?M\0?E(?:(?!\x14|fldrslt|fldChar).){0,400}?\\\0?)p(?![a-z])/gs;
-
-/** Turns the switch into one without meaning, because the folder is a temporary one. */
-const dropFolders = (text: string): string => text.replace(fieldWithFolder, "$1z");
-
-const asBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-
-export function dropFieldFolders(bytes: Uint8Array): Uint8Array {
-  const file = asBuffer(bytes);
-  const hasField = file.includes("FILENAME") || file.includes(Buffer.from("FILENAME", "utf16le"));
-  return hasField ? Buffer.from(dropFolders(file.toString("latin1")), "latin1") : bytes;
-}
+import type { OfficeFile } from "./printable-file.ts";
 
 /**
  * LibreOffice replaces a reference whose bookmark is gone with an error. It shows the stored result of a field whose
@@ -23,7 +9,7 @@ export function dropFieldFolders(bytes: Uint8Array): Uint8Array {
  */
 export function prepareWordFields(document: OfficePackage): void {
   for (const name of document.list(/^word\/(?:document|header|footer|footnotes|endnotes)\d*\.xml$/))
-    document.edit(name, (xml) => dropFolders(xml).replace(referenceField, "$1STORED"));
+    document.edit(name, (xml) => xml.replace(referenceField, "$1STORED"));
 }
 
 const referenceField = /(<w:instrText\b[^<>]*>\s*|\bw:instr="\s*)REF\b/gi;
@@ -31,19 +17,19 @@ const referenceField = /(<w:instrText\b[^<>]*>\s*|\bw:instr="\s*)REF\b/gi;
 // LibreOffice inserts a blank page wherever a page's number does not suit its side, as after a cover when the numbers
 // start again at 1. Word does so only if a section begins on an odd or even page, or if odd and even pages differ.
 
-export const wordPrintsBlankPages = (document: OfficePackage): boolean =>
+export const wordPrintsBlankPages = ({ parts, streams, text }: OfficeFile): boolean =>
   /<w:(?:evenAndOddHeaders|mirrorMargins)\b(?![^<>]*"(?:0|false|off)")/.test(
-    document.read("word/settings.xml"),
-  ) || /<w:type w:val="(?:odd|even)Page"/.test(document.read("word/document.xml"));
-
-export const rtfPrintsBlankPages = (bytes: Uint8Array): boolean =>
-  ["\\sbkodd", "\\sbkeven", "\\facingp", "\\margmirror"].some((word) => asBuffer(bytes).includes(word));
+    parts.read("word/settings.xml"),
+  ) ||
+  /<w:type w:val="(?:odd|even)Page"/.test(parts.read("word/document.xml")) ||
+  /\\(?:sbkodd|sbkeven|facingp|margmirror)/.test(text) ||
+  hasSidedSection(streams);
 
 /** The property sprmSBkc with the values for an even and an odd page ([MS-DOC] §2.6.4). */
 const sidedSectionBreaks = [Buffer.of(0x09, 0x30, 3), Buffer.of(0x09, 0x30, 4)];
 
 /** Searches the properties of each section, which the table PlcfSed locates ([MS-DOC] §2.8.26). */
-export function binaryWordPrintsBlankPages(file: CompoundFile): boolean {
+function hasSidedSection(file: CompoundFile): boolean {
   const main = file.read("WordDocument");
   if (main.length === 0) return false;
   const [from, length] = [main.readUInt32LE(0xca), main.readUInt32LE(0xce)];

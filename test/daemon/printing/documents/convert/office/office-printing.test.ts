@@ -14,6 +14,7 @@ import { createInspection } from "#printing/documents/inspect/inspector-pool.ts"
 import { systemClock } from "#runtime/clock.ts";
 import { quietLog } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import {
+  compoundFile,
   type Entries,
   excelNamespaces,
   excelWorkbook,
@@ -78,12 +79,10 @@ function editRecords(
   type: number,
   change: (content: Buffer, n: number) => void,
 ): Uint8Array {
-  const file = openCompoundFile(workbook);
-  assert.ok(file);
-  const stream = file.read("Workbook");
+  const stream = openCompoundFile(workbook).read("Workbook");
   for (let at = 0, n = 0; at + 4 <= stream.length; at += 4 + stream.readUInt16LE(at + 2))
     if (stream.readUInt16LE(at) === type) change(stream.subarray(at + 4), n++);
-  return file.pack();
+  return compoundFile({ Workbook: stream });
 }
 
 /** Sets flags in the page setup of a binary workbook's first sheet ([MS-XLS] §2.4.257). */
@@ -118,6 +117,96 @@ for (const kind of ["xlsx", "xls", "ods", "fods"])
 test("a hidden sheet stays off the paper although it is the active one", { skip }, async () => {
   const sheets = [{ xml: cell("Salaries"), state: "hidden" }, { xml: cell("Rota") }];
   assert.deepEqual((await print(excelWorkbook({ sheets }))).pages, ["Rota"]);
+});
+
+test("Excel 2003's XML keeps its hidden sheet off the paper, and its black sheet black", {
+  skip,
+}, async () => {
+  const sheet = (name: string, options: string): string =>
+    `<Worksheet ss:Name="${name}"><Table><Row><Cell ss:StyleID="red"><Data ss:Type="String">${name}</Data></Cell></Row></Table><WorksheetOptions xmlns="urn:schemas-microsoft-com:office:excel">${options}</WorksheetOptions></Worksheet>`;
+  const space = "urn:schemas-microsoft-com:office:spreadsheet";
+  const workbook = `<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?><Workbook xmlns="${space}" xmlns:ss="${space}">
+    <Styles><Style ss:ID="Default" ss:Name="Normal"/><Style ss:ID="red"><Interior ss:Color="#FF0000" ss:Pattern="Solid"/></Style></Styles>
+    ${sheet("Rota", "<Print><BlackAndWhite/></Print>")}${sheet("Salaries", "<Visible>SheetHidden</Visible>")}${sheet("Menu", "")}</Workbook>`;
+  const { pages, colors } = await print(Buffer.from(workbook));
+  assert.match(pages.join("|"), /^Rota[^|]*\|Menu[^|]*$/);
+  assert.deepEqual(colors, [false, true]);
+});
+
+const int32 = (...values: number[]): Buffer => Buffer.from(Int32Array.from(values).buffer);
+const wide = (text: string): Buffer => Buffer.concat([int32(text.length), Buffer.from(text, "utf16le")]);
+
+/** A record of XLSB, of less than 128 bytes ([MS-XLSB] §2.1.4). */
+function record(type: number, ...fields: Buffer[]): Buffer {
+  const content = Buffer.concat(fields);
+  const head = type < 128 ? [type] : [128 + (type % 128), type >> 7];
+  return Buffer.concat([Buffer.of(...head, content.length), content]);
+}
+
+test("xlsb: a hidden active sheet, unprinted objects, the folder and a black sheet's colours stay off the paper", {
+  skip,
+}, async () => {
+  const tabs = [1, 0, 0].map((state, n) => record(156, int32(state, n + 1), wide(`r${n}`), wide(`S${n}`)));
+  const sheet = (flags: number): Buffer =>
+    Buffer.concat([
+      record(129),
+      record(535, Buffer.alloc(2, 1), int32(...Array(16).fill(1))),
+      record(478, int32(9, 100, 600, 600, 1, 1, 1, 1), Buffer.of(flags, 0), int32(-1)),
+      record(479, Buffer.alloc(2), wide("&Z&F"), int32(-1, -1, -1, -1, -1)),
+      record(480),
+      record(550, wide("r0")),
+      record(130),
+    ]);
+  const workbook = zipFile([
+    [
+      "[Content_Types].xml",
+      '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="bin" ContentType="application/vnd.ms-excel.sheet.binary.macroEnabled.main"/></Types>',
+    ],
+    ["_rels/.rels", relationships([["officeDocument", "xl/workbook.bin"]])],
+    ["xl/workbook.bin", Buffer.concat([record(131), record(143), ...tabs, record(144), record(132)])],
+    ["xl/_rels/workbook.bin.rels", relationships(tabs.map((_, n) => ["worksheet", `s${n}.bin`]))],
+    ...[0, fNoColor, 0].flatMap(
+      (flags, n): Entries => [
+        [`xl/s${n}.bin`, sheet(flags)],
+        [`xl/_rels/s${n}.bin.rels`, relationships([["drawing", "drawings/drawing1.xml"]])],
+      ],
+    ),
+    drawingPart(anchor(2, shape("Arrow")) + anchor(9, shape("Help"), 0)),
+  ]);
+  const { pages, colors } = await print(workbook, "Rota.xlsb");
+  assert.deepEqual(
+    { pages, colors },
+    { pages: ["Rota.xlsb Arrow", "Rota.xlsb Arrow"], colors: [false, true] },
+  );
+});
+
+const button = (text: string, row: number, mark: string): string =>
+  `<v:shape id="_x0000_s102${row}" type="#_x0000_t201" style="position:absolute;width:108pt;height:30pt"><v:textbox><div><font>${text}</font></div></v:textbox><x:ClientData ObjectType="Button"><x:Anchor>1,0,${row},0,3,0,${row + 2},0</x:Anchor>${mark}</x:ClientData></v:shape>`;
+const withButtons = excelWorkbook({
+  sheets: [{ xml: `${cell("Rota")}<legacyDrawing r:id="r0"/>` }],
+  parts: [
+    ["xl/worksheets/_rels/s0.xml.rels", relationships([["vmlDrawing", "../drawings/buttons.vml"]])],
+    [
+      "xl/drawings/buttons.vml",
+      `<xml xmlns:v="urn:schemas-microsoft-com:vml" xmlns:x="urn:schemas-microsoft-com:office:excel">${button("Send", 2, "")}${button("Reset", 6, "<x:PrintObject>False</x:PrintObject>")}</xml>`,
+    ],
+  ],
+});
+
+for (const kind of ["xlsx", "xls", "ods"])
+  test(`${kind}: a form's control prints only if it is to be printed`, { skip }, async () => {
+    const { pages } = await print(
+      kind === "xlsx" ? withButtons : await saveAs(kind, "form.xlsx", withButtons),
+    );
+    assert.deepEqual(pages, ["Rota Send"]);
+  });
+
+test("a compound file whose directory is a loop is refused as damaged", { skip }, async () => {
+  const file = compoundFile({ WordDocument: Buffer.alloc(12) });
+  // The first entry after the root becomes its own left sibling ([MS-CFB] §2.6.1).
+  file.writeInt32LE(1, (file.readInt32LE(48) + 1) * 512 + 128 + 68);
+  const facts = await inspection.inspect("application/msword", () => asSingleChunk(file), file.length);
+  assert.deepEqual(facts, { refused: "document-damaged" });
 });
 
 const footer = "<headerFooter><oddFooter>&amp;L&amp;9&amp;Z&amp;F, R&amp;&amp;Z</oddFooter></headerFooter>";
@@ -215,7 +304,9 @@ for (const kind of ["xlsx", "xls"])
   test(`${kind}: only the sheet with the page setting "Black and white" loses its colours`, {
     skip,
   }, async () => {
-    const workbook = await redWorkbook('<pageSetup blackAndWhite="1"/>');
+    const workbook = await redWorkbook(
+      '<pageSetup blackAndWhite="1"/><headerFooter><oddFooter>&amp;24&amp;KFF0000Draft</oddFooter></headerFooter>',
+    );
     const { pages, colors } = await print(
       kind === "xlsx" ? workbook : withSetup(await saveAs(kind, "red.xlsx", workbook), fNoColor),
     );
