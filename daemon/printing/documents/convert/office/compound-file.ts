@@ -1,27 +1,40 @@
 // Opens a Compound File ([MS-CFB]), the container of older Office files such as .doc and .xls.
-import { type CFolder, Reader } from "@kenjiuno/msgreader/lib/Reader.js";
+import { type CFileSet, type CFolder, Reader } from "@kenjiuno/msgreader/lib/Reader.js";
+import cfb from "cfb";
 
-export interface CompoundFile {
-  /** Names of its streams and folders, at any depth. */
-  readonly names: readonly string[];
-  /** Returns a stream of the document itself, not of an embedded one; empty if there is none of that name. */
-  read(name: string): Buffer;
-}
-
-const listNames = (folder: CFolder): string[] => [
-  folder.name,
-  ...folder.fileNames(),
-  ...folder.subFolders().flatMap(listNames),
+const listStreams = (folder: CFolder, path = ""): CFileSet[] => [
+  ...folder.fileNameSets().map((stream) => ({ ...stream, name: path + stream.name })),
+  ...folder.subFolders().flatMap((inner) => listStreams(inner, `${path}${inner.name}/`)),
 ];
 
-/** A file of another kind has no names and no streams. This and `read` throw if the file is damaged. */
-export function openCompoundFile(bytes: Uint8Array): CompoundFile {
-  const reader = new Reader(new DataView(bytes.buffer, bytes.byteOffset, bytes.length));
-  // This checks only the container's signature.
-  if (bytes.length < 8 || !reader.isMSGFile()) return { names: [], read: () => Buffer.alloc(0) };
-  reader.parse();
-  const root = reader.rootFolder();
-  const find = (name: string) =>
-    root.fileNameSets().find((stream) => stream.name.toLowerCase() === name.toLowerCase());
-  return { names: listNames(root), read: (name) => Buffer.from(find(name)?.provider() ?? []) };
+/** A file of another kind has no streams. Everything here throws if the file is damaged. */
+export class CompoundFile {
+  readonly #streams: CFileSet[] = [];
+
+  constructor(bytes: Uint8Array) {
+    const reader = new Reader(new DataView(bytes.buffer, bytes.byteOffset, bytes.length));
+    if (bytes.length < 8 || !reader.isMSGFile()) return; // checks only the container's signature
+    reader.parse();
+    this.#streams = listStreams(reader.rootFolder());
+  }
+
+  /** Names of its streams and folders, at any depth. */
+  get names(): string[] {
+    return this.#streams.flatMap(({ name }) => name.split("/"));
+  }
+
+  /** Returns a stream of the document itself, not of an embedded one; empty if there is none of that name. */
+  read(name: string): Buffer {
+    const stream = this.#streams.find((each) => each.name.toLowerCase() === name.toLowerCase());
+    return Buffer.from(stream?.provider() ?? []);
+  }
+
+  /** Writes the file anew, with other content in one stream. */
+  packWith(name: string, content: Buffer): Uint8Array {
+    const file = cfb.utils.cfb_new();
+    for (const stream of this.#streams)
+      cfb.utils.cfb_add(file, stream.name, Buffer.from(stream.provider()), { unsafe: true });
+    cfb.utils.cfb_add(file, name, content);
+    return cfb.write(file, { type: "buffer" });
+  }
 }

@@ -48,7 +48,7 @@ export function prepareWorkbook(workbook: OfficePackage): SheetSetup[] {
   return [...prepareXlsx(workbook, findPart), ...prepareXlsb(workbook, findPart)];
 }
 
-// Each format loses the protection of its sheets, which would keep the macro from making them black.
+// In each format, a black sheet loses its protection, which would keep the macro from changing its colours.
 
 function* prepareXlsx(workbook: OfficePackage, findPart: (id: string) => string): Generator<SheetSetup> {
   for (const tab of workbook.read("xl/workbook.xml").match(matchElements("sheet")) ?? []) {
@@ -79,19 +79,26 @@ export const readXmlSetups = (workbook: string): SheetSetup[] =>
 
 type BinaryRecord = [type: number, content: Buffer];
 
-/** [MS-XLS] §2.3 and [MS-XLSB] §2.3. */
-const xls = { protect: 0x12, object: 0x5d, sheet: 0x85, setup: 0xa1, begin: 0x809, end: 0x0a };
-const xlsb = { protect: 535, sheet: 156, setup: 478 };
+/** Types of record, and where a page setup has its flags ([MS-XLS] §2.3, [MS-XLSB] §2.3). */
+const xls = { sheet: 0x85, protect: 0x12, setup: 0xa1, flagsAt: 10, fEndNotes: 0x200 };
+const xlsb = { sheet: 156, protect: 535, setup: 478, flagsAt: 32, fEndNotes: 0x100 };
+const [begin, end, object] = [0x809, 0x0a, 0x5d];
 const [hsState, fNoColor, fNotes, fPrint] = [0x03, 0x08, 0x20, 0x10];
 
-/** The two binary formats have the same flags, except for that of notes at the end. */
-function decodeSetup(state: number, flags: number, fEndNotes: number): SheetSetup {
-  const notes = flags & (fNotes | fEndNotes);
+function prepareBinarySheet(records: Iterable<BinaryRecord>, format: typeof xls, state: number): SheetSetup {
+  let flags = 0;
+  let protection: Buffer | undefined;
+  for (const [type, content] of records) {
+    if (type === format.setup) flags = content.readUInt16LE(format.flagsAt);
+    if (type === format.protect) protection = content;
+  }
+  const [black, notes] = [(flags & fNoColor) !== 0, flags & (fNotes | format.fEndNotes)];
+  if (black) protection?.fill(0);
   return {
     hidden: (state & hsState) !== 0,
-    black: (flags & fNoColor) !== 0,
+    black,
     openNotes: notes === fNotes,
-    notesAtEnd: notes > fEndNotes,
+    notesAtEnd: notes > format.fEndNotes,
   };
 }
 
@@ -112,16 +119,11 @@ function* readXlsbRecords(part: Buffer): Generator<BinaryRecord> {
 function* prepareXlsb(workbook: OfficePackage, findPart: (id: string) => string): Generator<SheetSetup> {
   for (const [kind, tab] of readXlsbRecords(Buffer.from(workbook.read("xl/workbook.bin"), "latin1"))) {
     if (kind !== xlsb.sheet) continue;
-    let flags = 0;
-    workbook.edit(findPart(tab.toString("utf16le", 12, 12 + 2 * tab.readUInt32LE(8))), (text) => {
-      const sheet = Buffer.from(text, "latin1");
-      for (const [type, content] of readXlsbRecords(sheet)) {
-        if (type === xlsb.setup) flags = content.readUInt16LE(32);
-        if (type === xlsb.protect) content.fill(0);
-      }
-      return flags & fNoColor ? sheet.toString("latin1") : text;
-    });
-    yield decodeSetup(tab.readUInt8(0), flags, 0x100);
+    const name = findPart(tab.toString("utf16le", 12, 12 + 2 * tab.readUInt32LE(8)));
+    const sheet = Buffer.from(workbook.read(name), "latin1");
+    const setup = prepareBinarySheet(readXlsbRecords(sheet), xlsb, tab.readUInt8(0));
+    if (setup.black) workbook.edit(name, () => sheet.toString("latin1"));
+    yield setup;
   }
 }
 
@@ -130,8 +132,8 @@ export function* readXlsRecords(stream: Buffer, start = 0): Generator<BinaryReco
   let depth = 0;
   for (let at = start + 4; at <= stream.length; at += 4 + stream.readUInt16LE(at - 2)) {
     const type = stream.readUInt16LE(at - 4);
-    if (type === xls.begin) depth++;
-    if (type === xls.end && --depth <= 0) return;
+    if (type === begin) depth++;
+    if (type === end && --depth <= 0) return;
     if (depth === 1) yield [type, stream.subarray(at, at + stream.readUInt16LE(at - 2))];
   }
 }
@@ -143,13 +145,10 @@ const objectKinds = { note: 0x19, unknown: 0xff };
 export function* prepareXls(stream: Buffer): Generator<SheetSetup> {
   for (const [kind, tab] of readXlsRecords(stream)) {
     if (kind !== xls.sheet) continue;
-    let flags = 0;
-    for (const [type, content] of readXlsRecords(stream, tab.readUInt32LE(0))) {
-      if (type === xls.setup) flags = content.readUInt16LE(10);
-      if (type === xls.protect) content.fill(0);
-      if (type === xls.object && content[4] !== objectKinds.note && !(content.readUInt16LE(8) & fPrint))
+    const records = () => readXlsRecords(stream, tab.readUInt32LE(0));
+    for (const [type, content] of records())
+      if (type === object && content[4] !== objectKinds.note && !(content.readUInt16LE(8) & fPrint))
         content[4] = objectKinds.unknown;
-    }
-    yield decodeSetup(tab.readUInt8(4), flags, 0x200);
+    yield prepareBinarySheet(records(), xls, tab.readUInt8(4));
   }
 }

@@ -1,9 +1,8 @@
 // Finds out whether a PDF from LibreOffice shows an empty box or nothing in place of a character. LibreOffice does not
 // report that, so the characters of the PDF are compared with those of the installed fonts.
-import { execFileSync } from "node:child_process";
 import { inflateSync } from "node:zlib";
-import { buildConfinedCommand, type Sandbox } from "#runtime/sandbox.ts";
-import { fontListLimits } from "../text/system-fonts.ts";
+import type { Sandbox } from "#runtime/sandbox.ts";
+import { runFontList } from "../text/system-fonts.ts";
 
 /** Leaves out what every font has, what is invisible, and the private codes of symbol fonts such as Wingdings. */
 const uncommonCharacter = /[^\0-\u017f\u2010-\u2026€\p{Default_Ignorable_Code_Point}\p{Co}]/gu;
@@ -45,20 +44,8 @@ function listUncommonCharacters(map: string): number[] {
   return (text.match(uncommonCharacter) ?? []).map((character) => character.codePointAt(0) ?? 0);
 }
 
-/** Lists the first and last code of each range that some font has. Empty if fontconfig's programs are missing. */
+/** Lists the first and last code of each range that some font has. */
 function listInstalledRanges(sandbox: Sandbox): number[][] {
-  const [command = "", ...args] = buildConfinedCommand(sandbox, "fc-list", ["-f", "%{charset} "], {
-    limits: fontListLimits,
-    nested: true,
-  });
-  try {
-    const list = execFileSync(command, args, {
-      stdio: ["ignore", "pipe", "ignore"],
-      maxBuffer: 32 * maxMapBytes,
-    });
-    const ranges = new Set(list.toString("latin1").match(/\S+/g));
-    return [...ranges].map((range) => range.split("-").map((hex) => Number.parseInt(hex, 16)));
-  } catch {
-    return [];
-  }
+  const ranges = new Set(runFontList(sandbox, "%{charset} ").match(/\S+/g));
+  return [...ranges].map((range) => range.split("-").map((hex) => Number.parseInt(hex, 16)));
 }

@@ -1,7 +1,6 @@
 // Finds out why LibreOffice cannot open an office document: it has a password, or is cut short. LibreOffice
 // itself reports these cases in the same way as a lack of memory.
 import type { DocumentCode } from "#domain/refusal.ts";
-import { detectOfficeFormat } from "#printing/documents/office-archive.ts";
 import type { CompoundFile } from "./compound-file.ts";
 import { readXlsRecords } from "./excel-printing.ts";
 import type { OfficePackage } from "./office-package.ts";
@@ -40,14 +39,13 @@ export const hasLinkedPicture = (parts: OfficePackage): boolean =>
 const linkedPicture =
   /<a:blip (?![^<>]*r:embed="\w)[^<>]*r:link="\w|<draw:image [^<>]*xlink:href="(?:\w+:|\.\.|\/)/;
 
-/** The main streams of the old binary formats. An Outlook mail or an installer is a compound file without one. */
-const mainStreams = ["WordDocument", "Workbook", "Book", "PowerPoint Document"];
+/** Matches a stream or part that an office document has. An Outlook mail or an installer has none. */
+const mainContent = /^(?:WordDocument|Workbook|Book|PowerPoint Document|content\.xml)$|^(?:word|xl|ppt)\//;
 
-/** Picks the refusal for a document that LibreOffice failed to convert. */
-export function diagnoseOfficeFailure({ bytes, streams, text }: OfficeFile): DocumentCode {
-  // Only an archive that does not open is taken for a text.
-  if (text) return text.startsWith("PK") ? "document-damaged" : "document-unreadable";
-  const isOffice = mainStreams.some((name) => streams.names.includes(name)) || detectOfficeFormat(bytes);
+/** Picks the refusal for the case that LibreOffice fails to convert a document. */
+export function diagnoseOfficeFailure({ streams, parts, text }: OfficeFile): DocumentCode {
+  if (text.startsWith("PK")) return "document-damaged"; // an archive that does not open
+  const isOffice = text || [...streams.names, ...parts.list()].some((name) => mainContent.test(name));
   return isOffice ? "document-unreadable" : "document-format-not-supported";
 }
 

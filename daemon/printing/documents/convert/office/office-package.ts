@@ -21,7 +21,7 @@ export class OfficePackage {
   }
 
   /** Lists the parts whose names match, in lower case. */
-  list(names: RegExp): string[] {
+  list(names = /./): string[] {
     return [...this.#entries.keys()].filter((name) => names.test(name));
   }
 

@@ -11,7 +11,7 @@
 // - Word's cross-references keep their stored text only in DOCX.
 // - Under "Black and white", icons or bars that stand in for a value keep their colours.
 // - With tracked changes, moved text is green and changed rows of a table are tinted, as in Word.
-import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
+import { CompoundFile } from "./compound-file.ts";
 import { prepareWorkbook, prepareXls, readXmlSetups } from "./excel-printing.ts";
 import { OfficePackage } from "./office-package.ts";
 import type { PrintHabits } from "./office-profile.ts";
@@ -27,15 +27,15 @@ export interface OfficeFile {
 }
 
 export function openOfficeFile(bytes: Uint8Array): OfficeFile {
-  const [streams, parts] = [openCompoundFile(bytes), new OfficePackage(bytes)];
-  const isContainer = streams.names.length > 0 || parts.list(/./).length > 0;
+  const [streams, parts] = [new CompoundFile(bytes), new OfficePackage(bytes)];
+  const isContainer = streams.names.length > 0 || parts.list().length > 0;
   return { bytes, streams, parts, text: isContainer ? "" : Buffer.from(bytes).toString("latin1") };
 }
 
 /** Throws if the file is damaged. */
 export function preparePrintableFile(file: OfficeFile): PrintHabits & { readonly bytes: Uint8Array } {
   const { bytes, streams, parts, text } = file;
-  const isOpenDocument = parts.list(/^content\.xml$/).length > 0;
+  const isOpenDocument = parts.list().includes("content.xml");
   const workbook = streams.read("Workbook");
   prepareWordFields(parts);
   for (const name of ["content.xml", "styles.xml"]) parts.edit(name, dropFolder);
@@ -46,8 +46,7 @@ export function preparePrintableFile(file: OfficeFile): PrintHabits & { readonly
       : wordPrintsBlankPages(file),
     // Word leaves out the colour of the page, unless its user has changed an option that no file records.
     printsPageColor: isOpenDocument,
-    // LibreOffice opens a workbook's stream without its container, and shows embedded files as their stored pictures.
-    bytes: workbook.length > 0 ? workbook : (parts.pack() ?? bytes),
+    bytes: workbook.length > 0 ? streams.packWith("Workbook", workbook) : (parts.pack() ?? bytes),
   };
 }
 

@@ -13,7 +13,7 @@ export interface FontFile {
  * Resource limits for fontconfig's `fc-list` program. They assume that fontconfig's caches already exist,
  * because rebuilding the caches for hundreds of fonts takes seconds.
  */
-export const fontListLimits = {
+const fontListLimits = {
   addressBytes: 512 * 1024 * 1024,
   cpuSeconds: 10,
   fileBytes: 1024 * 1024,
@@ -35,19 +35,27 @@ export function* findFontsFor(sandbox: Sandbox, codePoint: number, language: str
   yield* queryFontconfig(sandbox, codePoint, language);
 }
 
-/**
- * Lists the regular-style fonts that contain a character, those for `language` first. Empty if fontconfig is
- * not installed.
- */
+/** Runs `fc-list`. Empty if fontconfig is not installed. */
+export function runFontList(sandbox: Sandbox, format: string, pattern = ":"): string {
+  const [command = "", ...args] = buildConfinedCommand(sandbox, "fc-list", ["-f", format, pattern], {
+    limits: fontListLimits,
+    nested: true,
+  });
+  try {
+    return execFileSync(command, args, {
+      encoding: "utf8",
+      stdio: ["ignore", "pipe", "ignore"],
+      maxBuffer: 32 * 1024 * 1024,
+    });
+  } catch {
+    return "";
+  }
+}
+
+/** Lists the regular-style fonts that contain a character, those for `language` first. */
 function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string): readonly FontFile[] {
-  const listFonts = (pattern: string): FontFile[] => {
-    const [command = "", ...args] = buildConfinedCommand(
-      sandbox,
-      "fc-list",
-      ["-f", "%{file}\t%{index}\t%{style}\n", pattern],
-      { limits: fontListLimits, nested: true },
-    );
-    return execFileSync(command, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
+  const listFonts = (pattern: string): FontFile[] =>
+    runFontList(sandbox, "%{file}\t%{index}\t%{style}\n", pattern)
       .split("\n")
       .map((line) => line.split("\t"))
       .filter(
@@ -57,12 +65,7 @@ function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string):
       )
       .map(([path = "", index]) => ({ path, index: Number(index) & 0xffff }))
       .toSorted((a, b) => a.path.localeCompare(b.path));
-  };
-  try {
-    // A colour font has pictures instead of outlines, and its characters would be blank.
-    const charsetPattern = `:color=false:charset=${codePoint.toString(16)}`;
-    return [...listFonts(`${charsetPattern}:lang=${language}`), ...listFonts(charsetPattern)];
-  } catch {
-    return [];
-  }
+  // A colour font has pictures instead of outlines, and its characters would be blank.
+  const charsetPattern = `:color=false:charset=${codePoint.toString(16)}`;
+  return [...listFonts(`${charsetPattern}:lang=${language}`), ...listFonts(charsetPattern)];
 }

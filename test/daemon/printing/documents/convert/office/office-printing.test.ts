@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import sharp from "sharp";
 import { isRefusal } from "#domain/refusal.ts";
-import { openCompoundFile } from "#printing/documents/convert/office/compound-file.ts";
+import { CompoundFile } from "#printing/documents/convert/office/compound-file.ts";
 import { openOfficeFile, preparePrintableFile } from "#printing/documents/convert/office/printable-file.ts";
 import { findFontsFor } from "#printing/documents/convert/text/system-fonts.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
@@ -79,7 +79,7 @@ function editRecords(
   type: number,
   change: (content: Buffer, n: number) => void,
 ): Uint8Array {
-  const stream = openCompoundFile(workbook).read("Workbook");
+  const stream = new CompoundFile(workbook).read("Workbook");
   for (let at = 0, n = 0; at + 4 <= stream.length; at += 4 + stream.readUInt16LE(at + 2))
     if (stream.readUInt16LE(at) === type) change(stream.subarray(at + 4), n++);
   return compoundFile({ Workbook: stream });
@@ -181,14 +181,14 @@ test("xlsb: a hidden active sheet, unprinted objects, the folder and a black she
 });
 
 const button = (text: string, row: number, mark: string): string =>
-  `<v:shape id="_x0000_s102${row}" type="#_x0000_t201" style="position:absolute;width:108pt;height:30pt"><v:textbox><div><font>${text}</font></div></v:textbox><x:ClientData ObjectType="Button"><x:Anchor>1,0,${row},0,3,0,${row + 2},0</x:Anchor>${mark}</x:ClientData></v:shape>`;
+  `<v:shape id="_x0000_s103${row}" type="#_x0000_t201" style="position:absolute;margin-left:60pt;margin-top:${15 * row}pt;width:108pt;height:30pt"><v:textbox><div><font face="Calibri" size="220">${text}</font></div></v:textbox><x:ClientData ObjectType="Button"><x:Anchor>1,0,${row},0,3,0,${row + 2},0</x:Anchor>${mark}</x:ClientData></v:shape>`;
 const withButtons = excelWorkbook({
   sheets: [{ xml: `${cell("Rota")}<legacyDrawing r:id="r0"/>` }],
   parts: [
     ["xl/worksheets/_rels/s0.xml.rels", relationships([["vmlDrawing", "../drawings/buttons.vml"]])],
     [
       "xl/drawings/buttons.vml",
-      `<xml xmlns:v="urn:schemas-microsoft-com:vml" xmlns:x="urn:schemas-microsoft-com:office:excel">${button("Send", 2, "")}${button("Reset", 6, "<x:PrintObject>False</x:PrintObject>")}</xml>`,
+      `<xml xmlns:v="urn:schemas-microsoft-com:vml" xmlns:x="urn:schemas-microsoft-com:office:excel" xmlns:o="urn:schemas-microsoft-com:office:office"><v:shapetype id="_x0000_t201" coordsize="21600,21600" o:spt="201"/>${button("Send", 2, "")}${button("Reset", 6, "<x:PrintObject>False</x:PrintObject>")}</xml>`,
     ],
   ],
 });
