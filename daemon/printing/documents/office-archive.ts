@@ -27,16 +27,6 @@ const sureSigns: Signs = [
 const findFormat = (signs: Signs, texts: readonly string[]): DocumentFormat | undefined =>
   signs.find(([sign]) => texts.some((text) => sign.test(text)))?.[1];
 
-/**
- * The entries that declare the archive's type, each with a pattern for the relevant part of its content (ECMA-376
- * part 2 §10.1.2; ODF 1.3 part 2 §3.2 and §3.3).
- */
-const typeDeclarations: Readonly<Record<string, RegExp>> = {
-  "[Content_Types].xml": /[\s\S]*/,
-  mimetype: /[\s\S]*/,
-  "META-INF/manifest.xml": /<[^<>]{0,512}full-path="\/"[^<>]{0,512}>/,
-};
-
 /** Other entries that only office programs write. */
 const typicalEntries: Signs = [
   [/^Documents\/\d+\/(?:Resources|Metadata)\/|^Metadata\/\w+_PT\.xml|^Resources\/[\w/-]+\.odttf/i, xpsFormat],
@@ -49,11 +39,11 @@ const typicalEntries: Signs = [
  * document.
  */
 export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefined {
-  // Each declaration is unpacked once, however often the archive repeats its name.
-  const unread = new Set(Object.keys(typeDeclarations));
-  for (const { name, read } of readEntries(start)) {
-    const [declaration = ""] = (unread.delete(name) && typeDeclarations[name]?.exec(read())) || [];
-    const format = findFormat(sureSigns, [name, declaration]);
+  // These declare the archive's type (ECMA-376 part 2 §10.1.2; ODF 1.3 part 2 §3.2 and §3.3). Each is unpacked once,
+  // however often the archive repeats its name.
+  const unread = new Set(["[Content_Types].xml", "mimetype", "META-INF/manifest.xml"]);
+  for (const entry of readEntries(start)) {
+    const format = findFormat(sureSigns, [unread.delete(entry.name) ? unpackEntry(entry) : entry.name]);
     if (format) return format;
   }
   return undefined;
@@ -73,13 +63,12 @@ export const listEntryNames = (start: Uint8Array): string[] =>
 
 interface Entry {
   readonly name: string;
-  /** Returns the entry's content, as far as its bytes are available. */
-  readonly read: () => string;
+  /** The entry's bytes, as far as they are available. */
+  readonly content: Buffer;
+  readonly isDeflated: boolean;
 }
 
 const localHeader = "PK\x03\x04";
-const isHeader = (bytes: Buffer, at: number): boolean =>
-  bytes.toString("latin1", at, at + localHeader.length) === localHeader;
 const headerBytes = 30;
 /** Real manifests are shorter, so anything larger is a zip bomb. */
 const maxEntryBytes = 1024 * 1024;
@@ -87,7 +76,8 @@ const maxEntryBytes = 1024 * 1024;
 /** Yields the entries, skipping by their declared sizes so that nested archives are not entered. */
 function* readEntries(start: Uint8Array): Generator<Entry> {
   const bytes = Buffer.from(start.buffer, start.byteOffset, start.length);
-  for (let at = 0; at >= 0 && at + headerBytes <= bytes.length && isHeader(bytes, at);) {
+  for (let at = 0; at >= 0 && at + headerBytes <= bytes.length;) {
+    if (bytes.toString("latin1", at, at + localHeader.length) !== localHeader) return;
     const compressedSize = bytes.readUInt32LE(at + 18);
     const isDeflated = bytes.readUInt16LE(at + 8) === 8;
     const nameEnd = at + headerBytes + bytes.readUInt16LE(at + 26);
@@ -95,19 +85,16 @@ function* readEntries(start: Uint8Array): Generator<Entry> {
     // A streaming writer states the size only after the content, so search for the next header.
     const end = compressedSize > 0 ? from + compressedSize : bytes.indexOf(localHeader, from, "latin1");
     const content = bytes.subarray(from, end < 0 ? undefined : end);
-    yield {
-      name: bytes.toString("utf8", at + headerBytes, nameEnd),
-      read: () =>
-        (isDeflated ? inflateEntry(content) : content.subarray(0, maxEntryBytes)).toString("latin1"),
-    };
+    yield { name: bytes.toString("utf8", at + headerBytes, nameEnd), content, isDeflated };
     at = end;
   }
 }
 
-function inflateEntry(content: Uint8Array): Buffer {
+function unpackEntry({ content, isDeflated }: Entry): string {
   try {
-    return inflateRawSync(content, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxEntryBytes });
+    const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxEntryBytes };
+    return (isDeflated ? inflateRawSync(content, options) : content).toString("latin1", 0, maxEntryBytes);
   } catch {
-    return Buffer.alloc(0);
+    return "";
   }
 }

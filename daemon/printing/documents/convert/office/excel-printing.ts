@@ -40,9 +40,8 @@ const readAttribute = (element: string, name: string): string =>
 export function prepareWorkbook(workbook: OfficePackage): SheetSetup[] {
   for (const name of workbook.list(/^xl\/drawings\/[^/]+\.[xv]ml$/))
     workbook.edit(name, dropUnprintedObjects);
-  const links = ["xml", "bin"].flatMap(
-    (kind) => workbook.read(`xl/_rels/workbook.${kind}.rels`).match(matchElements("Relationship")) ?? [],
-  );
+  const [index = ""] = workbook.list(/^xl\/_rels\/workbook\./);
+  const links = workbook.read(index).match(matchElements("Relationship")) ?? [];
   const targets = new Map(links.map((link) => [readAttribute(link, "Id"), readAttribute(link, "Target")]));
   const findPart = (id: string): string => posix.resolve("/xl", targets.get(id) ?? "").slice(1);
   return [...prepareXlsx(workbook, findPart), ...prepareXlsb(workbook, findPart)];

@@ -126,10 +126,11 @@ End Sub
 
 ' Sheets share their styles, so a style gets a black twin.
 Function BlackStyle(parent)
-  BlackStyle = parent & " in black"
-  If doc.StyleFamilies.CellStyles.hasByName(parent & " in black") Then Exit Function
+  twin = parent & " in black"
+  BlackStyle = twin
+  If doc.StyleFamilies.CellStyles.hasByName(twin) Then Exit Function
   style = doc.createInstance("com.sun.star.style.CellStyle")
-  doc.StyleFamilies.CellStyles.insertByName(parent & " in black", style)
+  doc.StyleFamilies.CellStyles.insertByName(twin, style)
   style.ParentStyle = parent
   BlackenCells(style)
 End Function

@@ -12,17 +12,21 @@ import type { OfficeFile } from "./printable-file.ts";
  */
 const rightsEntries = ["\tDRMContent", "\tDRMDataSpace", "DRMEncryptedDataSpace", "DRMEncryptedTransform"];
 
-/** Finds a password or rights management, without starting LibreOffice. */
-export function detectOfficeProtection({ streams, parts }: OfficeFile): DocumentCode | undefined {
+/** Finds what keeps a document from printing, without starting LibreOffice. */
+export function detectOfficeFlaw(
+  { streams, parts }: OfficeFile,
+  lacksMath = false,
+): DocumentCode | undefined {
   if (rightsEntries.some((name) => streams.names.includes(name))) return "document-protected";
   // The manifest of an OpenDocument file describes its encryption (ODF 1.3 part 2 §4.4).
-  const isEncrypted =
-    /<(?:\w+:)?encryption-data\b/.test(parts.read("META-INF/manifest.xml")) || isLocked(streams);
-  return isEncrypted ? "document-locked" : undefined;
+  if (/<(?:\w+:)?encryption-data\b/.test(parts.read("META-INF/manifest.xml")) || isLocked(streams))
+    return "document-locked";
+  // Without Math, LibreOffice leaves equations out and reports nothing.
+  return lacksMath && hasEquations(parts) ? "document-format-not-supported" : undefined;
 }
 
 /** Says whether a Word document has equations. Its table of fonts names theirs, wherever they stand. */
-export const hasEquations = (parts: OfficePackage): boolean =>
+const hasEquations = (parts: OfficePackage): boolean =>
   ["word/fontTable.xml", "word/document.xml"].some((name) =>
     /:oMath\b|"Cambria Math"/.test(parts.read(name)),
   );

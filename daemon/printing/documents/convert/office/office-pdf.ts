@@ -12,12 +12,7 @@ import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import { blankProperties } from "../pdf-properties.ts";
 import { hasMissingGlyph } from "./missing-glyphs.ts";
-import {
-  detectOfficeProtection,
-  diagnoseOfficeFailure,
-  hasEquations,
-  hasLinkedPicture,
-} from "./office-flaw.ts";
+import { detectOfficeFlaw, diagnoseOfficeFailure, hasLinkedPicture } from "./office-flaw.ts";
 import { hasReplacedFont } from "./office-fonts.ts";
 import { writeOfficeProfile } from "./office-profile.ts";
 import { openOfficeFile, preparePrintableFile } from "./printable-file.ts";
@@ -46,10 +41,8 @@ function nameFile(title: string): string {
 function prepareFile(document: HeldDocument, lacksMath?: boolean) {
   try {
     const file = openOfficeFile(document.slice(0, document.length));
-    const protection = detectOfficeProtection(file);
-    if (protection) return refuse(protection);
-    // Without Math, LibreOffice leaves equations out and reports nothing.
-    if (lacksMath && hasEquations(file.parts)) return refuse("document-format-not-supported");
+    const flaw = detectOfficeFlaw(file, lacksMath);
+    if (flaw) return refuse(flaw);
     const layout = { statedPages: readStatedPages(file), linkedPicture: hasLinkedPicture(file.parts) };
     return { layout, failure: diagnoseOfficeFailure(file), ...preparePrintableFile(file) };
   } catch {

@@ -3,14 +3,14 @@
 //
 // These differences remain:
 // - All visible sheets print, while Excel and Calc print only the selected ones.
-// - Excel 2003's XML prints no notes.
+// - Excel 2003's XML prints no notes. Excel 95's page settings are not read.
 // - In a Word file with sections that begin on odd or even pages, a restart of the page numbers can add a blank page.
 //   The page count then differs from the stated one, which raises the notice.
 // - In a sheet's header or footer, LibreOffice 7.4 writes `#`, `%`, `?`, `;` and square brackets of the file's name
 //   as in a URL.
 // - Word's cross-references keep their stored text only in DOCX.
 // - Under "Black and white", icons or bars that stand in for a value keep their colours.
-// - With tracked changes, moved text is green and changed rows of a table are tinted, as in Word.
+// - With tracked changes, moved text stays green, and changed rows of a table tinted.
 import { CompoundFile } from "./compound-file.ts";
 import { prepareWorkbook, prepareXls, readXmlSetups } from "./excel-printing.ts";
 import { OfficePackage } from "./office-package.ts";

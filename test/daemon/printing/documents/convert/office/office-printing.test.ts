@@ -20,6 +20,7 @@ import {
   excelWorkbook,
   flatOffice,
   letterEntries,
+  noise,
   relationships,
   wordChart,
   wordDocument,
@@ -207,6 +208,22 @@ test("a compound file whose directory is a loop is refused as damaged", { skip }
   file.writeInt32LE(1, (file.readInt32LE(48) + 1) * 512 + 128 + 68);
   const facts = await inspection.inspect("application/msword", () => asSingleChunk(file), file.length);
   assert.deepEqual(facts, { refused: "document-damaged" });
+});
+
+test("a workbook whose sectors are chained backwards is read whole", () => {
+  const file = compoundFile({ Workbook: noise(64 * 512) });
+  const sector = (n: number): Buffer => file.subarray((n + 1) * 512, (n + 2) * 512);
+  // Its 64 sectors change places, and the table and the directory follow ([MS-CFB] §2.3, §2.6.1).
+  const entry = sector(file.readInt32LE(48)).subarray(
+    sector(file.readInt32LE(48)).indexOf("Workbook", "utf16le"),
+  );
+  const first = entry.readInt32LE(116);
+  for (let n = 0; n < 64; n++) {
+    sector(first + 63 - n).set(noise(64 * 512).subarray(n * 512, (n + 1) * 512));
+    sector(file.readInt32LE(76)).writeInt32LE(n === 0 ? -2 : first + n - 1, 4 * (first + n));
+  }
+  entry.writeInt32LE(first + 63, 116);
+  assert.deepEqual(new CompoundFile(file).read("Workbook"), noise(64 * 512));
 });
 
 const footer = "<headerFooter><oddFooter>&amp;L&amp;9&amp;Z&amp;F, R&amp;&amp;Z</oddFooter></headerFooter>";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { PDFDocument } from "@cantoo/pdf-lib";
 import type { RefusalCode } from "#domain/refusal.ts";
-import { detectOfficeProtection } from "#printing/documents/convert/office/office-flaw.ts";
+import { detectOfficeFlaw } from "#printing/documents/convert/office/office-flaw.ts";
 import { openOfficeFile } from "#printing/documents/convert/office/printable-file.ts";
 import { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
@@ -95,7 +95,7 @@ test("nobody is asked for the password of a PDF that needs a rights server or a 
 
 test("an Office file under rights management is distinguished from one with a password", () => {
   const detect = (...names: string[]) =>
-    detectOfficeProtection(
+    detectOfficeFlaw(
       openOfficeFile(compoundFile(Object.fromEntries(names.map((name) => [name, Buffer.alloc(0)])))),
     );
   assert.equal(detect("WordDocument", "\tDRMContent"), "document-protected");
