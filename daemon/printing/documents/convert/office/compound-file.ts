@@ -32,8 +32,9 @@ export class CompoundFile {
   /** Writes the file anew, with other content in one stream. */
   packWith(name: string, content: Buffer): Uint8Array {
     const file = cfb.utils.cfb_new();
-    for (const stream of this.#streams)
-      cfb.utils.cfb_add(file, stream.name, Buffer.from(stream.provider()), { unsafe: true });
+    // `unsafe` skips the slow search for a name, but a new file has a stream at its top.
+    for (const { name: path, provider } of this.#streams)
+      cfb.utils.cfb_add(file, path, Buffer.from(provider()), { unsafe: path.includes("/") });
     cfb.utils.cfb_add(file, name, content);
     return cfb.write(file, { type: "buffer" });
   }

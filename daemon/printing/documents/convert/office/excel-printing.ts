@@ -69,7 +69,7 @@ function* prepareXlsx(workbook: OfficePackage, findPart: (id: string) => string)
   }
 }
 
-/** Reads the setups of a workbook in Excel 2003's XML. LibreOffice does not load its notes. */
+/** Reads the setups of a workbook in Excel 2003's XML. */
 export const readXmlSetups = (workbook: string): SheetSetup[] =>
   (workbook.match(matchElements("Worksheet")) ?? []).map((sheet) => ({
     hidden: /Visible>Sheet(?:Very)?Hidden</.test(sheet),

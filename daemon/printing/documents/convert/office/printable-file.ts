@@ -32,7 +32,6 @@ export function openOfficeFile(bytes: Uint8Array): OfficeFile {
   return { bytes, streams, parts, text: isContainer ? "" : Buffer.from(bytes).toString("latin1") };
 }
 
-/** Throws if the file is damaged. */
 export function preparePrintableFile(file: OfficeFile): PrintHabits & { readonly bytes: Uint8Array } {
   const { bytes, streams, parts, text } = file;
   const isOpenDocument = parts.list().includes("content.xml");
