@@ -1,23 +1,24 @@
 // Reads and edits the parts of an office document that is a ZIP archive. The other parts are never unpacked.
-import { ZipBuffer, type ZipEntry } from "node:zlib";
+import Zip from "adm-zip";
 import { toEntryName } from "#runtime/sheets/workbook-archive.ts";
 
 /** A larger part reads as empty and stays unchanged, because editing it takes three times its size in memory. */
 const maxPartBytes = 64 * 1024 * 1024;
 
-/** Parts are read as Latin-1, which leaves every byte as it is. */
+/**
+ * A file of another kind has no parts. Everything here throws if the archive is damaged, because LibreOffice might
+ * still open it, and print what its owner has hidden. Parts are read as Latin-1, which leaves every byte as it is.
+ */
 export class OfficePackage {
-  readonly #archive: ZipBuffer | undefined;
-  readonly #entries = new Map<string, ZipEntry>();
+  readonly #archive: Zip;
+  readonly #entries: ReadonlyMap<string, Zip.IZipEntry>;
   #isChanged = false;
 
   constructor(bytes: Uint8Array) {
-    try {
-      this.#archive = new ZipBuffer(bytes);
-      for (const [name, entry] of this.#archive) this.#entries.set(toEntryName(name), entry);
-    } catch {
-      // A file that is no archive, or a damaged one, has no parts.
-    }
+    const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    // An OpenDocument file must keep `mimetype` as its first entry.
+    this.#archive = new Zip(file.toString("latin1", 0, 2) === "PK" ? file : undefined, { noSort: true });
+    this.#entries = new Map(this.#archive.getEntries().map((entry) => [toEntryName(entry.entryName), entry]));
   }
 
   /** Lists the parts whose names match, in lower case. */
@@ -25,29 +26,23 @@ export class OfficePackage {
     return [...this.#entries.keys()].filter((name) => names.test(name));
   }
 
-  /** Returns an empty text if the part is missing, damaged or too large. */
+  /** Returns an empty text if the part is missing or too large. */
   read(name: string): string {
-    try {
-      return (
-        this.#entries.get(toEntryName(name))?.contentSync({ maxSize: maxPartBytes }).toString("latin1") ?? ""
-      );
-    } catch {
-      return "";
-    }
+    const entry = this.#entries.get(toEntryName(name));
+    return entry && entry.header.size <= maxPartBytes ? entry.getData().toString("latin1") : "";
   }
 
   edit(name: string, change: (xml: string) => string): void {
-    const entry = this.#entries.get(toEntryName(name));
     const before = this.read(name);
     const after = before && change(before);
-    if (!this.#archive || !entry || after === before) return;
-    this.#entries.set(toEntryName(name), this.#archive.addSync(entry.name, Buffer.from(after, "latin1")));
+    if (after === before) return;
+    this.#entries.get(toEntryName(name))?.setData(Buffer.from(after, "latin1"));
     this.#isChanged = true;
   }
 
   /** Returns the edited archive; undefined if nothing has changed. */
   pack(): Uint8Array | undefined {
-    return this.#isChanged ? this.#archive?.toBufferSync() : undefined;
+    return this.#isChanged ? this.#archive.toBuffer() : undefined;
   }
 }
 

@@ -120,6 +120,16 @@ test("a hidden sheet stays off the paper although it is the active one", { skip 
   assert.deepEqual((await print(excelWorkbook({ sheets }))).pages, ["Rota"]);
 });
 
+test("a workbook whose ZIP headers disagree hides its sheet too, and one that is cut short is refused", {
+  skip,
+}, async () => {
+  const sheets = [{ xml: cell("Salaries"), state: "hidden" }, { xml: cell("Rota") }];
+  const workbook = Buffer.from(excelWorkbook({ sheets }));
+  assert.throws(() => openOfficeFile(workbook.subarray(0, -30)));
+  workbook.writeUInt32LE(0, 22); // some programs leave the unpacked size out of an entry's own header
+  assert.deepEqual((await print(workbook)).pages, ["Rota"]);
+});
+
 test("Excel 2003's XML keeps its hidden sheet off the paper, and its black sheet black", {
   skip,
 }, async () => {
@@ -550,7 +560,7 @@ test("plain text is not set in the emoji font, which has no outlines", { skip: s
   assert.ok(findFontsFor({}, 0x1f34e, "en").every(({ path }) => !path.includes("ColorEmoji")));
 });
 
-test("a file that needs no change, or is cut short, reaches LibreOffice as it is", () => {
-  for (const file of [reports, rota.subarray(0, -30), rota.subarray(0, 100), Buffer.alloc(0)])
+test("a file that needs no change reaches LibreOffice as it is", () => {
+  for (const file of [reports, Buffer.alloc(0)])
     assert.equal(preparePrintableFile(openOfficeFile(file)).bytes, file);
 });
