@@ -75,7 +75,10 @@ export function toCutOffAccount(account: Account, funds: LocalFunds, held: Money
   };
 }
 
-/** Copies or a reversal may have taken money that is lent to a box. A box that knows this does not spend it again. */
+/**
+ * Returns the most that a box may spend of the credit that was set aside for its outages. Photocopies or a reversed
+ * payment may have used that money since, in which case the account is in debt.
+ */
 export const computeCover = (account: Account, held: Money): number =>
   account.owed ? Math.max(0, fundsOf(account) - held) : Number.POSITIVE_INFINITY;
 

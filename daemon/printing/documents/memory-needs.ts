@@ -8,7 +8,7 @@ import { isLargeNeed, type Need } from "#runtime/memory-queue.ts";
 import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;
-/** A band of a side, and what waits for the printer. */
+/** Memory for one strip of a page that is being drawn, and for the output that the printer has not yet taken. */
 const bandBytes = 48 * mebibyte;
 /** Ghostscript with A4 in colour at 600 dpi. */
 const ghostscriptBytes = 140 * mebibyte;

@@ -24,7 +24,7 @@ export interface CheckedPrice {
   readonly kind: ClickKind | "rent";
   /** The rent, or the price of 1,000 clicks. */
   readonly billed: Money;
-  /** What the lease asks for the same. 0 if it does not say. */
+  /** That rent or price according to the lease. 0 if the lease states none. */
   readonly agreed: Money;
   /** The days of the agreed rent. Without them, it is that of one `rentPeriod`. */
   readonly days?: Period;

@@ -1,4 +1,4 @@
-// Joins a stopped print, its rests and the pages that came out late into one story for the timeline.
+// Joins a stopped print, the jobs for its remaining pages, and the pages that came out late into one timeline entry.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";

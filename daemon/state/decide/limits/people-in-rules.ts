@@ -1,5 +1,5 @@
-// Ties the logins in the print rules to people's ids, so that a rule follows a renamed person and passes to no
-// newcomer.
+// Ties the logins in the print rules to people's ids. A rule thus follows a renamed person, and does not apply to
+// somebody who later gets the same login.
 import {
   approverOf,
   listConditionPeople,
