@@ -3,13 +3,12 @@
 // `npm run bench:sides -- FOLDER [--seed TEXT] [--keep FOLDER]`
 //
 // Of the public files of that page, these differ:
-// - An ODT file; an ODP file: LibreOffice's printing cuts off a landscape page, and shrinks a slide. The box prints
+// - An ODT file; a PPT file: LibreOffice's printing cuts off a landscape page, and shrinks a slide. The box prints
 //   both whole.
-// - A DOCX file: The box leaves out the page's colour, as Word does.
-// - Two PDFs whose fields or annotations have no stored appearance: Each reader makes up its own borders and icons.
-//   Like Chromium, the box leaves out a drawing whose rectangle is wrong.
-// - A PDF with a broken colour profile: An annotation's fill is missing. MuPDF draws it red, and poppler and
-//   Ghostscript black.
+// - A PDF whose annotations have no stored appearance: Each reader makes up its own borders and icons. Like Chromium,
+//   the box leaves out a drawing whose rectangle is wrong.
+// - Three PDFs, slightly: the weight of a diagram's lines in PostScript, the substitute for a Courier that is not
+//   embedded, and the tint of a CMYK photograph.
 import { createHash } from "node:crypto";
 import { globSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -159,7 +158,7 @@ async function compareFile(path: string): Promise<Finding[]> {
 }
 
 mkdirSync(kept, { recursive: true });
-const paths = globSync(join(folder, "**/*.{pdf,doc,docx,rtf,odt,xls,xlsx,ods,ppt,pptx,odp}")).sort();
+const paths = globSync(join(folder, "**/*.{pdf,doc,docx,rtf,odt,xls,xlsx,xlsb,ods,ppt,pptx,odp}")).sort();
 const worst: string[] = [];
 for (const path of paths) {
   const findings = await compareFile(path).catch((error: unknown): Finding[] => [
