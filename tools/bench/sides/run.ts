@@ -5,6 +5,7 @@
 // Of the public files of that page, these differ:
 // - An ODT file; a PPT file: LibreOffice's printing cuts off a landscape page, and shrinks a slide. The box prints
 //   both whole.
+// - An XLSB file: LibreOffice adds a page of comments, which the sheet's page setup does not ask for.
 // - A PDF whose annotations have no stored appearance: Each reader makes up its own borders and icons. Like Chromium,
 //   the box leaves out a drawing whose rectangle is wrong.
 // - Three PDFs, slightly: the weight of a diagram's lines in PostScript, the substitute for a Courier that is not
