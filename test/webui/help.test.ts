@@ -19,9 +19,9 @@ import { renderChapter } from "#webui/help/render.ts";
 import { typeset } from "#webui/help/typography.ts";
 import { kioskHelp } from "#webui/kiosk/help/screen-help.ts";
 import { helpByTab, trustHelp } from "#webui/portal/help.ts";
-import { loadPlainModule } from "./plain-modules.ts";
 import { languages } from "#words/index.ts";
 import { loadConsolePages } from "./console-pages.ts";
+import { loadPlainModule } from "./plain-modules.ts";
 
 const help = join(import.meta.dirname, "../../webui/help");
 const fr = await readManual("fr", generateReferences("fr"));

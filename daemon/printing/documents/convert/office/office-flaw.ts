@@ -3,8 +3,8 @@
 import type { DocumentCode } from "#domain/refusal.ts";
 import type { CompoundFile } from "./compound-file.ts";
 import { readXlsRecords } from "./excel-printing.ts";
+import type { OfficeFile } from "./office-file.ts";
 import type { OfficePackage } from "./office-package.ts";
-import type { OfficeFile } from "./printable-file.ts";
 
 /**
  * The entries that rights management adds to a binary and to an XML document ([MS-OFFCRYPTO] §2.2). Beside them

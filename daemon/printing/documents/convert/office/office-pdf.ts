@@ -12,10 +12,11 @@ import { runConverter } from "../converter-program.ts";
 import type { PdfConverters } from "../pdf-converters.ts";
 import { blankProperties } from "../pdf-properties.ts";
 import { hasMissingGlyph } from "./missing-glyphs.ts";
+import { openOfficeFile } from "./office-file.ts";
 import { detectOfficeFlaw, diagnoseOfficeFailure, hasLinkedPicture } from "./office-flaw.ts";
 import { hasReplacedFont } from "./office-fonts.ts";
 import { writeOfficeProfile } from "./office-profile.ts";
-import { openOfficeFile, preparePrintableFile } from "./printable-file.ts";
+import { preparePrintableFile } from "./printable-file.ts";
 import { readStatedPages } from "./stated-pages.ts";
 
 const folder = join(scratchFolder, "office");

@@ -11,26 +11,10 @@
 // - Word's cross-references keep their stored text only in DOCX.
 // - Under "Black and white", icons or bars that stand in for a value keep their colours.
 // - With tracked changes, moved text stays green, and changed rows of a table tinted.
-import { CompoundFile } from "./compound-file.ts";
 import { prepareWorkbook, prepareXls, readXmlSetups } from "./excel-printing.ts";
-import { OfficePackage } from "./office-package.ts";
+import type { OfficeFile } from "./office-file.ts";
 import type { PrintHabits } from "./office-profile.ts";
 import { prepareWordFields, wordPrintsBlankPages } from "./word-printing.ts";
-
-/** A document in whichever container it has. The other two are empty, so a rule need not ask for the format. */
-export interface OfficeFile {
-  readonly bytes: Uint8Array;
-  readonly streams: CompoundFile;
-  readonly parts: OfficePackage;
-  /** The whole of an RTF or a single XML file. */
-  readonly text: string;
-}
-
-export function openOfficeFile(bytes: Uint8Array): OfficeFile {
-  const [streams, parts] = [new CompoundFile(bytes), new OfficePackage(bytes)];
-  const isContainer = streams.names.length > 0 || parts.list().length > 0;
-  return { bytes, streams, parts, text: isContainer ? "" : Buffer.from(bytes).toString("latin1") };
-}
 
 export function preparePrintableFile(file: OfficeFile): PrintHabits & { readonly bytes: Uint8Array } {
   const { bytes, streams, parts, text } = file;

@@ -1,5 +1,5 @@
 // Reads the number of pages that a text document had in its author's program.
-import type { OfficeFile } from "./printable-file.ts";
+import type { OfficeFile } from "./office-file.ts";
 
 /** Undefined if the file states no number. Spreadsheets and slides never do. */
 export function readStatedPages({ streams, parts, text }: OfficeFile): number | undefined {

@@ -1,7 +1,7 @@
 // Makes LibreOffice export what Word would print: its fields, and its blank pages before sections.
 import type { CompoundFile } from "./compound-file.ts";
+import type { OfficeFile } from "./office-file.ts";
 import type { OfficePackage } from "./office-package.ts";
-import type { OfficeFile } from "./printable-file.ts";
 
 /**
  * LibreOffice replaces a reference whose bookmark is gone with an error. It shows the stored result of a field whose
