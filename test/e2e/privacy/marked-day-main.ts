@@ -58,6 +58,10 @@ function findMarks(bytes: Buffer, wanted: readonly string[]): string[] {
   );
 }
 
+/** Returns the User-Agent of the last unencrypted request before a mark, which tells who leaked it. */
+const findSender = (wire: Buffer, mark: string): string | undefined =>
+  [...wire.toString("latin1", 0, wire.indexOf(mark)).matchAll(/^user-agent: (.*)/gim)].at(-1)?.[1];
+
 /** Captures all that goes to an address other than loopback's. The returned function ends the capture. */
 async function captureWire(): Promise<() => Promise<Buffer>> {
   const child = spawn("tcpdump", [
@@ -224,7 +228,7 @@ async function liveDay(box: BoxProcess, printer: Ippeveprinter, browser: Browser
   const wire = await endCapture();
   const { said, files } = await readPrinter(printer);
   return {
-    onWire: findMarks(wire, Object.values(marks)),
+    onWire: findMarks(wire, Object.values(marks)).map((mark) => `${mark}, from ${findSender(wire, mark)}`),
     atPrinter: findMarks(Buffer.concat([said, ...files]), [marks.title, marks.secretTitle, owner]),
     inAnswers,
     wireHasRequests: wire.includes("GET / HTTP/1.1"),

@@ -165,7 +165,9 @@ export class IppPrinterClient {
     const other = otherPort && Object.assign(new URL(this.uri), { port: otherPort }).href;
     const worksThere = other && (await this.#tryTls(signal, patientTlsTrialMs, other)) === "works";
     this.#otherPortUri = worksThere ? other : undefined;
-    const outcome = worksThere ? "works" : await this.#tryTls(signal, patientTlsTrialMs);
+    let outcome = worksThere ? "works" : await this.#tryTls(signal, patientTlsTrialMs);
+    // The quick probe does not count as the first failure, because it may only have been too quick.
+    if (outcome === "fails") outcome = await this.#tryTls(signal, patientTlsTrialMs);
     if (outcome === "silent" && (!otherPort || signal.aborted))
       throw printerFault("the printer lists TLS and does not answer it", "later", "printer-tls-failed");
     this.#untriedOffer = undefined;

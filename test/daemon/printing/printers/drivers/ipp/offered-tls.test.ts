@@ -17,7 +17,7 @@ const tlsHandshake = 0x16;
 /** Starts a printer that takes both plain HTTP and TLS at one port. `tls` is its certificate's serial, or its fault. */
 async function startOfferingPrinter(t: TestContext, speed = 2) {
   const printer = await startFakePrinter({ pages: 1 });
-  const port = { tls: 1 as number | "drops" | "hangs", wasEncrypted: false };
+  const port = { tls: 1 as number | "drops" | "hangs", wasEncrypted: false, dropsFirst: 0 };
   const server = createServer((socket) => {
     t.after(() => socket.destroy());
     socket.on("error", () => undefined);
@@ -27,7 +27,7 @@ async function startOfferingPrinter(t: TestContext, speed = 2) {
       port.wasEncrypted = first?.[0] === tlsHandshake;
       const tls = port.wasEncrypted ? port.tls : undefined;
       if (tls === "hangs") return;
-      if (tls === "drops") return void socket.destroy();
+      if (tls === "drops" || (tls && port.dropsFirst-- > 0)) return void socket.destroy();
       const line = tls
         ? new TLSSocket(socket, { isServer: true, secureContext: createTlsContext(tls, false) })
         : socket;
@@ -121,6 +121,16 @@ test("one failed handshake sends no job in clear", async (t) => {
   port.tls = "drops";
   await client.tryEncryption(t.signal);
   port.tls = 1;
+  const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
+  await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
+  assert.equal(port.wasEncrypted, true);
+});
+
+test("a slow handshake followed by one failed probe sends no job in clear", async (t) => {
+  const { port, client } = await startOfferingPrinter(t);
+  port.tls = "hangs";
+  await client.tryEncryption(t.signal);
+  Object.assign(port, { tls: 1, dropsFirst: 2 }); // a probe tries the current versions of TLS, then the old ones
   const request = { ...buildStatusRequest(client.requester()), code: operations.validateJob };
   await assert.rejects(client.send(request, t.signal), /IPP status/, "this printer validates no jobs");
   assert.equal(port.wasEncrypted, true);
