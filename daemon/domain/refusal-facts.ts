@@ -25,6 +25,7 @@ export interface RefusalFacts extends ExtraFacts {
   "account-closed": { balance?: Money };
   "account-info-needed": None; // the job has no owner yet
   "account-limit-reached": OrRecall<Shortfall & { spendable?: Money }>; // not enough credit
+  "account-suspended": { grounds?: string; on?: string }; // the operator's reason, and the last day
   "approval-needed": None; // a second administrator must approve
   "approval-then-repeat": None; // as `approval-needed`, but the request is sent again once it is approved
   // One change among several needs approval, and must be requested by itself.

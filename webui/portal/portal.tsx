@@ -10,7 +10,7 @@ import { HelpButton } from "#shared/help.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
-import { PageSpinner } from "#shared/layout/states.tsx";
+import { ErrorAlert, PageSpinner } from "#shared/layout/states.tsx";
 import { ToastProvider } from "#shared/layout/toast.tsx";
 import { smallWindowPath } from "#shared/live.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
@@ -78,6 +78,7 @@ function PortalLayout() {
             <Switch>
               <Route path="/my/receipt/:of">{({ of }) => <ReceiptPage of={decodeURIComponent(of)} />}</Route>
               <Route>
+                {me?.suspension && <ErrorAlert className="wraps">{me.suspension}</ErrorAlert>}
                 <Messages all={showsMessages} />
                 <Switch>
                   <Route path="/my/account">

@@ -37,6 +37,7 @@ const reasons = {
   "account-closed": ofPerson,
   "account-info-needed": ofPerson,
   "account-limit-reached": { ...ofPayer, obstacle: "credit" },
+  "account-suspended": { ...ofPerson, obstacle: "suspension" },
   "activity-needed": ofPayer,
   "bad-input": { ...ofPrint, names: "other" },
   "box-cut-off": ofPayer,

@@ -1,4 +1,5 @@
 // A user, their secrets, sessions and locks.
+import type { Suspension } from "./suspension.ts";
 import { type AccountId, type PrinterName, type SourceName, type UserId, userAccount } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import type { NoticeChoices, NoticeEvent } from "../reports/user-notification.ts";
@@ -209,6 +210,8 @@ export interface User extends PersonProfile {
   /** The activity (project to charge) that the user chose last, which is offered first. */
   readonly lastActivity?: string;
   readonly sources?: readonly PersonSource[];
+  /** It may have run out, so read it with `suspensionOf`. */
+  readonly suspension?: Suspension;
   /** When the user's access expires, in ms since 1970. */
   readonly endsAt?: number;
   /**

@@ -266,6 +266,7 @@ export const firstRun = {
   "first-run.cannot.no-budget": "No budget pays for them.",
   "first-run.cannot.credit": "They need credit first.",
   "first-run.cannot.budget": "Their budget is used up.",
+  "first-run.cannot.suspension": "Their accounts are suspended.",
   "first-run.cannot.stopped-budget": "Their budget does not pay now.",
   "first-run.cannot.quota": "Their quota allows no page.",
   "first-run.cannot.rule": "A rule refuses their documents.",

@@ -272,6 +272,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.cannot.no-budget": "Aucun budget ne paie pour eux.",
   "first-run.cannot.credit": "Il leur faut d'abord du crédit.",
   "first-run.cannot.budget": "Leur budget est épuisé.",
+  "first-run.cannot.suspension": "Leurs comptes sont suspendus.",
   "first-run.cannot.stopped-budget": "Leur budget ne paie pas actuellement.",
   "first-run.cannot.quota": "Leur quota ne permet aucune page.",
   "first-run.cannot.rule": "Une règle refuse leurs documents.",

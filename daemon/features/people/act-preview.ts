@@ -50,6 +50,8 @@ function describeChange(preview: Preview, user: User): string {
   const { core, tried, language } = preview;
   const after = tried.accounting.query({ name: "user", id: user.id }) ?? user;
   if (after.closed !== user.closed) return say(language, "acts.preview.closed");
+  if (JSON.stringify(after.suspension) !== JSON.stringify(user.suspension))
+    return say(language, after.suspension ? "acts.preview.suspended" : "acts.preview.lifted");
   if (after.limited !== user.limited)
     return say(language, after.limited ? "acts.preview.limited" : "acts.preview.unlimited");
   const formatBalance = ({ accounting, currency }: Core): string =>

@@ -1,5 +1,6 @@
 // Applies a bulk action to users.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { Core } from "#core.ts";
 import { isUser } from "#domain/access/actor.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
@@ -69,11 +70,25 @@ async function actOnUser(
     const { act: name, amount, reason } = action;
     return accounting.execute({ name, by, id, user: user.id, amount, reason });
   }
+  if (action.act === "suspend" || action.act === "lift-suspension") return changeSuspension(core, user, action, by, id);
   const change = profileChangeOf(user, action);
   if (!change) return checkCanLeave(core, user, action) ?? user;
   // Adding or removing writes the whole list, so it must not overwrite a change that was made meanwhile.
   const seen = action.act === "join" || action.act === "leave" ? { version: user.version ?? 1 } : {};
   return accounting.execute({ name: "change-user", by, id, user: user.id, change, ...seen });
+}
+
+async function changeSuspension(
+  { accounting, clock, zone }: Core,
+  user: User,
+  { act: _act, ...terms }: Extract<UserAct, { act: "suspend" | "lift-suspension" }>,
+  by: Actor,
+  id: CommandId,
+): Promise<object | Refusal> {
+  const suspension = "reason" in terms ? { ...terms, zone } : null;
+  if (!suspension && !suspensionOf(user, clock.now())) return user;
+  if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
+  return accounting.execute({ name: "change-user", by, id, user: user.id, change: { suspension } });
 }
 
 /** Refuses to take a person out of a group that they are in only through their department or another group. */

@@ -117,11 +117,11 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   // A user's account in the portal, and the list of printers.
 
-  "GET /api/v1/me": (context, { me }) => buildMeView(context, me),
+  "GET /api/v1/me": (context, { me, language }) => buildMeView(context, me, language),
 
-  "PATCH /api/v1/me": async (context, { me, body, by }) => {
+  "PATCH /api/v1/me": async (context, { me, body, by, language }) => {
     const user = await context.accounting.execute({ name: "change-user", by, user: me.id, change: body });
-    return isRefusal(user) ? user : buildMeView(context, user);
+    return isRefusal(user) ? user : buildMeView(context, user, language);
   },
 
   "PUT /api/v1/me/password": async (context, { me, session, body, by, browser }) => {
@@ -134,14 +134,14 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     return isRefusal(code) ? code : { code };
   },
 
-  "POST /api/v1/me/confirmation": async (context, { me, by }) => {
+  "POST /api/v1/me/confirmation": async (context, { me, by, language }) => {
     const user = await confirmCredentials(context, me, by);
-    return isRefusal(user) ? user : buildMeView(context, user);
+    return isRefusal(user) ? user : buildMeView(context, user, language);
   },
 
-  "PUT /api/v1/me/pin": async (context, { me, body, by }) => {
+  "PUT /api/v1/me/pin": async (context, { me, body, by, language }) => {
     const user = await setPin(context, me, body.pin, by);
-    return isRefusal(user) ? user : buildMeView(context, user);
+    return isRefusal(user) ? user : buildMeView(context, user, language);
   },
 
   "GET /api/v1/me/browsers": (context, { me, session }) => ({
@@ -321,11 +321,12 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
-      const { version, ...fields } = body;
-      if (namesNewField(userFields, fields) && !context.accounting.query({ name: "every-box-updated" }))
+      const { version, suspension, ...fields } = body;
+      if (namesNewField(userFields, body) && !context.accounting.query({ name: "every-box-updated" }))
         return refuse("upgrade-under-way");
       const expectedVersion = defined({ version });
-      const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
+      const change = {
+...fields, ...defined({ enteredEmail: fields.email, suspension: suspension && { ...suspension, zone: context.zone } }) };
       return toViewOrRefusal(
         context,
         await context.accounting.execute({

@@ -1,4 +1,6 @@
 // A user's own account and printers as the portal shows them.
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { sidePrices } from "#domain/jobs/charges/price.ts";
@@ -13,7 +15,8 @@ import { nameModel } from "#words/printing/printer-model.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";
 import type { PeopleContext } from "./service.ts";
 
-export function buildMeView(context: PeopleContext, user: User): MeView {
+export function buildMeView(context: PeopleContext, user: User, language: Language): MeView {
+  const suspended = refuseIfSuspended(user, context.clock.now());
   const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
   const untrusted = [...context.accounting.query({ name: "untrusted-credentials", user: user.id })];
   return {
@@ -21,6 +24,7 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
     titlesHidden: user.titlesHidden ?? false,
     moreTime: user.moreTime ?? false,
     ...(untrusted.length === 0 ? {} : { untrusted }),
+    ...defined({ suspension: suspended && refusalSentence(language, suspended, context.currency) }),
     cards: user.cards.length,
     code: hasWorkingCode(user, context.accounting.query({ name: "slip-code-cutoff" })),
     pin: user.pin !== undefined,

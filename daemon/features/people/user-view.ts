@@ -1,5 +1,6 @@
 // A user as the API shows them to an operator.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
@@ -47,6 +48,7 @@ export function buildUserView(
   const inheritedGroups = subtractGroups(accounting.query({ name: "groups-of", member: user }), user.groups);
   const untrusted = [...accounting.query({ name: "untrusted-credentials", user: id })];
   const signInServices = Object.keys(stored.subjects ?? {});
+  const suspension = suspensionOf(user, context.clock.now());
   return completeView({
     ...pickFields(user, copiedFields),
     titlesHidden: user.titlesHidden ?? false,
@@ -60,6 +62,7 @@ export function buildUserView(
     ...(signInServices.length === 0 ? {} : { signInServices }),
     roleNeedsPassword: isShutOutByRole(context, stored) || undefined,
     guest: user.kind === "guest" || undefined,
+    suspension: suspension && pickFields(suspension, ["reason", "lastDay"]),
     slipEndsAt: stored.slip?.endsAt,
     sources: user.sources?.flatMap(sourceOf),
     activityUnasked: isActivityUnasked(user) || undefined,

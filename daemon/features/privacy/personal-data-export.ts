@@ -315,6 +315,8 @@ const profileOf = (user: User): Cells[] =>
     "patron.barcode": user.patron?.barcode,
     "patron.category": user.patron?.category,
     "patron.blocked": user.patron?.blocked,
+    "suspension.reason": user.suspension?.reason,
+    "suspension.lastDay": user.suspension?.lastDay,
   }).flatMap(([name, value]) => {
     if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
       return [];

@@ -2,6 +2,7 @@
 // than the mail-to-print address.
 //
 // A fax is charged even if the mail server rejects it. The box never learns whether a fax arrived.
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { sniffFormat } from "#printing/documents/format-detection.ts";
 import type { ReceivedDocument } from "#runtime/mail/received/mail-documents.ts";
@@ -22,7 +23,7 @@ export function findFaxFile({ documents: [file, another] }: ReceivedMail): Recei
  * is stored or charged.
  */
 export async function acceptFax(
-  { accounting, scans }: ScansContext,
+  { accounting, scans, clock }: ScansContext,
   { scanner, mail, clues }: ScannerMail,
   faxTo: string,
 ): Promise<FaxOutcome> {
@@ -31,7 +32,8 @@ export async function acceptFax(
   // A fax cannot wait for a claim. Only a session counts, so a typed sender's address lends nobody's right to fax.
   const owner = verdict.doubt === "several" ? verdict.claimants?.[0] : undefined;
   if (owner === undefined) return "no-sender";
-  if (!maySendFaxes(accounting, owner, scanner)) return "no-right";
+  const suspension = suspensionOf(accounting.query({ name: "user", id: owner }), clock.now());
+  if (suspension || !maySendFaxes(accounting, owner, scanner)) return "no-right";
   if (!fax) return "no-tiff";
   if (fax.content.length > accounting.query({ name: "scanning" }).mailBytes) return "too-large";
   const outcome = await scans.take({

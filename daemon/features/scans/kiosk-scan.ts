@@ -1,5 +1,6 @@
 // Scanning at a terminal's screen: what the screen shows, and who may start a scan.
 
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { CopierName, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
@@ -24,6 +25,8 @@ export function startKioskScan(
 ): Refusal | undefined {
   const user = context.scans.signedIn(terminal);
   if (user === undefined) return refuse("sign-in-failed");
+  const suspended = refuseIfSuspended(context.accounting.query({ name: "user", id: user }), context.clock.now());
+  if (suspended) return suspended;
   const scanner = listTerminalScanners(context, terminal).find((each) => each.name === name);
   if (!scanner) return notFound("scanner", name);
   if (!context.scans.targets(user, name).includes(to))

@@ -1,6 +1,7 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
@@ -112,6 +113,9 @@ export class PersonalScans {
     // Another box sends the document at once and marks it as fetched, so the right is checked first.
     if (!this.#parts.scans.targets(user, scan.scanner).includes("portal"))
       return refuse("right-missing", { function: rightByScanTarget.portal, name: scan.scanner });
+    const { accounting, clock } = this.#parts;
+    const withheld = refuseIfScanWithheld(accounting.query({ name: "user", id: user }), scan.at, clock.now());
+    if (withheld) return withheld;
     // The record is read anew, because the scan may have become a PDF while the other boxes were asked.
     const local = this.#findOwnScan(user, id);
     if (local) return { scan: local, document: this.#parts.scans.download(id) };

@@ -1,5 +1,6 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "#domain/ids.ts";
 import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
@@ -253,7 +254,9 @@ export class Scans {
     if (!scan?.owner || scan.arrived) return unknownScan(id);
     if (!this.targets(scan.owner, scan.scanner).includes(to))
       return refuse("right-missing", { function: rightByScanTarget[to], name: scan.scanner });
-    const refusal = mailTo === undefined ? undefined : this.#checkRecipient(scan, to, mailTo);
+    const refusal =
+      refuseIfScanWithheld(accounting.query({ name: "user", id: scan.owner }), scan.at, clock.now()) ??
+      (mailTo === undefined ? undefined : this.#checkRecipient(scan, to, mailTo));
     if (refusal) return refusal;
     if (this.#provisional.has(id)) await this.#confirmForOwner(id);
     const sent = await store.change(id, {

@@ -1,6 +1,7 @@
 // Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong. Wrong
 // tries that name a user count against that user, and those that name nobody against the reader and the box.
 
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import {
   type AttemptParts,
   countOfUnknown,
@@ -348,8 +349,22 @@ class CredentialCheck implements SignIn {
     const closed = this.#refuseIfClosed(found, description);
     if (closed) return closed;
     if (count) await this.#tries.forgive(count);
+    const suspended = this.#refuseIfSuspended(found, description);
+    if (suspended) return suspended;
     this.#parts.recordSecurityEvent({ ...description, kind: "sign-in", user: found });
     return found;
+  }
+
+  /**
+   * A print client would take a refusal for a wrong password, so its job is held instead. Whoever has only found a
+   * card that needs a PIN must not read the reason.
+   */
+  #refuseIfSuspended(user: User, description: TryDescription): Refusal | undefined {
+    const { clock, recordSecurityEvent } = this.#parts;
+    if (description.way === "ipp" || (description.proof === "card" && user.pin !== undefined)) return undefined;
+    const refusal = refuseIfSuspended(user, clock.now());
+    if (refusal) recordSecurityEvent({ ...description, kind: "sign-in-refused", user, reason: refusal.refused });
+    return refusal;
   }
 
   #refuseIfClosed(user: User, description: TryDescription): Refusal | undefined {

@@ -1,5 +1,7 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
+import { hasStrength, isHeld } from "#domain/jobs/job.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { impressionsInCopy } from "#domain/jobs/document.ts";
 import { isEnded } from "#domain/jobs/job-phase.ts";
 import { finishesOf } from "#domain/jobs/options/finishings.ts";
@@ -284,19 +286,21 @@ export function buildJobGroup(
   state: ClientJobState,
   defaultNames: readonly string[],
 ): Group {
-  const { user } = view.job.sender;
+  const { user, strength } = view.job.sender;
   const mayAccess = mayAccessJob(call, view.job, context.service);
-  const login =
-    mayAccess && user !== undefined ? context.service.query({ name: "user", id: user })?.login : undefined;
+  const owner = mayAccess && user !== undefined ? context.service.query({ name: "user", id: user }) : undefined;
   const subject: JobSubject = {
     view,
     state,
     base: baseUriOf(call),
     now: toSeconds(context.clock.now()),
-    login,
+    login: owner?.login,
     title: titleForCaller(callerOf(call), view.job),
     explainWait: () => {
-      const found = context.service.query({ name: "job-question", job: view.job.id });
+      // Anybody can send a job under a mere name, and must not learn why that person is suspended.
+      const isOwnersJob = isHeld(view.job) && hasStrength(strength, "bound");
+      const refusal = isOwnersJob && refuseIfSuspended(owner, context.clock.now());
+      const found = refusal ? { refusal } : context.service.query({ name: "job-question", job: view.job.id });
       return found && questionSentence(call.language, found.refusal, context.currency);
     },
   };

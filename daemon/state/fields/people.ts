@@ -72,6 +72,16 @@ export const userFields = {
   limited: { decidesRelease: "indirectly", keepsEmpty: true, audit: "switch", storedAs: "limited" },
   overdraft: { decidesRelease: "indirectly", audit: "money", storedAs: "overdraft", read: unless(0) },
   endsAt: { decidesRelease: "indirectly", audit: "time", storedAs: "endsAt", read: unless(0) },
+  suspension: {
+    decidesRelease: "indirectly",
+    isNew: true,
+    fields: {
+      since: { audit: "time", label: "suspension.since" },
+      lastDay: { audit: "day", label: "suspension.last-day" },
+      reason: { audit: "hidden", label: "suspension.reason" },
+      zone: "internal",
+    },
+  },
   closed: { decidesRelease: "indirectly", keepsEmpty: true, audit: "switch", label: "person.state.closed" },
   kind: { decidesRelease: false, audit: "word", words: "admin.account.kind", label: "admin.account.kind" },
   release: {

@@ -1,4 +1,5 @@
 // Prices the copies, scans and faxes of a copier, and says who may make them.
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { CopierName, PrinterName } from "#domain/ids.ts";
 import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
 import type { Tally } from "#domain/jobs/document.ts";
@@ -85,12 +86,13 @@ export function machineOf(view: KeyReader, copier: Copier): PricedMachine {
  * counter does not show where it went.
  */
 export function mayUseCopierFunction(
-  view: KeyReader,
+  view: TimedReader,
   copier: Copier,
   user: User,
   used: CopierFunction | "ifax",
   verdict: CopyVerdict | undefined,
 ): boolean {
+  if (suspensionOf(user, view.at)) return false;
   if (used === "copy" && !verdict?.allowed) return false;
   if (used === "copy-color" && !verdict?.allowsColor) return false;
   const rights: readonly PrinterFunction[] = used === "scan" ? Object.values(rightByScanTarget) : [used];

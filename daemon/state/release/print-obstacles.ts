@@ -1,6 +1,7 @@
 // Finds who cannot print one black A4 page now, and whose quota is used up. People of one kind whose credit and quotas
 // have the same room for a page share one decision.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { testsQuota } from "#domain/limits/print-rule.ts";
 import type { Obstacle } from "#domain/limits/print-terms.ts";
@@ -99,6 +100,7 @@ export class PrintObstacles {
     const kind = this.#kinds.find(person);
     const user = state.get(keys.user(person.id));
     if (!kind || !user || !this.#site.hasPrinters) return "right";
+    if (suspensionOf(user, state.at)) return "suspension";
     const cap = (left: number, need = kind.prices.at(-1) ?? 0): number =>
       this.#needsFigures ? left : Math.max(0, Math.min(left, Math.max(1, need)));
     const credit = user.limited && readCredit(state, user.id, user);

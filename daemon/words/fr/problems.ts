@@ -31,6 +31,10 @@ export const problems: Translation<typeof english> = {
     "Un budget ou l'établissement paierait alors pour {purses}, ce que vous ne pouvez pas accorder. Adressez-vous à votre administrateur.",
   "refused.account-authorization-failed.scans":
     "Seul un administrateur change la destination des numérisations de {scans}. Adressez-vous à votre administrateur.",
+  "refused.account-suspended": "Ce compte est suspendu. Adressez-vous à l'accueil.",
+  "refused.account-suspended.until": "Ce compte est suspendu jusqu'au {on} inclus.",
+  "refused.account-suspended.grounds": "Ce compte est suspendu. Motif : {grounds}",
+  "refused.account-suspended.grounds-until": "Ce compte est suspendu jusqu'au {on} inclus. Motif : {grounds}",
   "refused.account-closed": "Ce compte est fermé. Adressez-vous à l'accueil.",
   "refused.account-closed.balance": "Ce compte est fermé. On peut seulement solder les {balance} restants.",
   "refused.account-info-needed":

@@ -71,6 +71,12 @@ export const refusalRules = {
       missing: ["missing"],
     },
   },
+  "account-suspended": {
+    ipp: "client-error-account-authorization-failed",
+    http: 403,
+    reason: "account-authorization-failed",
+    more: { "grounds-until": ["grounds", "on"], grounds: ["grounds"], until: ["on"] },
+  },
   "credit-at-copier": {
     ipp: "client-error-account-limit-reached",
     http: 402,

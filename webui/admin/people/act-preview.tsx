@@ -38,7 +38,8 @@ export function useActPreview(chosen: readonly UserView[], action: UserAct | und
     preview,
     error,
     isReady: (preview?.changed.length ?? 0) > 0,
-    isHarmful: (preview?.consequences.harms.length ?? 0) > 0,
+    // That they cannot print is the purpose of a suspension.
+    isHarmful: action?.act !== "suspend" && (preview?.consequences.harms.length ?? 0) > 0,
   };
 }
 

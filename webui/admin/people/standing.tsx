@@ -7,6 +7,7 @@ const tones = {
   closed: "unknown",
   ended: "unknown",
   unknown: "unknown",
+  suspension: "needs",
   right: "needs",
   rule: "needs",
   quota: "needs",

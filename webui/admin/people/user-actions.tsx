@@ -1,4 +1,5 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
+import { SuspensionFields, toSuspensionTerms } from "./suspension.tsx";
 import { Alert, Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
@@ -25,7 +26,7 @@ import { OpenTillNotice } from "../tills/open-till-notice.tsx";
 import { ActPreviewList, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 
-const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "close"] as const;
+const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "suspend", "lift-suspension", "close"] as const;
 type ActionKind = (typeof actionKinds)[number];
 
 /** The console adds and removes groups. It never replaces all groups of a person. */
@@ -120,6 +121,10 @@ function useUserAction(users: readonly UserView[], done: () => void) {
         return say(action.act === "join" ? "unit.joined" : "unit.left", { n, unit: titleOf(action.unit) });
       case "limit":
         return say(action.limited ? "acts.users.limited" : "acts.users.unlimited", { n });
+      case "suspend":
+        return say("acts.users.suspended", { n });
+      case "lift-suspension":
+        return say("acts.users.lifted", { n });
       case "top-up":
         return say("acts.users.topped-up", { n, amount: money(action.amount) });
       case "adjust":
@@ -166,6 +171,7 @@ interface ActionFields {
   readonly typed: string;
   readonly limited: boolean;
   readonly move: "join" | "leave";
+  readonly lastDay: string;
 }
 
 interface ActionFormProps {
@@ -182,14 +188,16 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
     typed: "",
     limited: true,
     move: "join",
+    lastDay: "",
   });
-  const { amount, text, typed, limited, move } = fields.values;
+  const { amount, text, typed, limited, move, lastDay } = fields.values;
   const n = chosen.length;
   const action = buildAction(form, {
     amount,
     text: text.trim(),
     limited,
     move,
+    lastDay,
     isSure: typed.trim() === String(n),
   });
   const preview = useActPreview(chosen, action);
@@ -261,6 +269,10 @@ function ActionDetail({ form, fields }: ActionDetailProps) {
   switch (form) {
     case "groups":
       return <GroupMoveFields fields={fields} />;
+    case "suspend":
+      return <SuspensionFields reason={fields.bind("text")} lastDay={fields.bind("lastDay")} />;
+    case "lift-suspension":
+      return null;
     case "department":
       return (
         <UnitInput
@@ -320,7 +332,7 @@ interface ActionFormValues extends Omit<ActionFields, "typed"> {
 /** Builds the action from the form's values. Returns undefined if a required value is missing. */
 function buildAction(
   form: ActionKind,
-  { amount = 0, text, limited, move, isSure }: ActionFormValues,
+  { amount = 0, text, limited, move, lastDay, isSure }: ActionFormValues,
 ): ListAct | undefined {
   switch (form) {
     case "department":
@@ -329,6 +341,12 @@ function buildAction(
       return text === "" ? undefined : { act: move, kind: "group", unit: text };
     case "limit":
       return { act: "limit", limited };
+    case "suspend": {
+      const terms = toSuspensionTerms(text, lastDay);
+      return terms && { act: form, ...terms };
+    }
+    case "lift-suspension":
+      return { act: form };
     case "close":
       return isSure ? { act: "close", ...(text === "" ? {} : { reason: text }) } : undefined;
     default:

@@ -23,6 +23,7 @@ const accessFields = [
   "roles",
   "scope",
   "endsAt",
+  "suspension",
   "leavingSince",
   "closed",
   "wasUndone",

@@ -81,6 +81,7 @@ function updateUser(user: User, later: LoggedUser): object {
     ...defined({
       roles,
       scope: roles && later.scope,
+      suspension: later.suspension,
       leavingSince: later.leavingSince,
       wasUndone: later.wasUndone,
     }),

@@ -1,4 +1,5 @@
 // Checks the secrets, cards and logins that come over one connection from a copier's address.
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
@@ -30,7 +31,6 @@ const outcomesByRefusal: Readonly<Partial<Record<Refusal["refused"], PanelOutcom
   "card-needs-secret": "needs-login",
   "patron-needs-pin": "needs-login",
 };
-const outcomeOf = ({ refused }: Refusal): PanelOutcome => outcomesByRefusal[refused] ?? "account";
 
 export class CopierClient implements PanelClient {
   readonly #parts: ClientParts;
@@ -39,6 +39,8 @@ export class CopierClient implements PanelClient {
   #bound: Copier | undefined;
   /** Another notation in which the last unknown card would have been somebody's. */
   #betterCards: CardNotation | undefined;
+  /** The refusal of the last sign-in, whose reason the panel is told. */
+  #suspension: Refusal | undefined;
 
   constructor(address: string, parts: ClientParts) {
     this.#address = address;
@@ -53,7 +55,10 @@ export class CopierClient implements PanelClient {
     const betterCards = outcome === "unknown-card" ? this.#betterCards : undefined;
     for (const { name } of this.#candidates())
       this.#parts.known.note(name, { outcome, ...defined({ betterCards }) });
-    return say(this.#parts.config.language, `panel.outcome.${outcome}`);
+    const { language } = this.#parts.config;
+    const suspension = this.#suspension;
+    this.#suspension = undefined;
+    return suspension ? refusalSentence(language, suspension, "") : say(language, `panel.outcome.${outcome}`);
   }
 
   /** The secret is too long to guess. A lock would let anybody close the copier by typing its name at the panel. */
@@ -89,7 +94,7 @@ export class CopierClient implements PanelClient {
     const [copier, other] = this.#candidates();
     if (!copier || other) return "shared-address";
     const found = await this.#parts.signIn.byPasswordOrPin(login, secret, panelPlaceOf(copier.name));
-    return isRefusal(found) ? outcomeOf(found) : this.#admit(copier, found, "password");
+    return isRefusal(found) ? this.#outcomeOf(found) : this.#admit(copier, found, "password");
   }
 
   async signInByCard(
@@ -104,13 +109,18 @@ export class CopierClient implements PanelClient {
     // Text that is no number in this notation counts as a failed attempt too, under a spelling that no card has.
     const found = await this.#parts.signIn.byCard(number ?? `\0${text}`, panelPlaceOf(copier.name));
     if (isRefusal(found)) {
-      if (found.refused !== "sign-in-failed") return outcomeOf(found);
+      if (found.refused !== "sign-in-failed") return this.#outcomeOf(found);
       this.#betterCards = cardNotations.find((each) => each !== cards && this.#findRegistered(text, each));
       return "unknown-card";
     }
     if (!isWanted(found)) return "unknown-card";
     // A PIN is there to make a lost card useless, and a search for a card cannot carry one.
     return found.pin === undefined ? this.#admit(copier, found, "card") : "needs-login";
+  }
+
+  #outcomeOf(refusal: Refusal): PanelOutcome {
+    if (refusal.refused === "account-suspended") this.#suspension = refusal;
+    return outcomesByRefusal[refusal.refused] ?? "account";
   }
 
   /** The copiers that this connection may come from. */

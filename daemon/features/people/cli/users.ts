@@ -221,6 +221,8 @@ function formatUserDetails(context: Context, user: UserView): Lines {
     ["admin.account.logins", user.logins],
     ...freeTextFields.map((name): Pair => [`admin.account.${name}`, user[name]]),
     ["admin.account.endsAt", date(user.endsAt)],
+    ["person.state.suspension", user.suspension?.reason],
+    ["suspension.last-day", user.suspension?.lastDay],
     ...sources.map(({ title }): Pair => ["unit.source", title]),
     ["cli.head.limited", yesOrNo(user.limited)],
     ...settingFields.map((name): Pair => [`admin.account.${name}`, formatSetting(user[name])]),

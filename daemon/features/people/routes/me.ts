@@ -36,6 +36,10 @@ export const meView = z
     department: z.string().exactOptional(),
     ...fieldViews(ownFields),
     limited: z.boolean(),
+    suspension: z
+      .string()
+      .exactOptional()
+      .describe("While the user is suspended, a sentence that says why, and until when."),
     untrusted: z
       .array(z.enum(credentialKinds))
       .exactOptional()

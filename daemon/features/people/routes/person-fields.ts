@@ -8,7 +8,7 @@ import {
   personFields,
 } from "#domain/people/person-fields.ts";
 import { releaseModes } from "#domain/people/user.ts";
-import { email, groupNames } from "#http/schemas/shapes.ts";
+import { email, groupNames, text } from "#http/schemas/shapes.ts";
 
 type Schemas<Names extends PersonFieldName> = {
   [Name in Names]: z.ZodExactOptional<z.ZodType<PersonValue<Name>, PersonValue<Name>>>;
@@ -51,3 +51,16 @@ export const release = z
     "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
   );
 export const titlesHidden = z.boolean().describe("Terminals show only the first letter of each job's title.");
+
+export const suspensionTerms = z.strictObject({
+  reason: text.describe("The suspended person reads it wherever they are refused."),
+  lastDay: z.iso
+    .date()
+    .exactOptional()
+    .describe("The suspension holds to the end of this day. Without it, it holds until it is lifted."),
+});
+
+export const suspensionView = z
+  .object({ reason: z.string(), lastDay: z.iso.date().exactOptional() })
+  .exactOptional()
+  .describe("Set while the user is suspended, and so cannot print, copy or scan.");

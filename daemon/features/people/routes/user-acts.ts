@@ -1,5 +1,6 @@
 // Routes that apply one action to many users. The response names the users for whom it was refused.
 
+import { suspensionTerms } from "./person-fields.ts";
 import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
@@ -26,6 +27,8 @@ const userAct = z.discriminatedUnion("act", [
         ),
     })
     .describe("Adds the user to a site, group, department or activity, or removes them from it."),
+  suspensionTerms.extend({ act: z.literal("suspend") }),
+  z.strictObject({ act: z.literal("lift-suspension") }),
   z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
   z
     .strictObject({ act: z.literal("ask-activity"), asks: z.boolean() })
@@ -56,8 +59,8 @@ export type ActPreview = z.output<typeof actPreview>;
 export const userActRoutes = defineRoutes("people", {
   "POST /api/v1/users/acts": {
     summary: {
-      en: "Apply a bulk action to users: close accounts, set memberships or limits, or change credit",
-      fr: "Appliquer une action à plusieurs personnes : fermer leurs comptes, changer leurs groupes, leur limite ou leur crédit",
+      en: "Apply a bulk action to users: suspend or close accounts, set memberships or limits, or change credit",
+      fr: "Appliquer une action à plusieurs personnes : les suspendre, fermer leurs comptes, changer leurs groupes, leur limite ou leur crédit",
     },
     permission: "money.add",
     orPermission: "people.change",

@@ -28,7 +28,7 @@ import {
 } from "#http/schemas/shapes.ts";
 import { peopleColumns } from "#state/people/people-index.ts";
 import type { Standing } from "#state/release/print-obstacles.ts";
-import { fieldInputs, fieldViews, release, titlesHidden } from "./person-fields.ts";
+import { fieldInputs, fieldViews, release, suspensionTerms, suspensionView, titlesHidden } from "./person-fields.ts";
 
 const maxUnitsInScope = 50;
 
@@ -66,6 +66,7 @@ export const userView = z
     logins: z.array(z.string()).exactOptional().describe("Alternative logins of this user."),
     guest: optionalFlag,
     endsAt: time.exactOptional().describe("When the account expires."),
+    suspension: suspensionView,
     leavingSince: time
       .exactOptional()
       .describe("When the user left. Since then, none of their credentials work."),
@@ -219,6 +220,10 @@ export const userRoutes = defineRoutes("people", {
         ),
       ...otherFields,
       endsAt,
+      suspension: suspensionTerms
+        .nullable()
+        .exactOptional()
+        .describe("Keeps the user from printing, copying and scanning. `null` lifts it."),
       roles: roles
         .max(roleNames.length)
         .exactOptional()

@@ -36,6 +36,7 @@ export const records = {
   "person.state.can-print": "Can print",
   "person.state.quota-used-up": "A quota is used up",
   "person.state.quota": "Blocked by quota",
+  "person.state.suspension": "Suspended",
   "person.state.right": "No right to print",
   "person.state.rule": "Blocked by a rule",
   "person.state.budget": "Budget used up",

@@ -39,6 +39,7 @@ export const records: Translation<typeof english> = {
   "person.state.can-print": "Peut imprimer",
   "person.state.quota-used-up": "Un quota est épuisé",
   "person.state.quota": "Bloqué par le quota",
+  "person.state.suspension": "Compte suspendu",
   "person.state.right": "Impression interdite",
   "person.state.rule": "Bloqué par une règle",
   "person.state.budget": "Budget épuisé",

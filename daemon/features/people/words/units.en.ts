@@ -152,6 +152,7 @@ export const units = {
   "guest.slip.print": "2. At a printer, type the code and choose your document.",
   "guest.slip.print.act": "Print the slip",
   "guest.slip.next": "Add another guest",
+  "detail.past-day": "today or a later day",
   "detail.past": "a time in the future",
   "cli.help.guest": "Guests: accounts with an end",
   "cli.help.guest.add": "Adds a guest, and shows their login and code",

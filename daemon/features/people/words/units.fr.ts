@@ -161,6 +161,7 @@ export const units: Translation<typeof english> = {
   "guest.slip.print": "2. À une imprimante, tapez le code et choisissez votre document.",
   "guest.slip.print.act": "Imprimer le billet",
   "guest.slip.next": "Ajouter un autre invité",
+  "detail.past-day": "aujourd'hui ou plus tard",
   "detail.past": "une heure à venir",
   "cli.help.guest": "Les invités : des comptes avec une fin",
   "cli.help.guest.add": "Ajoute un invité, et montre son identifiant et son code",

@@ -12,6 +12,8 @@ export const overview = {
   "home.printer": "{name}: {alert}",
   "home.blocked": { one: "{n} person cannot print", other: "{n} people cannot print" },
   "home.blocked.others": { one: "{n} other", other: "{n} others" },
+  "home.blocked.suspension": "the account is suspended",
+  "home.blocked.suspension.fix": "See the people",
   "home.blocked.right": "no printer is allowed",
   "home.blocked.right.fix": "Allow a printer",
   "home.blocked.rule": "a rule refuses everything",

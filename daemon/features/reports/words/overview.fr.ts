@@ -19,6 +19,8 @@ export const overview: Translation<typeof english> = {
     other: "{n} personnes ne peuvent pas imprimer",
   },
   "home.blocked.others": { one: "{n} autre", other: "{n} autres" },
+  "home.blocked.suspension": "le compte est suspendu",
+  "home.blocked.suspension.fix": "Voir les personnes",
   "home.blocked.right": "aucune imprimante autorisée",
   "home.blocked.right.fix": "Revoir les droits",
   "home.blocked.rule": "une règle refuse tout",

@@ -3,6 +3,7 @@
 // for every scan, which would lock the box's account on that server.
 //
 // A crash just after a WebDAV upload can deliver that scan twice.
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import { hash } from "node:crypto";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
@@ -175,7 +176,7 @@ export class ScanDeliveries {
     const user = scan.owner && accounting.query({ name: "user", id: scan.owner });
     if (!user || scan.to === "portal") return void (await store.change(scan.id, { nextAt: undefined }));
     // A leaver's address and login may be a newcomer's by now. The scan waits, in case its owner comes back.
-    if (!isUserActive(user, clock.now()))
+    if (!isUserActive(user, clock.now()) || refuseIfScanWithheld(user, scan.at, clock.now()))
       return void (await store.change(scan.id, {
         problem: "right-missing",
         nextAt: clock.now() + leaverPauseMs,

@@ -204,6 +204,7 @@ export const whoMayWhat = {
   "may.mend.rights": "Open the rights",
   "may.blocked": "This group cannot print.",
   "may.blocked.everybody": "Nobody can print.",
+  "may.blocked.suspension": "Their accounts are suspended.",
   "may.blocked.right": "No printer is allowed.",
   "may.blocked.rule": "A rule refuses its documents.",
   "may.blocked.quota": "The quota is too small for one page.",

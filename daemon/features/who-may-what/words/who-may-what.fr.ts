@@ -210,6 +210,7 @@ export const whoMayWhat: Translation<typeof english> = {
   "may.mend.rights": "Ouvrir les droits",
   "may.blocked": "Ce groupe ne peut pas imprimer.",
   "may.blocked.everybody": "Personne ne peut imprimer.",
+  "may.blocked.suspension": "Leurs comptes sont suspendus.",
   "may.blocked.right": "Aucune imprimante n'est autorisée.",
   "may.blocked.rule": "Une règle refuse ses documents.",
   "may.blocked.quota": "Le quota ne suffit pas pour une page.",

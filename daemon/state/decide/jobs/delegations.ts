@@ -1,5 +1,6 @@
 // Decides delegations, and who may release another user's job.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUser } from "#domain/access/actor.ts";
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
@@ -88,7 +89,7 @@ export function mayReleaseAsUser(view: TimedReader, job: Job, by: Actor, printer
   if (!owner) return false;
   if (isUser(by, owner)) return true;
   const user = isShareable(job) ? findActingUser(view, by) : undefined;
-  if (!user || !isUserActive(user, view.at)) return false;
+  if (!user || !isUserActive(user, view.at) || suspensionOf(user, view.at)) return false;
   return (
     (isDelegationActive(view.get(keys.delegation(owner.id, user.id)), view.at, (id) =>
       view.get(keys.user(id)),

@@ -1,6 +1,7 @@
 // Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
 // reserving it run the same checks. If several checks would fail, the first one gives the refusal.
 
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { type Quote, quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
@@ -312,11 +313,14 @@ function buildBaseTicket(
 
 function payerOf(view: TimedReader, job: Job, queue: Queue): User | ReleaseRefusal | undefined {
   const proven = hasStrength(job.sender.strength, "bound");
-  if (queue.mode === "tracked" && !proven) return undefined;
   if (job.sender.user === undefined)
     return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
-  return user && isUserActive(user, view.at) ? (refuseIfBlocked(user) ?? user) : refuse("account-closed");
+  // Like a `never`, a suspension also binds a sender who is only named.
+  const suspended = refuseIfSuspended(user, view.at);
+  if (queue.mode === "tracked" && !proven) return suspended;
+  if (!user || !isUserActive(user, view.at)) return refuse("account-closed");
+  return suspended ?? refuseIfBlocked(user) ?? user;
 }
 
 /**

@@ -1,5 +1,6 @@
 // Decides print-room orders. The accepted quote is reserved, and charged as the order is printed.
 
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
 import { quoteDocument } from "#domain/jobs/charges/price.ts";
@@ -195,7 +196,9 @@ const refusedAnywhere: readonly RefusalCode[] = [
 function checkOrder(view: View, owner: User, job: Job): Refusal | undefined {
   const { facts, problem, exceeds } = job.document ?? {};
   const hasColor = facts !== undefined && quoteDocument(facts, job.ticket, evenPrices).impressionsColor > 0;
-  const forbidden = problem ? refuse(problem, exceeds) : checkOrderNotForbidden(view, owner, hasColor);
+  const forbidden = problem
+    ? refuse(problem, exceeds)
+    : (refuseIfSuspended(owner, view.at) ?? checkOrderNotForbidden(view, owner, hasColor));
   if (forbidden) return forbidden;
   const mayNeedYes = readRuleBook(view)?.rules.some(({ action }) => action.do === "approve");
   const printers = view.get(keys.queue(job.queue))?.printers ?? [];

@@ -52,7 +52,7 @@ export function appendRefusal(view: View, by: Actor, refused: RefusedAttempt): v
 }
 
 export function withoutNames({ refused, with: facts }: Refusal): Refusal {
-  const { manager: _name, activities: _list, account: _typed, ...rest } = facts ?? {};
+  const { manager: _name, activities: _list, account: _typed, grounds: _grounds, ...rest } = facts ?? {};
   return facts ? { refused, with: rest } : { refused };
 }
 

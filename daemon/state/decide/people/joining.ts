@@ -3,6 +3,7 @@
 //
 // Reports by person still show the two accounts apart.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { intersectRights } from "#domain/access/credential-trust.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
@@ -194,6 +195,8 @@ function takeCredentials(view: View, from: User, into: User): User {
   const joined: User = {
     ...into,
     ...defined({ code: into.code ?? from.code, pin: into.pin ?? from.pin }),
+    // Otherwise the cards of a suspended account would print again.
+    ...defined({ suspension: suspensionOf(into, view.at) ?? suspensionOf(from, view.at) }),
     ...(Object.keys(setWith).length > 0 && { setWith }),
     ...defined({ sources: into.sources?.map((entry) => withCardsOf(from, entry)) }),
     cards: [...into.cards, ...from.cards],

@@ -1,5 +1,7 @@
 // Adds, changes and closes users.
 
+import { dateAt } from "#domain/calendar.ts";
+import { type Suspension, suspensionOf } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld } from "#domain/jobs/job.ts";
@@ -53,7 +55,10 @@ export interface PeopleCommands {
        * The fields to change. An empty string or list removes a field. Set `enteredEmail` too when an
        * administrator enters the `email`.
        */
-      change: Partial<Pick<User, ChangeableField>>;
+      change: Partial<Pick<User, ChangeableField>> & {
+        /** `null` lifts it. */
+        readonly suspension?: Omit<Suspension, "since"> | null;
+      };
     } & SeenVersion;
     answer: User;
   };
@@ -66,7 +71,7 @@ export interface PeopleCommands {
 
 /** Closing a user, cards and codes have commands of their own. */
 type ChangeableField =
-  Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code"> | "enteredEmail" | "listKeys";
+  Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code" | "suspension"> | "enteredEmail" | "listKeys";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
   "claim-box": { decide: claimBox, ...usualRules.voter("none") },
@@ -188,6 +193,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
       ...(change.password && command.by.kind === "operator" ? kept : before),
       ...change,
       ...keepAliases(view, before, change),
+      ...dateSuspension(view, before, change),
       ...renamed,
       activities: keepOptionalActivities(given.activities ?? [], given),
       version: nextVersion(before),
@@ -209,6 +215,14 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
   appendAuditRow(view, command, "user changed", user.login, fields.join(", "));
   return user;
 }
+
+/** A suspension that only gets another reason or last day keeps its start. */
+const dateSuspension = (
+  { at }: View,
+  before: User,
+  { suspension }: Command<"change-user">["change"],
+): Pick<User, "suspension"> =>
+  suspension ? { suspension: { ...suspension, since: suspensionOf(before, at)?.since ?? at } } : {};
 
 /** Like a field that a source supplies, an alias ends only there. Otherwise it could be given to somebody else. */
 function keepAliases(
@@ -259,12 +273,15 @@ function validateChange(
   change: Command<"change-user">["change"],
 ): Refusal | undefined {
   if ((change.overdraft ?? 0) < 0) return badInput("overdraft", "too-small", { n: 0 });
+  const { suspension } = change;
+  if (suspension?.lastDay !== undefined && suspension.lastDay < dateAt(view.at, suspension.zone))
+    return badInput("lastDay", "past-day");
   // A source gives only the activities that are not optional.
   const { activities: _own, ...others } = change;
   const usualOf = ({
     activities = [],
     optionalActivities: added = before.optionalActivities,
-  }: Partial<User>) => activities.filter((each) => !added?.includes(each)).join();
+  }: Pick<User, "activities" | "optionalActivities">) => activities.filter((each) => !added?.includes(each)).join();
   const synced = usualOf(change) === usualOf(before) ? others : change;
   const locked = checkFieldsNotSynced(before, synced, (name) => view.get(keys.source(name)) !== undefined);
   if (locked) return locked;

@@ -1,6 +1,7 @@
 // Applies print rules and opening hours at a copier, to decide whether a user may copy, at what price and
 // for which activity.
 
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, QueueName } from "#domain/ids.ts";
 import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
@@ -37,7 +38,7 @@ export interface CopyVerdict {
   readonly allowed: boolean;
   /** Whether colour copies are allowed too. */
   readonly allowsColor: boolean;
-  /** Set if a print rule refuses the copies. */
+  /** Set if a suspension or a print rule refuses the copies. */
   readonly refusal?: Refusal;
   /** The activity that a print rule charges the copies to. */
   readonly activity?: string;
@@ -53,13 +54,14 @@ export function judgeCopies(
   view: TimedReader,
   { copier, user, own, sides, at, activity: chosen }: CopyCheck,
 ): CopyVerdict {
-  const isOpen = isCopierOpenAt(view, copier, at, user);
+  const suspended = refuseIfSuspended(user, view.at);
+  const isOpen = !suspended && isCopierOpenAt(view, copier, at, user);
   const book = readRuleBook(view);
   const rules =
     book?.rules.filter(
       (rule) => isForCopies(rule) && (copier.interface !== "codes" || isKnownTo("code-copiers", rule.when)),
     ) ?? [];
-  if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen, prices: own };
+  if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen, prices: own, ...defined({ refusal: suspended }) };
   const quote = quoteCopies("copy", sides, own);
   const copied = {
     title: "",
@@ -92,7 +94,7 @@ export function judgeCopies(
     allowed,
     allowsColor: allowed && ticket.color !== "monochrome",
     prices: applyRulePriceFactor(own, outcome),
-    ...defined({ refusal, activity }),
+    ...defined({ refusal: suspended ?? refusal, activity }),
   };
 }
 

@@ -1,5 +1,6 @@
 // Queries about jobs, their prices and their releases.
 
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import type {
@@ -255,9 +256,12 @@ function listSharedJobs(
     const owner = isOperator ? findActiveUser(state, sender.user) : undefined;
     return owner !== undefined && isWithinReach(reach, owner);
   };
+  // Such a job cannot print, and its refusal would show others why its owner is suspended.
+  const isOfSuspendedOwner = ({ sender }: Job): boolean =>
+    suspensionOf(sender.user && state.get(keys.user(sender.user)), state.at) !== undefined;
   const candidates =
     isAdmin || isOperator ? state.jobs.all() : [...owners].flatMap((owner) => [...state.jobs.jobsOf(owner)]);
   return [...candidates]
-    .filter((job) => isHeld(job) && isShareable(job) && mayRelease(job))
+    .filter((job) => isHeld(job) && isShareable(job) && mayRelease(job) && !isOfSuspendedOwner(job))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
 }

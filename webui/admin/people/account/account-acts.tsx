@@ -1,4 +1,5 @@
 // The buttons in the header of a user's page, and the menu of rare or destructive actions.
+import { SuspensionAside } from "../suspension.tsx";
 import { Button, Menu } from "@mantine/core";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";
 import type { CreditAct } from "#admin/credit/account-credit.tsx";
@@ -131,6 +132,11 @@ function RareActs({ user, changeCredit }: Props) {
             {say("factor.remove")}
           </Menu.Item>
         )}
+        {mayChange && (
+          <Menu.Item onClick={() => put({ edit: "suspension" })}>
+            {say(user.suspension ? "suspension.change" : "suspension.act")}
+          </Menu.Item>
+        )}
         {mayJoin && <JoinMenuItem />}
         {mayClose && (
           <Menu.Item c="var(--quoin-danger)" onClick={() => setClosing(true)}>
@@ -139,6 +145,7 @@ function RareActs({ user, changeCredit }: Props) {
         )}
       </MoreMenu>
       <ProblemNotice error={error} />
+      {mayChange && <SuspensionAside user={user} />}
       {mayJoin && <JoinAside user={user} />}
       <Aside title={say("admin.close")} opened={isClosing && mayClose} close={() => setClosing(false)}>
         <CloseAccountForm user={user} />

@@ -1,5 +1,6 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
 
+import { SuspensionNotice } from "../suspension.tsx";
 import { Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useParams } from "wouter";
@@ -83,6 +84,7 @@ function Account({ user }: Props) {
       </RecordHead>
       <Stack>
         {roles.includes("administrator") && <EndingKeys logins={[login]} />}
+        <SuspensionNotice user={user} />
         <RightsOnHold user={user} />
         <RoleLockout user={user} />
         <NoGroupNotice user={user} />
