@@ -60,6 +60,7 @@ export interface Services {
   readonly signIn: signIn.SignInService;
   readonly printers: printers.PrintersService;
   readonly whoMayWhat: whoMayWhat.LimitsService;
+  readonly credit: credit.CreditService;
   readonly vouchers: vouchers.VouchersService;
   readonly people: people.PeopleService;
   readonly lists: lists.ListsService;
@@ -178,7 +179,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     printers: printersService.printers,
     documentFormats: printing.reads,
   });
-  credit.start(core);
+  const creditService = credit.start(core);
   const listsService = lists.start(core, { ledger, clustered, network: networkService });
   return {
     extraParts,
@@ -186,6 +187,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     signIn: signInService,
     printers: printersService,
     whoMayWhat: whoMayWhat.start(core, { cluster }),
+    credit: creditService,
     vouchers: vouchers.start(core, { addresses }),
     people: peopleService,
     lists: listsService,
@@ -398,7 +400,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(signIn.handlers, services.signIn),
   ...withService(printers.handlers, services.printers),
   ...withService(whoMayWhat.handlers, services.whoMayWhat),
-  ...credit.handlers,
+  ...withService(credit.handlers, services.credit),
   ...withService(vouchers.handlers, services.vouchers),
   ...withService(people.handlers, services.people),
   ...withService(lists.handlers, services.lists),

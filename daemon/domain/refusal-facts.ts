@@ -68,6 +68,7 @@ export interface RefusalFacts extends ExtraFacts {
   // A `term` of the budget keeps it from paying, whatever it holds. Its value is a day (`on`), an amount or a count.
   "budget-stopped": Named & { term: string; on?: string; most?: Money; n?: number; allowsCredit?: Flag };
   "card-needs-secret": None; // the reader is over its limit of failed attempts, so every card needs a PIN or password
+  "reset-needs-mail": None; // the site has no mail server, so it cannot mail a reset link
   "slip-ended": None; // a slip's link was used, or the slip has ended
   "first-password": None; // a slip's password is right, but opens only the choice of a password in a browser
   "password-of-slip": { field: string }; // a new password is the one on the slip

@@ -10,6 +10,7 @@ import { isOwnReason } from "#domain/reports/own-reasons.ts";
 import {
   approvalStepOf,
   asksAboutOldCards,
+  isAboutGift,
   isAboutNewCard,
   isAboutNewPassword,
   isAboutScans,
@@ -81,6 +82,8 @@ function eventSentence(
     formatMoney(language, money(value), currency),
   );
   if (approvalStepOf(message)) return approvalSentence(language, message, title, amount ?? "");
+  if (isAboutGift(message))
+    return say(language, "message.gift", { name: String(facts["givenBy"]), amount: amount ?? "" });
   if (isAboutNewCard(message) || asksAboutOldCards(message)) return cardSentence(language, message);
   switch (event) {
     case "printed":

@@ -19,6 +19,7 @@ const openRoutes = {
     "POST /api/v1/session/recovery",
   ],
   "a voter act": [
+    "POST /api/v1/password-reset",
     "POST /api/v1/registration",
     "POST /api/v1/registration/confirmation",
     "POST /api/v1/visits/receipt/voucher",

@@ -535,6 +535,10 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     await walk.send("POST /users/{login}/adjustments", { params, body: { amount: -60_000, reason } });
     await closeAccount(walk, params);
   }, "GET /debts"),
+  "POST /me/transfers/receiver": async (walk) => {
+    await walk.send("PUT /transfers", { body: { open: true } });
+    return {};
+  },
   "POST /me/transfers": async (walk) => {
     await walk.send("PUT /transfers", { body: { open: true } });
     return {};

@@ -45,6 +45,8 @@ const lockTable = {
   vouchers: { prefix: "vouchers", of: "user", limit: triesPerAccount },
   /** Card numbers typed on the user's page, which says whether a number is somebody's. */
   "card-numbers": { prefix: "cards", of: "user", limit: triesPerAccount },
+  /** Logins typed to give credit, which the user's page answers with a name. */
+  receivers: { prefix: "receivers", of: "user", limit: attemptsPerReader },
   /** Unknown cards and codes at one terminal, and at all terminals of a box. */
   reader: { prefix: "place", of: "place", limit: attemptsPerReader },
   readers: { prefix: "box", of: "place", limit: triesPerBox },
@@ -57,6 +59,8 @@ const lockTable = {
   visits: { prefix: "visits", of: "place", limit: requestsPerBox },
   /** Visitors' mails have a count of their own, so that a flood of them shuts out nobody who is on the spot. */
   "visitors-mails": { prefix: "mailing", of: "place", limit: triesPerBox },
+  "resets-of-address": { prefix: "resetting", of: "place", limit: requestsPerAddress },
+  resets: { prefix: "resets", of: "place", limit: requestsPerBox },
   "registrations-of-address": { prefix: "registering", of: "place", limit: requestsPerAddress },
   registrations: { prefix: "registrations", of: "place", limit: requestsPerBox },
 } as const satisfies Record<string, { prefix: string; of: "user" | "place"; limit: TryLimit }>;

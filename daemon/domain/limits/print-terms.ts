@@ -5,7 +5,15 @@ import type { PrinterFunction } from "./access-right.ts";
 import type { BeyondQuota, Quota, QuotaOwner } from "./quota.ts";
 
 /** What keeps a person from printing even one page. `budget` is empty; `stopped-budget` pays nothing, whatever it holds. */
-export const obstacles = ["suspension", "right", "rule", "quota", "budget", "stopped-budget", "credit"] as const;
+export const obstacles = [
+  "suspension",
+  "right",
+  "rule",
+  "quota",
+  "budget",
+  "stopped-budget",
+  "credit",
+] as const;
 export type Obstacle = (typeof obstacles)[number];
 
 /**

@@ -1,6 +1,9 @@
 // A slip lets a person in for the first time: a first password and a link, on paper or by mail. Both lead only to
 // the page on which the person chooses a password, and both end. A code for printers on the slip outlasts them:
 // like a card, it may be all that its owner ever uses.
+//
+// Anybody can ask for the link of "Forgot your password?", so that link leaves the password alone until it is used.
+// It then becomes a slip.
 import { dayMs, hourMs } from "../time-units.ts";
 import { isUserActive, type User } from "./user.ts";
 
@@ -8,6 +11,8 @@ export const slipValidityMs = 30 * dayMs;
 
 /** How long a browser that has shown a slip may choose the password. It may be a shared computer's. */
 export const passwordChoiceMs = hourMs;
+
+export const resetLinkValidityMs = hourMs;
 
 /**
  * Begins `User.password` while it holds a first password. No password hash begins like this, so a check that

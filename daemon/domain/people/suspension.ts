@@ -30,7 +30,10 @@ export function suspensionOf(user: Suspendable, now: number): Suspension | undef
 
 export function refuseIfSuspended(user: Suspendable, now: number): Refusal<"account-suspended"> | undefined {
   const suspension = suspensionOf(user, now);
-  return suspension && refuse("account-suspended", { grounds: suspension.reason, ...defined({ on: suspension.lastDay }) });
+  return (
+    suspension &&
+    refuse("account-suspended", { grounds: suspension.reason, ...defined({ on: suspension.lastDay }) })
+  );
 }
 
 /** A scanner that asks nobody to sign in cannot refuse a scan, so the box withholds it. Earlier scans stay available. */

@@ -1,9 +1,10 @@
 // A user, their secrets, sessions and locks.
-import type { Suspension } from "./suspension.ts";
+
 import { type AccountId, type PrinterName, type SourceName, type UserId, userAccount } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import type { NoticeChoices, NoticeEvent } from "../reports/user-notification.ts";
 import type { PersonProfile } from "./person-fields.ts";
+import type { Suspension } from "./suspension.ts";
 import { splitWindowsNames } from "./windows-name.ts";
 
 /** Roles that give access to other users' data. Users need no role for their own. */
@@ -157,6 +158,8 @@ export interface User extends PersonProfile {
   readonly password?: string;
   /** Set while `password` is the first password of a slip. */
   readonly slip?: Slip;
+  /** The keyed hash of the link that "Forgot your password?" has mailed, and when it ends. */
+  readonly resetLink?: Required<Pick<Slip, "link" | "endsAt">>;
   /**
    * The other people who set this user's password, second factor, role or way to sign in, each with the time
    * (`daemon/domain/access/account-control.ts`).

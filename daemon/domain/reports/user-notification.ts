@@ -62,6 +62,9 @@ export const isAboutNewCard = ({ facts }: Pick<Message, "facts">): boolean =>
 export const isAboutNewPassword = ({ facts }: Pick<Message, "facts">): boolean =>
   facts?.["passwordBy"] !== undefined;
 
+/** Whether a message says who has given the person some of their credit. Such a message has the event `refunded`. */
+export const isAboutGift = ({ facts }: Pick<Message, "facts">): boolean => facts?.["givenBy"] !== undefined;
+
 /** Returns which step of a print's approval a message reports, if any. Such a message has the event `refused`. */
 export const approvalStepOf = ({
   facts,

@@ -1,4 +1,5 @@
 // The API handlers of the credit feature.
+
 import { defined } from "#domain/defined.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { userCreditSize } from "#http/approvals/request-size.ts";
@@ -23,17 +24,18 @@ import {
 } from "./refund-requests.ts";
 import type { DebtorView } from "./routes/debts.ts";
 import type { routes } from "./routes.ts";
+import type { CreditContext } from "./service.ts";
 import { readStatementPage } from "./statement-page.ts";
 import { clearSuspense, showSuspense } from "./suspense.ts";
 import { takeBackTopUps } from "./top-up-reversal.ts";
-import { transferCredit } from "./transfers.ts";
+import { nameReceiver, transferCredit } from "./transfers.ts";
 import { sumVatByMonth } from "./vat-months.ts";
 import { buildYearArchive } from "./yearly-ledger-archive.ts";
 
 /** Maximum number of debtors listed. Smaller debts appear as the larger ones are settled. */
 const maxListed = 1_000;
 
-export const handlers: Handlers<typeof routes> = {
+export const handlers: Handlers<typeof routes, CreditContext> = {
   // List wrongly booked ledger rows, and book correcting entries that refer to them.
 
   "GET /api/v1/ledger/mistakes": async (core, { query: { skip, limit } }) => {
@@ -239,6 +241,9 @@ export const handlers: Handlers<typeof routes> = {
   },
 
   // Transfers: credit that users give to each other.
+
+  "POST /api/v1/me/transfers/receiver": (context, { me, body, browser }) =>
+    nameReceiver(context, me, body.to, browser.address),
 
   "POST /api/v1/me/transfers": (core, { me, body, by, id }) => transferCredit(core, me, body, { by, id }),
 

@@ -1,7 +1,8 @@
-// The credit feature: the ledger, top-ups, grants, refunds, pay-outs, transfers and debts. Its API handlers
-// need only the shared services in `Core`.
+// The credit feature: the ledger, top-ups, grants, refunds, pay-outs, transfers and debts.
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { StartupCore } from "#core.ts";
 import { startBookingDueGrants } from "./grant-timer.ts";
+import type { CreditService } from "./service.ts";
 
 export { sumVat } from "./book-mistakes.ts";
 export { measureMove, moveCharge, tryActivityMove, tryMove } from "./charge-move.ts";
@@ -24,8 +25,10 @@ export {
   withCurrentPayer,
 } from "./job-refund-lookup.ts";
 export { describeOpenCharge } from "./refund-requests.ts";
+export type { CreditService } from "./service.ts";
 export { jobDetailsOf, listPriceLines, toPapersField, toStatementRows } from "./statement-view.ts";
 
-export function start(core: StartupCore): void {
+export function start(core: StartupCore): CreditService {
   core.shutdown.add("regular grants", startBookingDueGrants(core).stop);
+  return { receiverAttempts: new SignInAttempts(core) };
 }

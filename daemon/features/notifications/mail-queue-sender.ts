@@ -12,6 +12,7 @@ import { type MailOrder, mailWays, type RecoveryNotice } from "#domain/reports/m
 import {
   approvalStepOf,
   isAboutBudget,
+  isAboutGift,
   isAboutNewCard,
   isAboutNewPassword,
   isAboutScans,
@@ -161,6 +162,7 @@ function subjectOf(language: Language, message: Message): string {
   if (orderStep) return say(language, `mail.order.${orderStep}`);
   if (isAboutNewCard(message)) return say(language, "mail.card-added.subject");
   if (isAboutNewPassword(message)) return say(language, "mail.password-set.subject");
+  if (isAboutGift(message)) return say(language, "message.gift.subject");
   if (isAboutScans(message)) return say(language, "portal.scans");
   if (asksForAnswer(message.problem)) return say(language, "message.waits.subject");
   return isAboutBudget(message)

@@ -1,12 +1,12 @@
 // Applies a bulk action to users.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import type { Core } from "#core.ts";
 import { isUser } from "#domain/access/actor.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
 import { type UnitKind, withOptionalActivity } from "#domain/people/organisational-unit.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { measureGroupJoin } from "#features/credit/index.ts";
@@ -70,7 +70,8 @@ async function actOnUser(
     const { act: name, amount, reason } = action;
     return accounting.execute({ name, by, id, user: user.id, amount, reason });
   }
-  if (action.act === "suspend" || action.act === "lift-suspension") return changeSuspension(core, user, action, by, id);
+  if (action.act === "suspend" || action.act === "lift-suspension")
+    return changeSuspension(core, user, action, by, id);
   const change = profileChangeOf(user, action);
   if (!change) return checkCanLeave(core, user, action) ?? user;
   // Adding or removing writes the whole list, so it must not overwrite a change that was made meanwhile.

@@ -44,6 +44,7 @@ import type { routes } from "./routes.ts";
 import type { PeopleContext } from "./service.ts";
 import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
+import { requestPasswordReset } from "./slips/password-reset.ts";
 import { previewSlips } from "./slips/plan.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
@@ -234,6 +235,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   // Gives slips and mails links.
 
+  "POST /api/v1/password-reset": (context, { body: { login }, browser: { address }, language }) =>
+    requestPasswordReset(context, { login, address, language }),
   "POST /api/v1/slips/preview": (context, { body, language }) => previewSlips(context, body, language),
   "POST /api/v1/slips": (context, { body, by, language }) => giveSlips(context, body, by, language),
 
@@ -326,7 +329,12 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
         return refuse("upgrade-under-way");
       const expectedVersion = defined({ version });
       const change = {
-...fields, ...defined({ enteredEmail: fields.email, suspension: suspension && { ...suspension, zone: context.zone } }) };
+        ...fields,
+        ...defined({
+          enteredEmail: fields.email,
+          suspension: suspension && { ...suspension, zone: context.zone },
+        }),
+      };
       return toViewOrRefusal(
         context,
         await context.accounting.execute({

@@ -11,6 +11,7 @@ import { CardReading } from "./card-enrolment-from-web.ts";
 import { MailedVisits } from "./mailed-visits.ts";
 import { Registration } from "./registration.ts";
 import type { PeopleService } from "./service.ts";
+import { passwordResetAct } from "./slips/password-reset.ts";
 import { Visits } from "./visits.ts";
 
 export { closeForErasure, closeUser } from "./account-closing.ts";
@@ -41,6 +42,8 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
   shutdown.add("ended accounts", startClosingEndedUsers(core).stop);
   const cardClaims = new CardClaims(clock, log.child("people"));
   const visits = new Visits(core);
+  const resetAttempts = new SignInAttempts(core);
+  core.voterActs?.serve(passwordResetAct, { ...core, addresses: signIn.addresses, resetAttempts });
   return {
     ...signIn,
     printers,
@@ -49,6 +52,7 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
     cardReading: new CardReading(clock),
     binding: new CardBinding({ ...core, cardClaims, signIn: signIn.signIn }),
     cardNumberAttempts: new SignInAttempts(core),
+    resetAttempts,
     registration: new Registration(core),
     visits,
     mailedVisits: new MailedVisits(core, visits),

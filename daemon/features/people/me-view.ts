@@ -1,17 +1,18 @@
 // A user's own account and printers as the portal shows them.
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { sidePrices } from "#domain/jobs/charges/price.ts";
 import { ownFields, pickFields } from "#domain/people/person-fields.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import type { Language } from "#words/index.ts";
 import { nameModel } from "#words/printing/printer-model.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";
 import type { PeopleContext } from "./service.ts";
 

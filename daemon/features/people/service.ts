@@ -20,6 +20,8 @@ export interface PeopleService
   readonly cardClaims: Pick<CardClaims, "recordOutcome" | "recent">;
   /** Limits the card numbers that users type. */
   readonly cardNumberAttempts: Pick<SignInAttempts, "admit" | "attempt">;
+  /** Limits the requests of "Forgot your password?". */
+  readonly resetAttempts: Pick<SignInAttempts, "admit">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   /** Printing without an account. */
   readonly mailedVisits: MailedVisits;

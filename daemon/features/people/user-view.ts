@@ -1,6 +1,5 @@
 // A user as the API shows them to an operator.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
@@ -8,6 +7,7 @@ import { subtractGroups } from "#domain/people/group-nesting.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import { personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { PersonSource, User } from "#domain/people/user.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
 import { isShutOutByRole } from "#features/sign-in/index.ts";

@@ -1,10 +1,10 @@
 // Scanning at a terminal's screen: what the screen shows, and who may start a scan.
 
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { CopierName, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
 import { rightByScanTarget, type Scanner } from "#domain/jobs/scans/scan.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
@@ -25,7 +25,10 @@ export function startKioskScan(
 ): Refusal | undefined {
   const user = context.scans.signedIn(terminal);
   if (user === undefined) return refuse("sign-in-failed");
-  const suspended = refuseIfSuspended(context.accounting.query({ name: "user", id: user }), context.clock.now());
+  const suspended = refuseIfSuspended(
+    context.accounting.query({ name: "user", id: user }),
+    context.clock.now(),
+  );
   if (suspended) return suspended;
   const scanner = listTerminalScanners(context, terminal).find((each) => each.name === name);
   if (!scanner) return notFound("scanner", name);

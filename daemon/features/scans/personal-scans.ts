@@ -1,11 +1,11 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 
-import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
 import { rightByScanTarget, type ScanTarget } from "#domain/jobs/scans/scan.ts";
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type OtherBoxes, PersonalCalls, type PersonalRoute } from "#printing/jobs/personal-calls.ts";
 import type { Clock } from "#runtime/clock.ts";

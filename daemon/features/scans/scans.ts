@@ -1,11 +1,12 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
-import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
+
 import { defined } from "#domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "#domain/ids.ts";
 import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
 import { type CutReason, rightByScanTarget, type ScanTarget } from "#domain/jobs/scans/scan.ts";
 import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { toSafeFileName } from "#runtime/outgoing/smb-client.ts";

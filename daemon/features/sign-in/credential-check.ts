@@ -1,7 +1,6 @@
 // Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong. Wrong
 // tries that name a user count against that user, and those that name nobody against the reader and the box.
 
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import {
   type AttemptParts,
   countOfUnknown,
@@ -14,6 +13,7 @@ import { countOf, type TryCount } from "#domain/access/sign-in-lockout.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { joinDigitGroups, patronOf } from "#domain/people/patron.ts";
 import { hasValidSlip } from "#domain/people/slip.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { isPanelPlace } from "#domain/printers/copier-panel.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -23,7 +23,7 @@ import type { DirectoryPasswords } from "./directory-passwords.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
 import { PasswordQueue, type QueueSource } from "./password-queue.ts";
 import type { PatronPins } from "./patron-pins.ts";
-import { isFirstPassword, isLinkOf, userOfLink } from "./slip-secrets.ts";
+import { isFirstPassword, isValidLinkOf, userOfLink } from "./slip-secrets.ts";
 
 export interface SignIn {
   /**
@@ -32,7 +32,7 @@ export interface SignIn {
    * password of a slip is accepted only at the sign-in page, and answered with "first-password" elsewhere.
    */
   byPassword(login: string, password: string, origin: TryOrigin): Promise<User | Refusal>;
-  /** Finds the user of a slip's link. The caller spends the link. */
+  /** Finds the user of a slip's link or a reset link. The caller spends the link. */
   byLink(link: string, address: string): Promise<User | Refusal>;
   /** Signs in at a terminal by login and either password or PIN, since many users know only their PIN. */
   byPasswordOrPin(login: string, secret: string, terminal: string): Promise<User | Refusal>;
@@ -124,7 +124,7 @@ class CredentialCheck implements SignIn {
     const user = accounting.query({ name: "user", id });
     const description = { way: "web", proof: "link", user, address } as const;
     const found = await this.#tries.attempt([countOfUnknown(secrets, `link ${id}`)], description, () =>
-      user && isLinkOf(secrets, user, link) && hasValidSlip(user, clock.now()) ? user : undefined,
+      user && isValidLinkOf(secrets, user, link, clock.now()) ? user : undefined,
     );
     if (isFailure(found)) return refuse("slip-ended");
     return isRefusal(found) ? found : (this.#refuseIfClosed(found, description) ?? found);
@@ -361,9 +361,11 @@ class CredentialCheck implements SignIn {
    */
   #refuseIfSuspended(user: User, description: TryDescription): Refusal | undefined {
     const { clock, recordSecurityEvent } = this.#parts;
-    if (description.way === "ipp" || (description.proof === "card" && user.pin !== undefined)) return undefined;
+    if (description.way === "ipp" || (description.proof === "card" && user.pin !== undefined))
+      return undefined;
     const refusal = refuseIfSuspended(user, clock.now());
-    if (refusal) recordSecurityEvent({ ...description, kind: "sign-in-refused", user, reason: refusal.refused });
+    if (refusal)
+      recordSecurityEvent({ ...description, kind: "sign-in-refused", user, reason: refusal.refused });
     return refusal;
   }
 

@@ -155,6 +155,9 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   "GET /api/v1/session/services": (context) => ({
     services: listOfferedProviders(context).map(({ name, title = name }) => ({ name, title })),
     ...(context.config.library.url === undefined ? {} : { libraryCards: true as const }),
+    ...(context.mailer.isSetUp && context.accounting.query({ name: "every-box-updated" })
+      ? { resetsPasswords: true as const }
+      : {}),
   }),
 
   "GET /api/v1/session": (context, { me, session }) => buildSessionView(context, me, session.id),

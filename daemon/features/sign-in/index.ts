@@ -75,6 +75,7 @@ export async function start(
   if (clustered?.voter)
     serveSignIn(clustered.peers, {
       accounting: core.accounting,
+      secrets: core.secrets,
       signIn,
       secondFactors,
       providers,

@@ -8,6 +8,7 @@ import { defined } from "#domain/defined.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "#membership/voters/voter-calls.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Command } from "#state/commands.ts";
 import type { SignIn } from "./credential-check.ts";
 import type { PasskeyAnswer } from "./passkeys/webauthn.ts";
@@ -42,6 +43,7 @@ export interface SignInRequest extends SignInProof {
 
 export interface RemoteSignInParts {
   readonly accounting: Pick<Accounting, "execute" | "query">;
+  readonly secrets: Pick<Secrets, "mac">;
   readonly signIn: Pick<SignIn, "byPassword" | "byLink">;
   readonly secondFactors: Pick<SecondFactors, "check">;
   readonly recoverAccount: RecoverAccount;
@@ -113,7 +115,7 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
       origin,
     );
     if (refused) return { body: refused };
-    const unspent = link === undefined ? undefined : await spendSlipLink(accounting, user);
+    const unspent = link === undefined ? undefined : await spendSlipLink(parts, user, link);
     if (unspent) return { body: unspent };
     const by = actorOfUser("user", user);
     const device = typeof ownDevice === "boolean" ? { ownDevice } : {};

@@ -76,7 +76,7 @@ export async function openSession(
   if (isRefusal(verdict))
     return verdict.refused === "second-factor-needed" ? askForSecondFactor(context, user, browser) : verdict;
   const unspent =
-    proof?.link === undefined || voterResult ? undefined : await spendSlipLink(context.accounting, user);
+    proof?.link === undefined || voterResult ? undefined : await spendSlipLink(context, user, proof.link);
   if (unspent) return unspent;
   const mayBeOutdated =
     credentials.password !== undefined &&

@@ -56,15 +56,24 @@ export const isFirstPassword = (keys: Keys, user: User, typed: string): boolean 
 export const userOfLink = (link: string): UserId =>
   link.slice(0, Math.max(0, link.lastIndexOf("."))) as UserId;
 
-export const isLinkOf = (keys: Keys, user: User, link: string): boolean =>
-  isSameSecret(hashLink(keys, link), user.slip?.link ?? "");
+/** Whether `link` is that of a user's slip, or their reset link, and has not ended. */
+export const isValidLinkOf = (keys: Keys, { slip, resetLink }: User, link: string, now: number): boolean =>
+  [slip, resetLink].some(
+    (each) => each && isSameSecret(hashLink(keys, link), each.link ?? "") && now < each.endsAt,
+  );
 
 /** Spends the link by which `user` was just found. Refused if another browser was faster. */
 export async function spendSlipLink(
-  accounting: Pick<Accounting, "execute">,
-  { id, login, slip }: User,
+  { accounting, secrets }: { readonly accounting: Pick<Accounting, "execute">; readonly secrets: Keys },
+  { id, login }: User,
+  link: string,
 ): Promise<Refusal | undefined> {
   const by = actorOfUser("user", { id, login });
-  const spent = await accounting.execute({ name: "spend-slip-link", by, user: id, link: slip?.link ?? "" });
+  const spent = await accounting.execute({
+    name: "spend-slip-link",
+    by,
+    user: id,
+    link: hashLink(secrets, link),
+  });
   return isRefusal(spent) ? spent : undefined;
 }

@@ -1,10 +1,11 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
-import { hasStrength, isHeld } from "#domain/jobs/job.ts";
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
+
 import { impressionsInCopy } from "#domain/jobs/document.ts";
+import { hasStrength, isHeld } from "#domain/jobs/job.ts";
 import { isEnded } from "#domain/jobs/job-phase.ts";
 import { finishesOf } from "#domain/jobs/options/finishings.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import {
   dateTime,
@@ -288,7 +289,8 @@ export function buildJobGroup(
 ): Group {
   const { user, strength } = view.job.sender;
   const mayAccess = mayAccessJob(call, view.job, context.service);
-  const owner = mayAccess && user !== undefined ? context.service.query({ name: "user", id: user }) : undefined;
+  const owner =
+    mayAccess && user !== undefined ? context.service.query({ name: "user", id: user }) : undefined;
   const subject: JobSubject = {
     view,
     state,

@@ -34,7 +34,7 @@ import { followPeopleInRules } from "./limits/people-in-rules.ts";
 import { assertAccounts } from "./money/account-assertions.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
 import { followJoinedUsers } from "./people/joining.ts";
-import { endUnfitSlips } from "./people/slips.ts";
+import { endOutdatedResetLinks, endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
@@ -142,6 +142,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   followJoinedUsers(view);
   assertAccounts(view);
   endUnfitSlips(view, command);
+  endOutdatedResetLinks(view);
   recordAccountControl(view, command);
   recordFormerIdentifiers(view);
   recordLoginSpans(view);

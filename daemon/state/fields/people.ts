@@ -107,6 +107,7 @@ export const userFields = {
   realm: inert,
   enteredEmail: inert,
   slip: inert,
+  resetLink: { ...inert, isSecret: true },
   setBy: inert,
   setWith: inert,
   subjects: inert,

@@ -1,5 +1,5 @@
 // Prices the copies, scans and faxes of a copier, and says who may make them.
-import { suspensionOf } from "#domain/people/suspension.ts";
+
 import type { CopierName, PrinterName } from "#domain/ids.ts";
 import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
 import type { Tally } from "#domain/jobs/document.ts";
@@ -7,6 +7,7 @@ import { rightByScanTarget } from "#domain/jobs/scans/scan.ts";
 import type { PrinterFunction } from "#domain/limits/access-right.ts";
 import { type SideSequence, toCopySequence } from "#domain/limits/offered-pages.ts";
 import type { Purse } from "#domain/limits/purse.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Copier, CopierFunction, CopierService } from "#domain/printers/copier.ts";
 import { defaultPrice } from "../decide/jobs/price-profiles.ts";

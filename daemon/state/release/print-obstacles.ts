@@ -1,7 +1,6 @@
 // Finds who cannot print one black A4 page now, and whose quota is used up. People of one kind whose credit and quotas
 // have the same room for a page share one decision.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { testsQuota } from "#domain/limits/print-rule.ts";
 import type { Obstacle } from "#domain/limits/print-terms.ts";
@@ -17,6 +16,7 @@ import { measureOf, noUse, usageInPeriod } from "#domain/limits/quota-usage.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { fundsOf } from "#domain/money/account.ts";
 import { refuseIfBlocked } from "#domain/people/patron.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import { type CountedLimit, describeShare, quotaAccountOf } from "../limits/remaining-quota.ts";
 import { budgetOfPurse } from "../money/budgets.ts";

@@ -31,7 +31,8 @@ export const problems = {
   "refused.account-suspended": "This account is suspended. Ask at the front desk.",
   "refused.account-suspended.until": "This account is suspended up to and including {on}.",
   "refused.account-suspended.grounds": "This account is suspended. Reason: {grounds}",
-  "refused.account-suspended.grounds-until": "This account is suspended up to and including {on}. Reason: {grounds}",
+  "refused.account-suspended.grounds-until":
+    "This account is suspended up to and including {on}. Reason: {grounds}",
   "refused.account-closed": "This account is closed. Ask at the front desk.",
   "refused.account-closed.balance":
     "This account is closed. Only its balance of {balance} can still be settled.",

@@ -134,6 +134,7 @@ export const refusalRules = {
   "terminal-in-use": conflict,
   "terminal-elsewhere": { ...conflict, more: { named: ["box"] } },
   "card-needs-secret": unauthenticated,
+  "reset-needs-mail": conflict,
   "slip-ended": unauthenticated,
   "first-password": { ipp: "client-error-not-authenticated", http: 403 },
   "password-of-slip": badRequest,

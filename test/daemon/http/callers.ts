@@ -88,6 +88,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/copiers/{copier}/recording": "mlnts",
   "POST /api/v1/scanning/scanners/{scanner}/recording": "mnts",
   "POST /api/v1/printers/{printer}/calibration": "mlnts",
+  "POST /api/v1/password-reset": "apmkts",
   "GET /api/v1/registration": "apmkts",
   "POST /api/v1/registration": "apmkts",
   "POST /api/v1/registration/confirmation": "apmkts",

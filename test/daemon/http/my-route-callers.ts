@@ -60,6 +60,7 @@ export const myRouteCallers = {
   "POST /api/v1/me/payments/return": "pm",
   "GET /api/v1/me/refund-requests": "pm",
   "POST /api/v1/me/refund-requests": "pm",
+  "POST /api/v1/me/transfers/receiver": "pm",
   "POST /api/v1/me/transfers": "pm!",
   "GET /api/v1/me": "pm",
   "PATCH /api/v1/me": "pm",

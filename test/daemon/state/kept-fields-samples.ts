@@ -415,6 +415,7 @@ export const samples: Samples<CommandName> = {
     hash: `s${n}`,
   }),
   "recover-account": () => ({ by, hash: "r", password: "p", address: "192.0.2.1" }),
+  "give-reset-link": () => ({ by: byBox, user: debtor, link: "r", mailTo: "debtor@school.example" }),
   "spend-slip-link": () => ({ by, user: amelie, link: "l" }),
   "confirm-credentials": (world) => ({ by, user: amelie, cards: [last(world, "/q/card/")], tokens: [] }),
   "remove-code": (world) => ({ by, user: amelie, index: last(world, "/q/code/") }),

@@ -78,8 +78,10 @@ export function createSampleWorld(empty = new World()): World {
     user: debtor,
     login: "debtor",
     displayName: "Debtor",
+    email: "debtor@school.example",
     limited: false,
   });
+  world.must({ name: "change-user", by, user: debtor, change: { password: "p" } });
   world.must({
     name: "adjust",
     by,

@@ -170,6 +170,23 @@ async function register(): Promise<void> {
   assert.equal(opened.json.login, "zoe", opened.text);
 }
 
+async function resetPassword(): Promise<void> {
+  const { observer, mail, odile, post } = site;
+  const email = "noe@school.example";
+  await odile("POST", "users", { login: "noe", email });
+  await odile("PUT", "users/noe/password", { password });
+  assert.deepEqual((await post("password-reset", { login: "noe" })).json, { done: true });
+  const { text } = await mail.mail(({ to }) => to.includes(email));
+  const link = /\/my\/welcome#(\S+)/.exec(text.replaceAll(/=\r?\n/g, ""))?.[1];
+  const entered = await post("session/link", { link });
+  assert.equal(entered.json.mustChangePassword, true, entered.text);
+  assert.equal((await post("session/link", { link })).json.code, "slip-ended");
+  const headers = { cookie: cookiesOf(entered), "quoin-csrf": entered.json.csrf };
+  const body = { password: "three green herons" };
+  await requestApi({ url: observer.box.ready.http, headers }, "PUT", "/api/v1/me/password", { body });
+  assert.equal((await post("session", { login: "noe", ...body })).status, 200);
+}
+
 async function sellCard(): Promise<void> {
   const { observer, odile, office } = site;
   await odile("PUT", "tills/coins-hall", { automatic: true });
@@ -272,10 +289,16 @@ async function linkScreenByCode(): Promise<void> {
 async function sayWhyItWaits(): Promise<void> {
   const { boxes, observer, post } = site;
   const odile = await signIn(observer.box, "odile");
+  await addPersonWithCode("sam", "61370524");
+  await odile("PATCH", "users/sam", { suspension: { reason: "Flyers" } });
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ cutOffSince }) => cutOffSince !== undefined, "it is cut off");
   const { json } = await post("registration", { login: "yan", name: "Yan", email: "yan@school.example" });
   assert.equal(json.code, "box-cut-off");
+  assert.equal((await post("password-reset", { login: "noe" })).json.code, "box-cut-off");
+  await returnToIdleScreen(observer.box);
+  await pressKeys(observer.box, "61370524#");
+  await waitForScreen(observer.box, /suspended\.\s+Reason:\s+Flyers/);
   assert.equal((await odile("POST", "first-run/test-print", { login: "amelie" })).staysCharged, true);
   await offerCard("ABCD00CC", "83520797");
   await tapCard(observer.box, "ABCD00CC");
@@ -295,6 +318,7 @@ describe("at an observer", { skip: needs("etcd"), timeout: 600_000 }, () => {
   test("a second factor is set up, and a code that was used there is spent at every box", useSecondFactor);
   test("a new card is added with a code, or a code and its PIN, but not with the box's key alone", addCards);
   test("somebody creates an account with a mailed code, which the box can neither read nor forge", register);
+  test("a forgotten password is reset with a mailed link", resetPassword);
   test("a dispenser sells a card for coins", sellCard);
   test("a visitor turns their rest into a voucher with their code", giveVisitorVoucher);
   test("the first run's test print is refunded", refundTestPrint);
@@ -306,7 +330,7 @@ describe("at an observer", { skip: needs("etcd"), timeout: 600_000 }, () => {
   test("a short code links a screen in the name of the administrator who showed it", linkScreenByCode);
   test("the PINs of a list are set after the operator has signed out and the box has restarted", importPins);
   test(
-    "a registration, a test print and a new card say what cannot be done while the box is cut off",
+    "while the box is cut off a suspension holds, and forms, a test print and a new card say what cannot be done",
     sayWhyItWaits,
   );
 });

@@ -176,6 +176,7 @@ test("a voucher, a transfer, a refund request and a data export each take three 
     transfer: await touches(async () => {
       await tab(page, "portal.account").click();
       await type("pay.give.to", "hugo");
+      await page.getByText(/^Pour Hugo.* \(hugo\)$/).waitFor();
       await press("pay.give.act", { amount: "1,00 €" });
       await waitForAmount(page.getByText(/^1,00\s€ donnés? à Hugo/));
     }),

@@ -314,6 +314,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     recoverAccount: (request) => createAccountRecovery(deps)(request),
     secondFactors: new SecondFactors(signInParts),
     cardNumberAttempts: new SignInAttempts(signInParts),
+    resetAttempts: new SignInAttempts(signInParts),
+    receiverAttempts: new SignInAttempts(signInParts),
     claimAttempts: new SignInAttempts(signInParts),
     voucherAttempts: new SignInAttempts(signInParts),
     demandsTls: false,

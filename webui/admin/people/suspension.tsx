@@ -81,7 +81,10 @@ export function SuspensionAside({ user }: Props) {
 }
 
 function SuspensionForm({ user, label }: Props & { readonly label: string }) {
-  const fields = useFields({ reason: user.suspension?.reason ?? "", lastDay: user.suspension?.lastDay ?? "" });
+  const fields = useFields({
+    reason: user.suspension?.reason ?? "",
+    lastDay: user.suspension?.lastDay ?? "",
+  });
   const terms = toSuspensionTerms(fields.values.reason, fields.values.lastDay);
   const suspend = useSuspension(user);
   return (
@@ -102,7 +105,9 @@ export function SuspensionNotice({ user }: Props) {
       <Group justify="space-between">
         <Stack gap={4} miw={0}>
           <Text size="sm" fw={700}>
-            {lastDay ? say("suspension.until", { day: formatIsoDay(language, lastDay) }) : say("suspension.open")}
+            {lastDay
+              ? say("suspension.until", { day: formatIsoDay(language, lastDay) })
+              : say("suspension.open")}
           </Text>
           <Text size="sm" className="wraps">
             {reason}

@@ -1,5 +1,5 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
-import { SuspensionFields, toSuspensionTerms } from "./suspension.tsx";
+
 import { Alert, Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
@@ -25,8 +25,18 @@ import { useUnitNames } from "../parts/unit-names.ts";
 import { OpenTillNotice } from "../tills/open-till-notice.tsx";
 import { ActPreviewList, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
+import { SuspensionFields, toSuspensionTerms } from "./suspension.tsx";
 
-const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "suspend", "lift-suspension", "close"] as const;
+const actionKinds = [
+  "top-up",
+  "adjust",
+  "department",
+  "groups",
+  "limit",
+  "suspend",
+  "lift-suspension",
+  "close",
+] as const;
 type ActionKind = (typeof actionKinds)[number];
 
 /** The console adds and removes groups. It never replaces all groups of a person. */

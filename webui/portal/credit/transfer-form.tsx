@@ -1,5 +1,8 @@
-// Form that transfers credit to another user, if the site allows it. Common amounts take one tap.
+// Form that transfers credit to another user, if the site allows it. Once it shows the receiver's name,
+// common amounts take one tap.
+
 import { Button, Group, Text } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -7,18 +10,26 @@ import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 
 const usualAmounts = [10_000, 20_000, 50_000] as const;
+const typingPauseMs = 500;
+
+/** Looks up whose login this is. It has no answer while the login is being changed. */
+function useReceiver(login: string) {
+  const [to] = useDebouncedValue(login, typingPauseMs);
+  const { data, error } = useApi("POST /api/v1/me/transfers/receiver", {
+    body: { to },
+    enabled: to !== "",
+    gcTime: 0,
+  });
+  return to === login ? { receiver: data, error } : {};
+}
 
 export function TransferForm() {
   const { say, money } = useWords();
-  const form = useFields<{ to: string; amount: number | undefined }>(
-    { to: "", amount: undefined },
-    {
-      validate: { to: (to) => (to.trim() === "" ? say("pay.give.to.needed") : null) },
-    },
-  );
+  const form = useFields<{ to: string; amount: number | undefined }>({ to: "", amount: undefined });
   // The amount field keeps its own text, so it is mounted anew after each transfer.
   const [transferCount, setTransferCount] = useState(0);
   const transfer = useApiAction(
@@ -30,9 +41,9 @@ export function TransferForm() {
     },
   );
   const { to, amount: typedAmount } = form.values;
+  const { receiver, error } = useReceiver(to.trim());
   const give = (amount: number | undefined): void => {
-    if (!form.validate().hasErrors && amount && !transfer.isPending)
-      transfer.mutate({ to: to.trim(), amount });
+    if (receiver && amount && !transfer.isPending) transfer.mutate({ to: receiver.login, amount });
   };
   return (
     <CollapsibleSection title={say("pay.give")} open>
@@ -43,6 +54,13 @@ export function TransferForm() {
           isVerbatim
           {...form.bind("to")}
         />
+        {error ? (
+          <ProblemNotice error={error} />
+        ) : (
+          <Text aria-live="polite" className="wraps" {...(receiver ? { fw: 650 } : { c: "dimmed" })}>
+            {receiver ? say("pay.give.receiver", receiver) : say("pay.give.to.needed")}
+          </Text>
+        )}
         <Group gap="xs" grow>
           {usualAmounts.map((amount) => (
             <Button
@@ -53,7 +71,7 @@ export function TransferForm() {
               px={4}
               className="figures"
               styles={{ label: { whiteSpace: "normal", lineHeight: 1.2 } }}
-              disabled={transfer.isPending}
+              disabled={!receiver || transfer.isPending}
               onClick={() => give(amount)}
             >
               {say("pay.give.act", { amount: money(amount) })}
@@ -62,7 +80,7 @@ export function TransferForm() {
         </Group>
         <MoneyInput key={transferCount} label={say("pay.give.other")} onAmount={form.set("amount")} />
         {typedAmount !== undefined && typedAmount > 0 && (
-          <SubmitButton className="figures">
+          <SubmitButton className="figures" disabled={!receiver}>
             {say("pay.give.act", { amount: money(typedAmount) })}
           </SubmitButton>
         )}

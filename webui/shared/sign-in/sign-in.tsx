@@ -26,6 +26,9 @@ const SignInServiceButtons = lazyComponent(() =>
 const AccountRecovery = lazyComponent(() =>
   import("./account-recovery.tsx").then((file) => file.AccountRecovery),
 );
+const ForgotPassword = lazyComponent(() =>
+  import("./forgot-password.tsx").then((file) => file.ForgotPassword),
+);
 const PublicLinks = lazyComponent(() => import("./without-account.tsx").then((file) => file.PublicLinks));
 const Registration = lazyComponent(() => import("./register.tsx").then((file) => file.Registration));
 
@@ -57,6 +60,7 @@ export function SignInPage({ entered, why, hasEnded }: Props) {
         <Card shadow="sm" p="lg">
           {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
         </Card>
+        {!isConsole && <ForgotPassword />}
         <Registration entered={entered} />
         {!isConsole && <PublicLinks />}
         {isConsole && (

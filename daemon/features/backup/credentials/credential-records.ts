@@ -12,6 +12,7 @@ export const credentialFields = [
   "pin",
   "password",
   "slip",
+  "resetLink",
   "email",
   "enteredEmail",
   "subjects",

@@ -1,5 +1,5 @@
 // Checks the secrets, cards and logins that come over one connection from a copier's address.
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
@@ -13,6 +13,7 @@ import {
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import { say } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { listCardSpellings } from "./card-numbers.ts";
 import type { KnownCopiers } from "./known-copiers.ts";
 import type { PanelClient } from "./ldap/conversation.ts";

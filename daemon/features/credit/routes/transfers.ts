@@ -4,6 +4,17 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, done, moneyOut, typedLogin } from "#http/schemas/shapes.ts";
 
 export const transferRoutes = defineRoutes("books", {
+  "POST /api/v1/me/transfers/receiver": {
+    summary: {
+      en: "Look up the name of the user to whom I am about to transfer credit",
+      fr: "Obtenir le nom de la personne à qui je vais transférer du crédit",
+    },
+    subject: "me",
+    who: "person",
+    ...usualSafeguards,
+    body: z.strictObject({ to: typedLogin }),
+    answer: z.object({ login: z.string(), name: z.string() }),
+  },
   "POST /api/v1/me/transfers": {
     summary: {
       en: "Transfer some of my credit to another user",

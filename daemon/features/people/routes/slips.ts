@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { slipObstacles } from "#domain/people/slip.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { typedLogin } from "#http/schemas/shapes.ts";
+import { done, typedLogin } from "#http/schemas/shapes.ts";
 
 const maxNamedPeople = 20_000;
 const maxBodyBytes = 1024 * 1024;
@@ -44,6 +44,16 @@ const result = outcome.extend({
 export type SlipResult = z.output<typeof result>;
 
 export const slipRoutes = defineRoutes("people", {
+  "POST /api/v1/password-reset": {
+    summary: {
+      en: "Ask for a mailed link with which to choose a new password. The answer is the same whether or not the account exists",
+      fr: "Demander par e-mail un lien pour choisir un nouveau mot de passe. La réponse est la même, que le compte existe ou non",
+    },
+    who: "anyone",
+    ...usualSafeguards,
+    body: z.strictObject({ login: typedLogin.describe("A login or a mail address.") }),
+    answer: done,
+  },
   "POST /api/v1/slips/preview": {
     summary: {
       en: "Preview who would get a password slip or a sign-in link, and why others would not",

@@ -1,12 +1,12 @@
 // Routes that apply one action to many users. The response names the users for whom it was refused.
 
-import { suspensionTerms } from "./person-fields.ts";
 import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { consequencesView } from "#http/schemas/consequences.ts";
 import { amount, groupNames, text } from "#http/schemas/shapes.ts";
+import { suspensionTerms } from "./person-fields.ts";
 
 const userAct = z.discriminatedUnion("act", [
   z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),

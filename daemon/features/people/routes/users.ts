@@ -28,7 +28,14 @@ import {
 } from "#http/schemas/shapes.ts";
 import { peopleColumns } from "#state/people/people-index.ts";
 import type { Standing } from "#state/release/print-obstacles.ts";
-import { fieldInputs, fieldViews, release, suspensionTerms, suspensionView, titlesHidden } from "./person-fields.ts";
+import {
+  fieldInputs,
+  fieldViews,
+  release,
+  suspensionTerms,
+  suspensionView,
+  titlesHidden,
+} from "./person-fields.ts";
 
 const maxUnitsInScope = 50;
 

@@ -51,6 +51,17 @@ export const slips = {
   "mail.slip.subject": "{site}: your account for printing",
   "mail.slip.text":
     "Hello {name},\n\nYour login for printing at {site} is {login}. Open this link to choose your password:\n\n{link}\n\nThe link works once, until {day}. Do not pass it on.\n\nNext, open this address once on each phone or computer that you print from:\n\n{page}",
+  "mail.reset.subject": "{site}: your password for printing",
+  "mail.reset.text":
+    "Hello {name},\n\nOpen this link to choose a new password for {login}:\n\n{link}\n\nThe link works once, for one hour. Do not pass it on.\n\nDidn't ask for this? Ignore this mail: your password stays the same.",
+  "mail.reset.elsewhere":
+    "Hello {name},\n\nThe password of {login} can't be reset by mail. Ask whoever gave you your account.\n\nDidn't ask for this? Ignore this mail: your password stays the same.",
+  "reset.open": "Forgot your password?",
+  "reset.login": "Login or email address",
+  "reset.send": "Send me a link",
+  "reset.sent":
+    "If this account has an email address, a message is on its way. No message? Ask at the front desk.",
+  "refused.reset-needs-mail": "No email can be sent from here. Ask at the front desk.",
   "welcome.title": "Welcome",
   "welcome.hint": "This link works once. After signing in, you choose your password.",
   "welcome.with-password": "Sign in with a password",

@@ -56,6 +56,17 @@ export const slips: Translation<typeof english> = {
   "mail.slip.subject": "{site} : votre compte pour imprimer",
   "mail.slip.text":
     "Bonjour {name},\n\nVotre identifiant pour imprimer ({site}) est {login}. Ouvrez ce lien pour choisir votre mot de passe :\n\n{link}\n\nLe lien fonctionne une seule fois, jusqu'au {day}. Ne le transmettez pas.\n\nPour imprimer depuis votre téléphone ou votre ordinateur, ouvrez-y ensuite cette adresse, une seule fois :\n\n{page}",
+  "mail.reset.subject": "{site} : votre mot de passe pour imprimer",
+  "mail.reset.text":
+    "Bonjour {name},\n\nOuvrez ce lien pour choisir un nouveau mot de passe pour {login} :\n\n{link}\n\nLe lien fonctionne une seule fois, pendant une heure. Ne le transmettez pas.\n\nVous n'avez rien demandé ? Ignorez cet e-mail : votre mot de passe reste le même.",
+  "mail.reset.elsewhere":
+    "Bonjour {name},\n\nLe mot de passe de {login} ne se change pas par e-mail. Adressez-vous au service qui vous a donné ce compte.\n\nVous n'avez rien demandé ? Ignorez cet e-mail : votre mot de passe reste le même.",
+  "reset.open": "Mot de passe oublié ?",
+  "reset.login": "Identifiant ou adresse e-mail",
+  "reset.send": "M'envoyer un lien",
+  "reset.sent":
+    "Si ce compte a une adresse e-mail, un message est en route. Rien reçu ? Adressez-vous à l'accueil.",
+  "refused.reset-needs-mail": "Aucun e-mail ne peut partir d'ici. Adressez-vous à l'accueil.",
   "welcome.title": "Bienvenue",
   "welcome.hint":
     "Ce lien fonctionne une seule fois. Après la connexion, vous choisissez votre mot de passe.",

@@ -3,7 +3,7 @@
 // for every scan, which would lock the box's account on that server.
 //
 // A crash just after a WebDAV upload can deliver that scan twice.
-import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
+
 import { hash } from "node:crypto";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
@@ -16,6 +16,7 @@ import {
   type ScanProblem,
   serverOf,
 } from "#domain/jobs/scans/scan.ts";
+import { refuseIfScanWithheld } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { secondMs } from "#domain/time-units.ts";
 import { waitAtMost } from "#runtime/clock.ts";

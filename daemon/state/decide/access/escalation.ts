@@ -181,7 +181,12 @@ const descriptiveFields: ReadonlySet<string> = new Set<keyof User>([
 ]);
 
 /** A secretary must not make their own role last longer, or lift their own limits. */
-const ownTerms: ReadonlySet<string> = new Set<keyof User>(["endsAt", "suspension", "limited", ...fieldsOfKind("limit")]);
+const ownTerms: ReadonlySet<string> = new Set<keyof User>([
+  "endsAt",
+  "suspension",
+  "limited",
+  ...fieldsOfKind("limit"),
+]);
 
 function checkUserChange(
   view: RightsView,

@@ -1,6 +1,5 @@
 // Decides delegations, and who may release another user's job.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUser } from "#domain/access/actor.ts";
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
@@ -13,6 +12,7 @@ import {
 } from "#domain/jobs/delegation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Actor } from "#domain/money/ledger.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isTrustedToRelease, isTrustedWithAdminRight } from "#state/access/trusted-credentials.ts";

@@ -1,7 +1,6 @@
 // Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
 // reserving it run the same checks. If several checks would fail, the first one gives the refusal.
 
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { type Quote, quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
@@ -20,6 +19,7 @@ import { computeRuleSavings } from "#domain/limits/rule-trial.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { refuseIfBlocked } from "#domain/people/patron.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import type { Feature } from "#domain/printers/printer-capabilities.ts";
 import {

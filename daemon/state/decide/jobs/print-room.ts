@@ -1,6 +1,5 @@
 // Decides print-room orders. The accepted quote is reserved, and charged as the order is printed.
 
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
 import { quoteDocument } from "#domain/jobs/charges/price.ts";
@@ -24,6 +23,7 @@ import {
 import type { Purse } from "#domain/limits/purse.ts";
 import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import {
   addFacts,

@@ -3,12 +3,15 @@
 import { type UserId, userAccount } from "#domain/ids.ts";
 import { ownMoney } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isSameMovement } from "../repeated-commands.ts";
 import { appendAuditRow } from "../reports/audit.ts";
+import { notifyUserAlways } from "../reports/notifications.ts";
 import { moveCredit } from "./movement.ts";
 import { taxPayOut, transferTaxedCredit } from "./vat.ts";
 
@@ -86,7 +89,19 @@ function transfer(command: Command<"transfer">, view: View): { balance: Money } 
   if (isRefusal(debit)) return debit;
   const names = transferTaxedCredit(view, user, to, amount);
   const credit = moveCredit({ ...command, user: to }, view, { ...movement, names });
-  return isRefusal(credit) ? credit : debit;
+  if (isRefusal(credit)) return credit;
+  notifyReceiver(view, command, recipient);
+  return debit;
+}
+
+/** One giver's unread gifts add up in one message, so that many small ones cannot push other news out. */
+function notifyReceiver(view: View, { user, amount }: Command<"transfer">, receiver: User): void {
+  const giver = view.get(keys.user(user));
+  if (!giver || !isEveryBoxUpdated(view)) return;
+  const id = `gift ${user}`;
+  const unread = view.get(keys.messages(receiver.id))?.find((message) => message.id === id)?.amount ?? 0;
+  const message = { id, amount: money(unread + amount), facts: { givenBy: giver.name || giver.login } };
+  notifyUserAlways(view, { ...receiver, mailed: [], notices: { refunded: "confirm" } }, "refunded", message);
 }
 
 function setTransfers(command: Command<"set-transfers">, view: View): Done {

@@ -3,7 +3,6 @@
 //
 // Reports by person still show the two accounts apart.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import { intersectRights } from "#domain/access/credential-trust.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
@@ -13,6 +12,7 @@ import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
 import { patronOf } from "#domain/people/patron.ts";
 import { withRevoked } from "#domain/people/revoked-credentials.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUserActive, type PersonSource, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";

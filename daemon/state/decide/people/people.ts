@@ -1,7 +1,6 @@
 // Adds, changes and closes users.
 
 import { dateAt } from "#domain/calendar.ts";
-import { type Suspension, suspensionOf } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
 import { isHeld } from "#domain/jobs/job.ts";
@@ -11,6 +10,7 @@ import { fitOwnGroups } from "#domain/people/group-nesting.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
 import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#domain/people/person-fields.ts";
+import { type Suspension, suspensionOf } from "#domain/people/suspension.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -71,7 +71,9 @@ export interface PeopleCommands {
 
 /** Closing a user, cards and codes have commands of their own. */
 type ChangeableField =
-  Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code" | "suspension"> | "enteredEmail" | "listKeys";
+  | Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code" | "suspension">
+  | "enteredEmail"
+  | "listKeys";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
   "claim-box": { decide: claimBox, ...usualRules.voter("none") },
@@ -281,7 +283,8 @@ function validateChange(
   const usualOf = ({
     activities = [],
     optionalActivities: added = before.optionalActivities,
-  }: Pick<User, "activities" | "optionalActivities">) => activities.filter((each) => !added?.includes(each)).join();
+  }: Pick<User, "activities" | "optionalActivities">) =>
+    activities.filter((each) => !added?.includes(each)).join();
   const synced = usualOf(change) === usualOf(before) ? others : change;
   const locked = checkFieldsNotSynced(before, synced, (name) => view.get(keys.source(name)) !== undefined);
   if (locked) return locked;

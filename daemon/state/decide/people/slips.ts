@@ -1,5 +1,6 @@
 // Gives slips, spends their links, and ends a slip that no longer fits its person (`daemon/domain/people/slip.ts`).
 
+import { signInAddressOf } from "#domain/access/account-control.ts";
 import { newCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
@@ -7,8 +8,11 @@ import { patronOf } from "#domain/people/patron.ts";
 import {
   findSlipObstacle,
   firstPasswordPrefix,
+  hasEndedCode,
   hasFirstPassword,
   hasValidSlip,
+  passwordChoiceMs,
+  resetLinkValidityMs,
   type SlipReplaces,
   slipValidityMs,
   takesSlipCode,
@@ -48,7 +52,9 @@ export interface SlipCommands {
     };
     answer: User;
   };
-  /** Records that a slip's link has signed in, which it does once. */
+  /** Stores the keyed hash of a link that resets a password, in place of any earlier one. */
+  "give-reset-link": { input: { user: UserId; link: string; mailTo: string }; answer: { endsAt: number } };
+  /** Records that a slip's link or a reset link has signed in, which it does once. */
   "spend-slip-link": { input: { user: UserId; link: string }; answer: Done };
 }
 
@@ -58,6 +64,7 @@ export const slipCommands: CommandTable<SlipCommands> = {
     ...usualRules.operator("people.change"),
     repeat: "idempotent",
   },
+  "give-reset-link": { decide: giveResetLink, ...usualRules.voter("administrator"), isNew: true },
   "spend-slip-link": { decide: spendSlipLink, ...usualRules.voter("administrator") },
 };
 
@@ -108,8 +115,51 @@ function giveSlip(command: Command<"give-slip">, view: View): User | Refusal {
   return user;
 }
 
+/** Whoever may get a slip may reset a password that they have here, through an address that they did not type. */
+const mayResetPassword = (view: View, user: User): boolean =>
+  user.password !== undefined &&
+  signInAddressOf(user) !== undefined &&
+  !findSlipObstacle(user, {
+    hasDirectory: hasDirectory(view, user),
+    byMail: true,
+    replaces: "password",
+    now: view.at,
+    codeCutoff: slipCodeCutoffOf(view),
+  });
+
+function giveResetLink(command: Command<"give-reset-link">, view: View): { endsAt: number } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if (isRefusal(user)) return user;
+  if (command.mailTo !== user.email) return refuse("changed-meanwhile", { kind: "user", name: user.login });
+  if (!mayResetPassword(view, user)) return refuse("account-authorization-failed");
+  const endsAt = view.at + resetLinkValidityMs;
+  view.put(keys.user(user.id), { ...user, resetLink: { link: command.link, endsAt } });
+  return { endsAt };
+}
+
+/** Ends the password and all sessions. The slip in their place has a first password that nobody can type. */
+function spendResetLink(command: Command<"spend-slip-link">, view: View, before: User): Done | Refusal {
+  const { resetLink, ...user } = hasEndedCode(before, slipCodeCutoffOf(view))
+    ? withoutSlipCode(view, before)
+    : before;
+  if (view.at >= (resetLink?.endsAt ?? 0) || !mayResetPassword(view, before)) return refuse("slip-ended");
+  view.put(keys.user(user.id), {
+    ...user,
+    ...signedOut(user),
+    password: `${firstPasswordPrefix}reset ${view.at}`,
+    slip: {
+      endsAt: view.at + passwordChoiceMs,
+      mailed: true,
+      ...defined({ code: user.code && user.slip?.code }),
+    },
+  });
+  appendAuditRow(view, command, "password reset", user.login);
+  return done;
+}
+
 function spendSlipLink(command: Command<"spend-slip-link">, view: View): Done | Refusal {
   const user = view.get(keys.user(command.user));
+  if (user?.resetLink?.link === command.link) return spendResetLink(command, view, user);
   if (!user?.slip || user.slip.link !== command.link || !hasValidSlip(user, view.at))
     return refuse("slip-ended");
   const { link: _spent, ...slip } = user.slip;
@@ -141,5 +191,14 @@ export function endUnfitSlips(view: View, { by }: CommandHeader): void {
     const ended = isChosen ? after : { ...withoutSlipCode(view, after), ...signedOut(after) };
     const { slip: _ended, password, ...rest } = ended;
     view.put(keys.user(after.id), { ...rest, ...(isReplaced ? defined({ password }) : {}) });
+  }
+}
+
+/** Runs after every decision. A reset link ends with a change of the password or of the address. */
+export function endOutdatedResetLinks(view: View): void {
+  for (const { before, after } of listChanges(view, "/q/user/")) {
+    if (!after?.resetLink || (after.password === before?.password && after.email === before?.email)) continue;
+    const { resetLink: _ended, ...user } = after;
+    view.put(keys.user(user.id), user);
   }
 }

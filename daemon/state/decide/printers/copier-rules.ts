@@ -1,13 +1,13 @@
 // Applies print rules and opening hours at a copier, to decide whether a user may copy, at what price and
 // for which activity.
 
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, QueueName } from "#domain/ids.ts";
 import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
 import { plainTicket, type Tally } from "#domain/jobs/document.ts";
 import { toLocalTime } from "#domain/limits/opening-hours.ts";
 import { actions, isKnownTo, type Rule, runRules } from "#domain/limits/print-rule.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import { displayName } from "#domain/printers/printing.ts";
@@ -61,7 +61,8 @@ export function judgeCopies(
     book?.rules.filter(
       (rule) => isForCopies(rule) && (copier.interface !== "codes" || isKnownTo("code-copiers", rule.when)),
     ) ?? [];
-  if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen, prices: own, ...defined({ refusal: suspended }) };
+  if (!book || rules.length === 0)
+    return { allowed: isOpen, allowsColor: isOpen, prices: own, ...defined({ refusal: suspended }) };
   const quote = quoteCopies("copy", sides, own);
   const copied = {
     title: "",

@@ -107,7 +107,7 @@ const fieldsWithOutsideEffects: Readonly<Partial<Record<Prefix, readonly string[
 
 /** These fields say what has happened to a person. They do not hinder an undo, and it leaves them as they are. */
 const historyFields: Readonly<Partial<Record<Prefix, readonly string[]>>> = {
-  "/q/user/": ["former", "pastLogins", "loginSince", "returnedAt", "setBy"],
+  "/q/user/": ["former", "pastLogins", "loginSince", "returnedAt", "setBy", "resetLink"],
 };
 
 /** A box asks a device for these after each change, and again after its undo. So they do not hinder it either. */

@@ -1,6 +1,5 @@
 // Queries about jobs, their prices and their releases.
 
-import { suspensionOf } from "#domain/people/suspension.ts";
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import type {
@@ -22,6 +21,7 @@ import type { Ticket } from "#domain/jobs/document.ts";
 import { isHeld, type Job, mayRetryInspection } from "#domain/jobs/job.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
 import { findAwaitedPrinter } from "#domain/jobs/job-rerouting.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isTrustedToRelease } from "#state/access/trusted-credentials.ts";
 import { hasAdminRightAt } from "#state/decide/jobs/delegations.ts";

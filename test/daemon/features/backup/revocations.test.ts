@@ -25,6 +25,17 @@ function restore(backup: Records, present: Records, isWhole = true): Records {
 
 const zoe = { id: "zoe", login: "zoe", name: "Zoé", cards: [], closed: false };
 
+test("a restore keeps a later suspension, and does not revive a reset link that was used", () => {
+  const suspension = { reason: "Flyers", zone: "UTC", since: 5 };
+  assert.deepEqual(
+    restore(
+      { "/q/user/zoe": { ...zoe, resetLink: { link: "link", endsAt: 9 } } },
+      { "/q/user/zoe": { ...zoe, suspension } },
+    ),
+    { "/q/user/zoe": { ...zoe, suspension } },
+  );
+});
+
 test("a used sign-in slip, its code and an old PIN are replaced by the credentials that the user chose later", () => {
   const slip = { password: "$slip$first", slip: { endsAt: 9, link: "link", code: "1.a" }, code: "1.a" };
   const chosen = { password: "chosen", pin: "new", code: "1.b", revoked: ["1.a"] };

@@ -172,6 +172,26 @@ test("a waiting scan is not sent to the address of an owner who has left, but on
   }
 });
 
+test("a scan that is made during a suspension waits until that is lifted, and an earlier one can be sent", async (t) => {
+  const clock = new ManualClock();
+  const site = await createScanFixture(t, clock);
+  const earlier = await site.scans.take({ scanner, owner: amelie, to: "portal", document: [pdf] });
+  await clock.advance(1_000);
+  site.changes.set(amelie, { suspension: { reason: "Flyers", zone: "UTC", since: clock.now() } });
+  const scan = await site.scans.take({ scanner, owner: amelie, to: "mail", document: [pdf] });
+  assert.ok(!isRefusal(scan) && !isRefusal(earlier));
+  await until(() => site.store.get(scan.id)?.problem);
+  assert.deepEqual(await site.scans.send(scan.id, "mail"), {
+    refused: "account-suspended",
+    with: { grounds: "Flyers" },
+  });
+  assert.equal(site.mails.length, 0);
+  await site.scans.send(earlier.id, "mail");
+  await until(() => site.mails[0]);
+  site.changes.delete(amelie);
+  await until(() => site.mails[1] ?? void clock.advance(300_000));
+});
+
 test("a scan for a colleague is not sent once they have left, or their address is somebody else's", async (t) => {
   const clock = new ManualClock();
   const site = await createScanFixture(t, clock);

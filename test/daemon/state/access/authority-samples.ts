@@ -296,6 +296,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "set-recovery-code": ["the person", { ...person, hash: "r" }],
   "accept-stick-code": ["nobody there", { ...person, hash: "s" }],
   "recover-account": ["nobody there", { hash: "r", password: "p", address: "192.0.2.1" }],
+  "give-reset-link": ["nobody there", { ...person, link: "l", mailTo: "amelie@school.example" }],
   "spend-slip-link": ["nobody there", { ...person, link: "l" }],
   "confirm-credentials": ["the person", { ...person, cards: [], tokens: [] }],
   "remove-code": ["the person", { ...person, index: "1.code" }],

@@ -268,6 +268,7 @@ const peopleSteps: readonly Step[] = [
         ...mapFields(fieldsOfKind("limit"), () => 1),
         overdraft: 10_000,
         endsAt: 9e12,
+        suspension: { reason: "private", lastDay: "2999-01-01", zone: "UTC" },
         kind: "guest",
         release: "automatic",
         language: "fr",

@@ -49,6 +49,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "withdraw-payment-finding",
     "keep-copy",
     "tell-scans",
+    "give-reset-link",
     "refill-budget",
   ],
   "people send it only for themselves": [

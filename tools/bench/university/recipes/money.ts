@@ -133,6 +133,10 @@ export const moneyRecipes: Recipes = {
     await campus.owner.call("DELETE /users/{login}", { params: { login } });
     return { body: { people: [{ id, amount: 100 }] } };
   },
+  "POST /me/transfers/receiver": async (campus) => {
+    await allowTransfers(campus);
+    return { body: { to: loginOf(2) } };
+  },
   "POST /me/transfers": async (campus) => {
     await allowTransfers(campus);
     return { body: { to: loginOf(2) } };

@@ -274,6 +274,13 @@ export const serverRecipes: Recipes = {
     const body = { report: "users", span: "month", as: "csv", to: ["administrator"] };
     return { params: { mail: (await campus.owner.call("POST /report-mails", { body })).id } };
   }),
+  "POST /password-reset": async (campus) => {
+    await addMailServer(campus);
+    await campus.owner.send("DELETE /locks/{kind}/{name}", {
+      params: { kind: "resets-of-address", name: "127.0.0.1" },
+    });
+    return { body: { login: newName(campus) } };
+  },
   "POST /registration": describeNewcomer,
   "POST /registration/confirmation": register,
   "DELETE /locks/{kind}/{name}": async (campus) => {

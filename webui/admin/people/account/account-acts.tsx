@@ -1,5 +1,5 @@
 // The buttons in the header of a user's page, and the menu of rare or destructive actions.
-import { SuspensionAside } from "../suspension.tsx";
+
 import { Button, Menu } from "@mantine/core";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";
 import type { CreditAct } from "#admin/credit/account-credit.tsx";
@@ -15,6 +15,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
+import { SuspensionAside } from "../suspension.tsx";
 import { CloseAccountForm } from "./account-close.tsx";
 import { JoinAside, JoinMenuItem } from "./account-join.tsx";
 

@@ -1,6 +1,5 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
 
-import { SuspensionNotice } from "../suspension.tsx";
 import { Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useParams } from "wouter";
@@ -26,6 +25,7 @@ import { useApi } from "#shared/queries.ts";
 import { NoGroupNotice } from "../no-group-notice.tsx";
 import { RightsOnHold } from "../rights-on-hold.tsx";
 import { StandingBadge } from "../standing.tsx";
+import { SuspensionNotice } from "../suspension.tsx";
 import { PersonTimeline, useWaitingCount } from "../timeline.tsx";
 import { AccountActs } from "./account-acts.tsx";
 import { AccountFigures } from "./account-figures.tsx";
