@@ -45,7 +45,9 @@ const lockTable = {
   vouchers: { prefix: "vouchers", of: "user", limit: triesPerAccount },
   /** Card numbers typed on the user's page, which says whether a number is somebody's. */
   "card-numbers": { prefix: "cards", of: "user", limit: triesPerAccount },
-  /** Logins typed to give credit, which the user's page answers with a name. */
+  /** The mails of "Forgot your password?" that go to the user. */
+  "reset-mails": { prefix: "reset-mails", of: "user", limit: triesPerAccount },
+  /** The people whose names the user's page has shown before a gift of credit. */
   receivers: { prefix: "receivers", of: "user", limit: attemptsPerReader },
   /** Unknown cards and codes at one terminal, and at all terminals of a box. */
   reader: { prefix: "place", of: "place", limit: attemptsPerReader },

@@ -21,6 +21,7 @@ export const signIn = {
   "locks.kind.job-secrets": "PIN or password of a document",
   "locks.kind.vouchers": "Voucher codes",
   "locks.kind.card-numbers": "Typed card numbers",
+  "locks.kind.reset-mails": "Mails for a forgotten password",
   "locks.kind.receivers": "Logins typed to give credit",
   "locks.kind.reader": "Unknown cards and codes at this terminal",
   "locks.kind.readers": "Unknown cards and codes at this box",

@@ -24,6 +24,7 @@ export const signIn: Translation<typeof english> = {
   "locks.kind.job-secrets": "PIN ou mot de passe d'un document",
   "locks.kind.vouchers": "Codes de bons",
   "locks.kind.card-numbers": "Numéros de carte saisis",
+  "locks.kind.reset-mails": "E-mails pour un mot de passe oublié",
   "locks.kind.receivers": "Identifiants saisis pour donner du crédit",
   "locks.kind.reader": "Cartes et codes inconnus à ce terminal",
   "locks.kind.readers": "Cartes et codes inconnus à ce boîtier",

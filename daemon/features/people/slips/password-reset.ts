@@ -2,7 +2,7 @@
 // looked up, so neither the answer, nor its timing, nor its limits depend on who has an account.
 import { hash } from "node:crypto";
 import { z } from "zod";
-import { countOfUnknown, listAddressCounts, type SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import { listAddressCounts, type SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { Core } from "#core.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
 import type { BoxId } from "#domain/ids.ts";
@@ -70,7 +70,7 @@ async function mailOwner(context: ResetContext, request: ResetRequest): Promise<
   const to = currentAddressOf(user, clock.now(), accounting.query({ name: "sources" }));
   if (!user || !to || user.visit !== undefined) return;
   // This limit protects the mailbox. The page is not told of it.
-  const count = countOfUnknown(secrets, `reset ${user.id}`);
+  const count = countOf("reset-mails", user.id);
   if (await context.resetAttempts.admit([count], { way: "web", address: request.address })) return;
   const { link, hashes } = drawSlipSecrets(secrets, random, user.id);
   const by = { kind: "box", name: box } as const;

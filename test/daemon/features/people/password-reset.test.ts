@@ -18,8 +18,7 @@ async function startSchool() {
   const server = await startSmtpServer();
   const { deps, config } = site.it.box;
   config.mail = mailSettings(server.port);
-  const secrets = Object.assign(deps.secrets, { bucket: () => "00" });
-  const doors = createSignIn({ ...deps, secrets: { ...secrets, codeIndexes: () => [] } });
+  const doors = createSignIn({ ...deps, secrets: { ...deps.secrets, bucket: () => "00", codeIndexes: () => [] } });
   Object.assign(deps.signIn, { byLink: doors.byLink.bind(doors) });
   // The pause before a mail ends when a test says so.
   const paused: (() => void)[] = [];

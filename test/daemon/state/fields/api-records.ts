@@ -211,8 +211,9 @@ export const apiRecords: readonly ApiRecord[] = [
       kind: "is set by the route that adds a guest",
       language: "is chosen by the person",
       optionalActivities: "are set by adding the person to a budget",
+      "suspension.since": "is set by the box",
     },
-    notShown: { kind: "is called `guest`", language: "is shown only to the person" },
+    notShown: { kind: "is called `guest`", language: "is shown only to the person", "suspension.since": "is in the audit log" },
   }),
   holdToApi(people.unitFields, {
     takes: [
