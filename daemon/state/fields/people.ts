@@ -78,7 +78,7 @@ export const userFields = {
     fields: {
       since: { audit: "time", label: "suspension.since" },
       lastDay: { audit: "day", label: "suspension.last-day" },
-      reason: { audit: "hidden", label: "suspension.reason" },
+      reason: { audit: "hidden", label: "suspension.grounds" },
       zone: "internal",
     },
   },

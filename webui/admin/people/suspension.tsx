@@ -27,8 +27,8 @@ export function SuspensionFields({ reason, lastDay }: Readonly<Record<"reason" |
     <>
       <Text>{say("suspension.hint")}</Text>
       <TextField
-        label={say("suspension.reason")}
-        description={say("suspension.reason.hint")}
+        label={say("suspension.grounds")}
+        description={say("suspension.grounds.hint")}
         maxLength={maxLengthOf("POST /api/v1/users/acts", "what.reason")}
         required
         data-autofocus

@@ -62,8 +62,8 @@ export const userActs: Translation<typeof english> = {
   "suspension.lifted": "La suspension de {name} est levée.",
   "suspension.hint":
     "Ni impression, ni copie, ni numérisation. L'argent, les cartes et les documents en attente restent.",
-  "suspension.reason": "Motif de la suspension",
-  "suspension.reason.hint": "Affiché sur sa page, et à l'écran de l'imprimante.",
+  "suspension.grounds": "Motif de la suspension",
+  "suspension.grounds.hint": "Affiché sur sa page, et à l'écran de l'imprimante.",
   "suspension.last-day": "Dernier jour de la suspension",
   "suspension.last-day.hint": "Vide : jusqu'à ce que vous la leviez.",
   "suspension.since": "Compte suspendu depuis",
