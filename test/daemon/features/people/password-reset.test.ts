@@ -18,7 +18,10 @@ async function startSchool() {
   const server = await startSmtpServer();
   const { deps, config } = site.it.box;
   config.mail = mailSettings(server.port);
-  const doors = createSignIn({ ...deps, secrets: { ...deps.secrets, bucket: () => "00", codeIndexes: () => [] } });
+  const doors = createSignIn({
+    ...deps,
+    secrets: { ...deps.secrets, bucket: () => "00", codeIndexes: () => [] },
+  });
   Object.assign(deps.signIn, { byLink: doors.byLink.bind(doors) });
   // The pause before a mail ends when a test says so.
   const paused: (() => void)[] = [];

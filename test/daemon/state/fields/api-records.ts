@@ -213,7 +213,11 @@ export const apiRecords: readonly ApiRecord[] = [
       optionalActivities: "are set by adding the person to a budget",
       "suspension.since": "is set by the box",
     },
-    notShown: { kind: "is called `guest`", language: "is shown only to the person", "suspension.since": "is in the audit log" },
+    notShown: {
+      kind: "is called `guest`",
+      language: "is shown only to the person",
+      "suspension.since": "is in the audit log",
+    },
   }),
   holdToApi(people.unitFields, {
     takes: [

@@ -74,7 +74,11 @@ function Account({ user }: Props) {
         ]}
         title={user.name}
         picture={<Initials name={user.name} isLarge />}
-        lead={user.closed ? user.own > 0 && say("admin.account.closed.hint") : <RightsSentence user={user} />}
+        lead={
+          user.closed
+            ? user.own > 0 && say("admin.account.closed.hint")
+            : !user.suspension && <RightsSentence user={user} />
+        }
         state={<StandingBadge user={user} isPill />}
         subtitle={[...roles.map((role) => say(`roles.${role}`)), department && titleOf(department), login]
           .filter(Boolean)
