@@ -26,6 +26,7 @@ import { routes as recordings } from "./features/recordings/routes.ts";
 import { routes as reports } from "./features/reports/routes.ts";
 import { routes as scans } from "./features/scans/routes.ts";
 import { routes as scim } from "./features/scim/routes.ts";
+import { routes as search } from "./features/search/routes.ts";
 import { routes as settings } from "./features/settings/routes.ts";
 import { routes as signIn } from "./features/sign-in/routes.ts";
 import { routes as terminals } from "./features/terminals/routes.ts";
@@ -56,6 +57,7 @@ export const contract = {
   ...jobs,
   ...printServers,
   ...notifications,
+  ...search,
   ...reports,
   ...integrations,
   ...leases,

@@ -32,6 +32,7 @@ import * as recordings from "./features/recordings/index.ts";
 import * as reports from "./features/reports/index.ts";
 import * as scans from "./features/scans/index.ts";
 import * as scim from "./features/scim/index.ts";
+import * as search from "./features/search/index.ts";
 import * as settings from "./features/settings/index.ts";
 import * as signIn from "./features/sign-in/index.ts";
 import * as terminals from "./features/terminals/index.ts";
@@ -416,6 +417,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(jobs.handlers, services.jobs),
   ...withService(printServers.handlers, services.printServers),
   ...notifications.handlers,
+  ...search.handlers,
   ...withService(reports.handlers, services.reports),
   ...withService(integrations.handlers, services.integrations),
   ...withService(leases.handlers, services.leases),

@@ -77,6 +77,9 @@ export const mayBeChangeSql = `kind = 'audit' OR instr(json, '"kind":"operator"'
 /** SQL condition for the rows of releases of which nothing came out. */
 export const isUnprintedAttemptSql = "kind = 'attempt' AND json_extract(json, '$.refusal') IS NULL";
 
+/** The number of a till's receipt, as its index has it. */
+export const receiptSql = "json_extract(json, '$.till.receipt')";
+
 /** The device and the day of a meter reading, as its indexes have them. */
 export const meterPrinterSql = "json_extract(json, '$.reading.printer')";
 export const meterDaySql = "json_extract(json, '$.reading.day')";
@@ -118,6 +121,7 @@ export function prepareReports(database: DatabaseSync): void {
    CREATE INDEX IF NOT EXISTS row_separate_charge ON row (at) WHERE ${isSeparateChargeSql};
    CREATE INDEX IF NOT EXISTS row_job_money ON row (json_extract(json, '$.job')) WHERE ${isJobMoneySql};
    CREATE INDEX IF NOT EXISTS row_move ON row (${movedJobSql}) WHERE ${isMoveSql};
+   CREATE INDEX IF NOT EXISTS row_receipt ON row (${receiptSql}) WHERE ${receiptSql} IS NOT NULL;
    CREATE INDEX IF NOT EXISTS row_payment_reference ON row (json_extract(json, '$.provider.reference')) WHERE kind = 'top-up';`);
   database.exec(`CREATE TABLE IF NOT EXISTS alert (
      began INTEGER PRIMARY KEY,        -- row of its beginning

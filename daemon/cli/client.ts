@@ -17,6 +17,7 @@ import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
 import { request } from "#runtime/outgoing/http-request.ts";
 import type { Language } from "#words/index.ts";
+import { mayBeCardNumber } from "#words/card-like.ts";
 import { connectSecurely } from "./secure-connection.ts";
 import { usageError } from "./usage-error.ts";
 
@@ -220,13 +221,17 @@ export class Client {
     const url = new URL(path, "url" in target ? target.url : "http://localhost");
     for (const [name, value] of Object.entries(input.query ?? {}))
       if (value !== undefined) url.searchParams.set(name, String(value));
+    const search = url.searchParams.get("search") ?? "";
+    const hiddenSearch = mayBeCardNumber(search) ? encodeURIComponent(search) : undefined;
+    // A box that does not know the header then finds nothing, rather than everything.
+    if (hiddenSearch) url.searchParams.set("search", "(hidden)");
     const body =
       input.document ?? (input.body === undefined ? undefined : Buffer.from(JSON.stringify(input.body)));
     const type = input.document ? "application/octet-stream" : "application/json";
     const headers: Record<string, string> = {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
-      ...defined({ "content-type": body && type, "idempotency-key": input.once }),
+      ...defined({ "content-type": body && type, "idempotency-key": input.once, "quoin-search": hiddenSearch }),
       ...input.headers,
       ...(body && { "content-length": String("file" in body ? (await stat(body.file)).size : body.length) }),
     };

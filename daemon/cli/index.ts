@@ -27,6 +27,7 @@ const globalOptions = {
 export const nouns: Readonly<Record<string, () => Promise<Command | readonly Command[]>>> = {
   // daemon/main.ts runs a box if `run` is the first word.
   run: async () => command("run", { run: () => Promise.reject(usageError("cli.usage.run")) }),
+  search: async () => (await import("#features/search/cli.ts")).searchCommand,
   user: async () => (await import("#features/people/cli.ts")).userCommands,
   guest: async () => (await import("#features/people/cli.ts")).guestCommands,
   "group department activity site": async () => (await import("#features/people/cli.ts")).unitCommands,

@@ -81,7 +81,7 @@ export interface RefusalFacts extends ExtraFacts {
   "card-unsure": None; // the payment was cut off, perhaps after the card was debited
   "card-no-number": None; // the reader finds no serial number on the card
   "card-random-number": None; // the card shows a different number at each tap
-  "card-taken": { patron?: string }; // the login of the patron whose library card it is
+  "card-taken": { patron?: string; holder?: string }; // a library patron's login; the holder's name, for staff
   "card-not-given": None; // no card came out of the dispenser
   "card-unread": None; // the dispenser issued a card, but no reader read it
   "card-unknown": None; // the card is not registered; its owner can sign in to add it
@@ -190,7 +190,7 @@ export interface RefusalFacts extends ExtraFacts {
   "mail-failed": Failure & { remedy?: string };
   "network-fixed": None; // the operating system manages the network settings
   "network-not-pending": None; // no network change is waiting for confirmation
-  "no-such-thing": Partial<Thing> & { settings?: string }; // `settings` would make it exist
+  "no-such-thing": Partial<Thing> & { settings?: string; holder?: string }; // `settings` would make it exist; a card's `holder`
   "copier-closed": None; // no signed-in user may use that copier function
   "copier-unavailable": None; // a visitor's QR code is too old, or its copier is not offered now
   "terminal-busy": None; // somebody else is using the terminal

@@ -35,7 +35,7 @@ import { type AdmittedListener, addLive } from "./live-updates.ts";
 import { addPages, pagesAreBuilt } from "./pages.ts";
 import { noteRequest } from "./refused-requests.ts";
 import type { RouteAudience } from "./route.ts";
-import { type Authorize, buildServer, sendProblem, sendProblemOrSentence } from "./server.ts";
+import { type Authorize, buildServer, describeDenial, sendProblem, sendProblemOrSentence } from "./server.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
 export interface ApiOptions {
@@ -240,7 +240,7 @@ function addProbes(
       if (!("status" in principal)) noteRequest(request, { principal });
       if (audience !== "anyone" && "status" in principal) return sendProblem(reply, principal);
       if (audience !== "anyone" && !("status" in principal) && !mayUseRoute(principal, audience, permission))
-        return sendProblem(reply, accessProblem(languageFor(request), "not-authenticated"));
+        return sendProblem(reply, describeDenial(languageFor(request), principal, audience));
       const text = await answer(request, reply);
       return reply.type(type).send(text);
     });
@@ -254,7 +254,7 @@ function addProbes(
   addRoute("/metrics", "operator", "box.see", "text/plain; version=0.0.4; charset=utf-8", async () =>
     probes.metrics(),
   );
-  addRoute("/api/openapi.json", "operator", undefined, "application/json", async ({ query }) => {
+  addRoute("/api/openapi.json", "operator", "console.open", "application/json", async ({ query }) => {
     const language = (query as { readonly language?: unknown }).language === "fr" ? "fr" : "en";
     const { buildOpenApiDocument } = await import("./openapi/openapi.ts");
     return JSON.stringify(buildOpenApiDocument(routes, version, language));

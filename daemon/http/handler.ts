@@ -2,6 +2,7 @@
 // route without a handler does not compile.
 import type { Readable } from "node:stream";
 import type { Core } from "#core.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
 import type { CommandId, TerminalName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -34,7 +35,12 @@ export interface Caller {
   readonly signal: AbortSignal;
   /** Whether the caller has the permission `people.see`, whichever the route needs. */
   readonly maySeePeople?: boolean;
+  /** Tells whether the caller has a permission anywhere, whichever the route needs. */
+  readonly may?: (permission: Permission) => boolean;
 }
+
+/** The caller of an operator's route. `me` is absent for a key, a token or the socket. */
+export type OperatorCaller = Caller & { readonly me?: User };
 
 /** A response that is a file to download. */
 export interface FileAnswer {

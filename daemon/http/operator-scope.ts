@@ -28,6 +28,7 @@ import { isCopierInScope } from "#state/queries/printers/copiers.ts";
 import type { OperatorScope } from "#state/queries/query-table.ts";
 import { withPrintersInScope } from "#state/queries/scope-rules.ts";
 import { answerInScope } from "#state/queries.ts";
+import type { OperatorCaller } from "./handler.ts";
 import { sortTillsBySite } from "./till-sites.ts";
 
 /** Returns where a user has a permission, including the departments that name them as manager. */
@@ -72,6 +73,16 @@ export function isUserInReach(
 export function restrictToScope(core: Core, user: User, permission: Permission): Core {
   const reach = findReach(core, user, permission);
   return reach === "everywhere" ? core : restrictToReach(core, { operator: user.id, reach, permission });
+}
+
+/** Returns what the caller may read with another permission than the route's, or undefined if they lack it. */
+export function restrictToPermission(
+  core: Core,
+  { may, me }: OperatorCaller,
+  permission: Permission,
+): Core | undefined {
+  if (!may?.(permission)) return undefined;
+  return me ? restrictToScope(core, me, permission) : core;
 }
 
 /** Refuses a limited administrator an act on something that is not theirs, where no command would. */

@@ -84,6 +84,8 @@ interface RouteDescription {
    * own, nor on a disk or the network. The route then has a preview (`daemon/http/preview-routes.ts`).
    */
   readonly rehearsable?: true;
+  /** A POST that changes nothing, and takes its input in the body to keep it out of URLs. Read-only keys may send it. */
+  readonly onlyReads?: true;
   /** Also open to a browser that has signed in with a slip, and has yet to choose a password. */
   readonly admitsSlip?: true;
   /**

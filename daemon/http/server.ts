@@ -191,8 +191,9 @@ function mountRoute(
     bodyLimit: route.maxBodyBytes ?? bodyLimit,
     // Authorise before reading the body, so that unauthorised requests cost no memory.
     onRequest: async (request, reply) => {
-      const principal = admit(request, reply, route.who, route);
-      if ("status" in principal) return sendProblem(reply, principal);
+      const admitted = admit(request, reply, route.who, route);
+      if ("status" in admitted) return sendProblem(reply, admitted);
+      const principal = route.onlyReads && admitted.kind === "key" ? { ...admitted, reads: true } : admitted;
       noteRequest(request, { principal });
       const permission = permissionOf(request, principal);
       if (!mayUseRoute(principal, route.who, permission) || isClosedToVisitor(principal, route))
@@ -215,6 +216,7 @@ function mountRoute(
         signal: disconnect.signal,
         browser: createBrowser(request, reply),
         maySeePeople: mayUseRoute(principal, "operator", "people.see"),
+        may: (permission: Permission) => mayUseRoute(principal, "operator", permission),
       };
       const call = parseCall(route, request, { ...caller, ...callerFieldsOf(principal) });
       if (call instanceof ZodError) return sendProblem(reply, invalidProblem(language, call, context));
@@ -224,12 +226,13 @@ function mountRoute(
       const document = route.document
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
-      const passphrase = route.sealed ? readPassphrase(request) : {};
+      const passphrase = route.sealed ? defined({ passphrase: readTextHeader(request, "quoin-passphrase") }) : {};
       const scopedContext = restrictToCaller(context, principal, permissionOf(request, principal));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
       // The console gives way to printing, after a start and during a release.
-      if (method === "GET" && route.who === "operator" && principal.kind === "person")
+      const isReading = method === "GET" || route.onlyReads;
+      if (isReading && route.who === "operator" && principal.kind === "person")
         await Promise.all([context.indexed, longWorkPause.wait()]);
       await context.catchUp();
       const handle = (_: Core, admitted: Call<Route>) =>
@@ -239,7 +242,7 @@ function mountRoute(
       const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
       const respond = async (): Promise<unknown> => {
         const run = () => handleWithSafeguards(scopedContext, web.sessions, guarded);
-        if (method === "GET") return run();
+        if (isReading) return run();
         const { answer, act } = await handleAsAct(context, route, caller.by, run);
         if (act !== undefined) reply.header(undoHeader, act);
         return answer;
@@ -291,14 +294,21 @@ function restrictToCaller(core: Core, principal: Principal, permission: Permissi
   return principal.kind === "person" ? restrictToScope(untitled, principal.user, permission) : untitled;
 }
 
-/** Reads the passphrase header, which is percent-encoded because headers allow only Latin characters. */
-function readPassphrase({ headers }: FastifyRequest): { readonly passphrase?: string } {
-  const header = headers["quoin-passphrase"];
+/** Reads a header that is percent-encoded because headers allow only Latin characters. */
+function readTextHeader({ headers }: FastifyRequest, name: string): string | undefined {
+  const header = headers[name];
   try {
-    return typeof header === "string" && header !== "" ? { passphrase: decodeURIComponent(header) } : {};
+    return typeof header === "string" && header !== "" ? decodeURIComponent(header) : undefined;
   } catch {
-    return {};
+    return undefined;
   }
+}
+
+/** A search may come in a header, because it can be a card's number, and proxies log URLs. */
+function readQuery(request: FastifyRequest): unknown {
+  if (request.headers["quoin-search"] === undefined) return request.query;
+  // A header that cannot be decoded is refused, since without its search a list would have every row.
+  return { ...(request.query as object), search: readTextHeader(request, "quoin-search") };
 }
 
 /** Checks whether a visitor without an account is calling a route that is not open to visitors. */
@@ -309,7 +319,7 @@ const isClosedToVisitor = (principal: Principal, { who: audience, permission }: 
   permission !== "account-or-visit";
 
 /** An administrator who is refused a route is one of a site or department, and is told why. */
-function describeDenial(language: Language, principal: Principal, audience: RouteAudience): Problem {
+export function describeDenial(language: Language, principal: Principal, audience: RouteAudience): Problem {
   const problem = accessProblem(language, denialCodeOf(principal, audience));
   return audience === "operator" &&
     principal.kind === "person" &&
@@ -364,7 +374,7 @@ function parseCall(
   request: FastifyRequest,
   caller: Pick<Call<Route>, "by" | "language" | "signal" | "browser">,
 ): (Call<Route> & { id?: CommandId }) | ZodError {
-  const parts = { params: request.params, query: request.query, body: request.body ?? {} };
+  const parts = { params: request.params, query: readQuery(request), body: request.body ?? {} };
   const parsed: Record<string, unknown> = {};
   const issues: ZodError["issues"] = [];
   for (const part of ["params", "query", "body"] as const) {

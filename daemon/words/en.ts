@@ -26,6 +26,7 @@ import { recordings } from "#features/recordings/words.en.ts";
 import { words as reports } from "#features/reports/words.en.ts";
 import { scans } from "#features/scans/words.en.ts";
 import { scim } from "#features/scim/words.en.ts";
+import { search } from "#features/search/words.en.ts";
 import { words as settingPages } from "#features/settings/words.en.ts";
 import { signIn } from "#features/sign-in/words.en.ts";
 import { words as terminals } from "#features/terminals/words.en.ts";
@@ -68,6 +69,7 @@ export const en = {
   ...events,
   ...help,
   ...find,
+  ...search,
   ...importedLists,
   ...directories,
   ...scim,

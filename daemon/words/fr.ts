@@ -26,6 +26,7 @@ import { recordings } from "#features/recordings/words.fr.ts";
 import { words as reports } from "#features/reports/words.fr.ts";
 import { scans } from "#features/scans/words.fr.ts";
 import { scim } from "#features/scim/words.fr.ts";
+import { search } from "#features/search/words.fr.ts";
 import { words as settingPages } from "#features/settings/words.fr.ts";
 import { signIn } from "#features/sign-in/words.fr.ts";
 import { words as terminals } from "#features/terminals/words.fr.ts";
@@ -70,6 +71,7 @@ export const fr: Translation<Words> = {
   ...events,
   ...help,
   ...find,
+  ...search,
   ...importedLists,
   ...directories,
   ...scim,

@@ -115,13 +115,15 @@ export async function sendRequest<N extends RouteName>(
   { params, query, body, key, signal }: RequestParts,
 ): Promise<Answer<N>> {
   const [method = "GET"] = name.split(" ");
+  // A search may be a card's number, which must stay out of the URLs that proxies log.
+  const { search, ...plainQuery } = query ?? {};
   return withProof(async () => {
-    const response = await fetchFromBox(apiUrl(name, params, query), {
+    const response = await fetchFromBox(apiUrl(name, params, plainQuery), {
       method,
 
       headers: {
         ...(body === undefined ? {} : { "content-type": "application/json" }),
-        ...defined({ "idempotency-key": key }),
+        ...defined({ "idempotency-key": key, "quoin-search": search ? encodeURIComponent(String(search).replace(/\p{Cs}/gu, "")) : undefined }),
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       ...(signal ? { signal } : {}),

@@ -10,6 +10,7 @@ import type { MoneyRow, TillRow } from "#domain/money/ledger.ts";
 import { tillAccount } from "#domain/money/till.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { seqOfRowId } from "../queries.ts";
+import { receiptSql } from "../schema.ts";
 
 export interface TillRowsQuery {
   /** If true, only cash counts and till closings. */
@@ -117,9 +118,9 @@ export function createTillHeldReader(books: BooksFile): (till: TillName, row: Ro
  * issued twice.
  */
 export function listReceiptRows(books: BooksFile, till: TillName, receipt: string): MoneyRow[] {
-  const select = `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
-    WHERE account = ? AND currency = 'money' AND json_extract(json, '$.till.receipt') = ? ORDER BY leg.seq DESC LIMIT 5`;
+  const select = `SELECT json FROM row WHERE ${receiptSql} = ?
+    AND EXISTS (SELECT 1 FROM leg WHERE account = ? AND currency = 'money' AND leg.seq = row.seq) ORDER BY seq DESC LIMIT 5`;
   return books
-    .guard(() => books.database.prepare(select).all(tillAccount(till), receipt))
+    .guard(() => books.database.prepare(select).all(receipt, tillAccount(till)))
     .map(({ json }) => books.row(json) as MoneyRow);
 }

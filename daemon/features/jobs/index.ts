@@ -29,7 +29,7 @@ export {
   readJobPicture,
 } from "./job-contents.ts";
 export { printersForJob } from "./job-printers.ts";
-export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
+export { boxLabelOf, findJobsByNumber, findLiveJob, resolveJobId, unknownJob } from "./job-refs.ts";
 export { isToBeDeleted } from "./job-stop.ts";
 export { buildJobView, describeDoubt } from "./job-view.ts";
 export type { JobsService } from "./service.ts";

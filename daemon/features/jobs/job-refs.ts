@@ -69,7 +69,7 @@ const isFromLog = ({ ended, evidence, service }: JobRow): boolean =>
   ended === "completed" && !evidence && !service;
 
 /** Lists the jobs that a number can mean, live or ended. A restored box may also have given a number twice. */
-function findJobsByNumber(core: Core, { number, box: label }: NumberRef): readonly JobId[] {
+export function findJobsByNumber(core: Core, { number, box: label }: NumberRef): readonly JobId[] {
   const { accounting, books } = core;
   const found = findBoxesByLabel(core, label).flatMap((box) => {
     const recent =

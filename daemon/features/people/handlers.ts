@@ -22,6 +22,7 @@ import { placeCharges } from "#words/place-usage.ts";
 import { closeUser, tryErasure } from "./account-closing.ts";
 import { previewUserAct } from "./act-preview.ts";
 import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
+import { nameCardHolder, toPeopleSearch } from "./card-lookup.ts";
 import { addCard, refuseIfOtherPatrons, toStoredCard } from "./cards.ts";
 import { confirmCredentials } from "./credential-confirmation.ts";
 import {
@@ -46,7 +47,7 @@ import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
 import { requestPasswordReset } from "./slips/password-reset.ts";
 import { previewSlips } from "./slips/plan.ts";
-import { buildUnitDetails, toUnitView } from "./unit-view.ts";
+import { buildUnitDetails, searchTextOfUnit, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
 import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
@@ -66,7 +67,7 @@ const createUnitHandlers = (kind: UnitKind) => ({
     const page = await finishInTurns(
       paginateRows(units, query, {
         id: ({ unit }) => unit.name,
-        text: ({ unit }) => [unit.title, unit.name, unit.code, unit.client, unit.comment].join(" "),
+        text: ({ unit }) => searchTextOfUnit(unit),
         columns: {
           // Closed activities pile up over the years, so they come last.
           name: ({ unit }) => `${kind === "activity" && unit.closed ? 1 : 0}${unit.title ?? unit.name}`,
@@ -277,13 +278,15 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "POST /api/v1/users": async (context, { body, by, me }) =>
     toViewOrRefusal(context, await addUser(context, body, by, me)),
 
-  "GET /api/v1/users": async (context, { query, signal }) => {
+  "GET /api/v1/users": async (context, call) => {
+    const { query, signal } = call;
     const paging = parseListQuery(query);
     if (isRefusal(paging)) return paging;
     const unit = parseUnitFilter(query);
     if (isRefusal(unit)) return unit;
     const { cannotPrint, quotaUsedUp, guests, withoutGuests, activityUnasked = false } = query;
-    const search = { words: paging.words, guests, withoutGuests, activityUnasked, ...unit };
+    const typed = toPeopleSearch(context, call, query.search);
+    const search = { ...typed, guests, withoutGuests, activityUnasked, ...unit };
     const hindered =
       cannotPrint || quotaUsedUp
         ? await finishInTurns(
@@ -368,13 +371,12 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
           ),
     ),
 
-  "POST /api/v1/users/{login}/cards": (context, { params, body, by }) =>
-    withUser(context, params.login, async (user) =>
-      toViewOrRefusal(
-        context,
-        refuseIfOtherPatrons(context, user, body.number) ?? (await addCard(context, user, by, body)),
-      ),
-    ),
+  "POST /api/v1/users/{login}/cards": (context, { params, body, ...caller }) =>
+    withUser(context, params.login, async (user) => {
+      const outcome =
+        refuseIfOtherPatrons(context, user, body.number) ?? (await addCard(context, user, caller.by, body));
+      return toViewOrRefusal(context, nameCardHolder(context, caller, body.number, outcome));
+    }),
 
   "GET /api/v1/users/{login}/cards": (context, { params }) =>
     withUser(context, params.login, (user) => ({
@@ -389,18 +391,16 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
       ),
     ),
 
-  "POST /api/v1/users/{login}/cards/remove": (context, { params, body, by }) =>
-    withUser(context, params.login, async (user) =>
-      toViewOrRefusal(
-        context,
-        await context.accounting.execute({
-          name: "remove-card",
-          by,
-          user: user.id,
-          index: context.secrets.cardIndex(body.number),
-        }),
-      ),
-    ),
+  "POST /api/v1/users/{login}/cards/remove": (context, { params, body, ...caller }) =>
+    withUser(context, params.login, async (user) => {
+      const outcome = await context.accounting.execute({
+        name: "remove-card",
+        by: caller.by,
+        user: user.id,
+        index: context.secrets.cardIndex(body.number),
+      });
+      return toViewOrRefusal(context, nameCardHolder(context, caller, body.number, outcome));
+    }),
 
   "POST /api/v1/users/{login}/confirmation": (context, { params, by }) =>
     withUser(context, params.login, async (user) =>

@@ -32,8 +32,8 @@ export const handlers: Handlers<typeof routes, TillsContext> = {
   "DELETE /api/v1/tills/{till}": (core, { params, by }) =>
     core.accounting.execute({ name: "remove-till", by, till: params.till }),
 
-  "GET /api/v1/tills/{till}/people": async (context, { query: { search } }) => ({
-    ...(await findPayers(context, search)),
+  "GET /api/v1/tills/{till}/people": async (context, { query: { search }, ...caller }) => ({
+    ...(await findPayers(context, search, caller)),
     ...defined({ voucher: describeVoucher(context, search) }),
   }),
 

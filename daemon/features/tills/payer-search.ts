@@ -6,7 +6,8 @@ import { userAccount } from "#domain/ids.ts";
 import { creditOf } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
-import { computeVisitBill, findVisitorByCode, listVouchers, maxVisitRows } from "#features/people/index.ts";
+import { computeVisitBill, findVisitorByCode, listVouchers, maxVisitRows, recordCardLookup } from "#features/people/index.ts";
+import type { Caller } from "#http/handler.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
 import { describeVoucher, type TillsContext } from "./change-vouchers.ts";
@@ -44,11 +45,11 @@ async function listEndedVisitors({ accounting, visits }: TillsContext, search: s
 }
 
 /** Lists the visitors, the open accounts, then those who left with a balance. A card or a valid code matches only its owner. */
-async function listMatches(context: TillsContext, search: string): Promise<User[]> {
+async function listMatches(context: TillsContext, search: string, caller: Caller): Promise<User[]> {
   const { accounting, secrets } = context;
-  const owner =
-    accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ??
-    findVisitorByCode(context, search);
+  const holder = accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) });
+  if (holder) recordCardLookup(context, caller, holder);
+  const owner = holder ?? findVisitorByCode(context, search);
   if (owner) return [owner];
   const visitors = [
     ...findVisitorByLogin(context, search),
@@ -74,9 +75,10 @@ function describeVisitor(context: TillsContext, visitor: User) {
 export async function findPayers(
   context: TillsContext,
   search: string,
+  caller: Caller,
 ): Promise<HandlerAnswer<(typeof routes)["GET /api/v1/tills/{till}/people"]>> {
   const { accounting } = context;
-  const found = await listMatches(context, search);
+  const found = await listMatches(context, search, caller);
   return {
     people: found.map((user) => {
       const { id, login, name, department, limited } = user;

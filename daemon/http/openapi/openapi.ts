@@ -85,6 +85,7 @@ function buildOperation(name: string, route: Route, components: Components, lang
       ...buildParameters(route.query, "query", components),
       ...(route.repeat === "by-key" ? [idempotencyKey] : []),
       ...(route.sealed ? [passphrase] : []),
+      ...(route.query && "search" in route.query.shape ? [searchHeader] : []),
     ],
     ...buildRequestBody(route, components),
     responses: {
@@ -115,6 +116,14 @@ const passphrase: Parameter = {
   required: false,
   schema: { type: "string" },
   description: "The passphrase of an encrypted file, percent-encoded.",
+};
+
+const searchHeader: Parameter = {
+  name: "Quoin-Search",
+  in: "header",
+  required: false,
+  schema: { type: "string" },
+  description: "Replaces `search`, percent-encoded. Use it for a card's number, which must stay out of URLs.",
 };
 
 function buildRequestBody({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {

@@ -7,13 +7,14 @@ import { count } from "./shapes.ts";
 const maxPageSize = 1_000;
 /** Length limit of a cursor, enough for any sort value and row id. */
 const maxCursorLength = 1_024;
+export const maxSearchLength = 64;
 
 type Sort<C extends string> = C | `-${C}`;
 
 const searchAndCursor = {
   search: z
     .string()
-    .max(64)
+    .max(maxSearchLength)
     .exactOptional()
     .describe("Words that a row must all contain, ignoring accents and case."),
   after: z

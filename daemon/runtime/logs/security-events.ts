@@ -11,6 +11,8 @@ export const securityEventKinds = {
   "lock-lifted": { level: "info", phrase: "lock lifted" },
   /** This box gave a side of the user's document to the terminal of an observer, which `place` names. */
   preview: { level: "info", phrase: "side previewed at an observer" },
+  /** Staff have learnt from a card's number that it is the user's. */
+  "card-lookup": { level: "info", phrase: "card looked up" },
   "wrong-try": { level: "warn", phrase: "wrong try" },
   "second-factor-failed": { level: "warn", phrase: "wrong second factor" },
   "fresh-proof-failed": { level: "warn", phrase: "wrong fresh proof" },
@@ -116,6 +118,8 @@ class Tally {
   readonly #limits: (typeof securityLineLimits)["info" | "warn"];
   readonly #linesBySource = new Map<string, number>();
   #lines = 0;
+  /** The look-ups that got a line. An open page repeats its search after every change. */
+  readonly lookups = new Set<string>();
   /** The events that got no line of their own. */
   readonly counts = new Map<string, { readonly facts: Facts; count: number }>();
 
@@ -184,8 +188,12 @@ export function createSecurityEvents(parts: { readonly log: Log; readonly clock:
     if (tallies.size === 0) stopTimer = parts.clock.after(windowMs, flush);
     const tally = tallies.get(event.kind) ?? new Tally(event.kind);
     tallies.set(event.kind, tally);
-    if (tally.takeLine(sourceOf(event))) write(event.kind, { ...toFacts(event), until: event.until });
-    else tally.count(toFacts(event));
+    const facts = toFacts(event);
+    const lookup = event.kind === "card-lookup" ? JSON.stringify(facts) : undefined;
+    if (lookup && tally.lookups.has(lookup)) return;
+    if (!tally.takeLine(sourceOf(event))) return tally.count(facts);
+    if (lookup) tally.lookups.add(lookup);
+    write(event.kind, { ...facts, until: event.until });
   };
   return { record, flush };
 }

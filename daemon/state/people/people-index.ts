@@ -13,10 +13,11 @@ import { takenMailboxOf } from "#domain/people/mailbox.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldEntraName } from "#domain/people/windows-name.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { containsText, foldForSearch } from "#domain/search-text.ts";
 import { Debtors } from "../money/debtors.ts";
 import { SortedIndex, type SortPosition } from "../storage/sorted-index.ts";
 import { IdsByName, joinIndexedNames, WindowsNameIndex } from "./name-index.ts";
+import { listSearchedDetails, withoutDomains } from "./person-details.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
 import { isLabelWithin, noUnits, type UnitLabel, UnitLabels, type UnitName } from "./unit-labels.ts";
 
@@ -50,6 +51,10 @@ export interface PeopleQuery {
   readonly down: boolean;
   /** Search words. Each must occur in the person's login, name, department or groups. */
   readonly words: readonly string[];
+  /** Also searches other and former logins, former names, mail addresses and notes. Only staff may. */
+  readonly inDetails?: boolean;
+  /** A person who matches whatever the words are, such as the holder of the card that was typed. */
+  readonly also?: UserId;
   /** Lists closed users instead of active ones. An erased user is listed only while they have a balance. */
   readonly closed: boolean;
   /** Only people with money of their own, or a debt. */
@@ -70,7 +75,7 @@ export interface PeopleQuery {
 
 export type PeopleSearch = Pick<
   PeopleQuery,
-  "words" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within"
+  "words" | "inDetails" | "also" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within"
 >;
 
 type PersonTest = (person: IndexedPerson) => boolean;
@@ -100,6 +105,7 @@ class Person implements Record<PeopleColumn, string | number> {
   email = "";
   mailbox = "";
   indexedNames = "";
+  details = "";
   closed = false;
   joined = false;
   owed = false;
@@ -124,6 +130,11 @@ class Person implements Record<PeopleColumn, string | number> {
   }
 }
 
+const joinColumns = (person: Person): string => searchedColumns.map((column) => person[column]).join("\t");
+
+const hasInColumns = (person: Person, word: string): boolean =>
+  searchedColumns.some((column) => containsText(person[column], word));
+
 type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "groups">;
 
 /**
@@ -140,6 +151,8 @@ export class PeopleIndex {
   readonly windows = new WindowsNameIndex();
   /** Who once had a login as their main one. Nothing is taken out, so the user's record has the last word. */
   readonly byPastLogin = new IdsByName();
+  /** Who once had a card or a code, by its index. Here too, the user's record has the last word. */
+  readonly byRevoked = new IdsByName();
   readonly #people = new Map<UserId, Person>();
   readonly #closedPeople = new Set<Person>();
   readonly #closedByLogin = new IdsByName();
@@ -148,9 +161,7 @@ export class PeopleIndex {
   readonly #byEmail = new IdsByName();
   /** Sorted indexes of the columns that have been used. */
   readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();
-  readonly #texts = new SearchTexts<Person>((person) =>
-    searchedColumns.map((column) => person[column]).join("\t"),
-  );
+  readonly #texts = new SearchTexts<Person>((person) => `${joinColumns(person)}\t${withoutDomains(person.details)}`);
   /** The answers of `within`, until somebody comes, goes or changes their units. */
   readonly #idsByReach = new Map<string, readonly UserId[]>();
   readonly #leaversWithCredit = new Set<UserId>();
@@ -163,6 +174,7 @@ export class PeopleIndex {
   put(user: User, account: Account | undefined): void {
     this.debtors.put(user, account);
     for (const { login } of user.pastLogins ?? []) this.byPastLogin.add(login, user.id);
+    for (const index of user.revoked ?? []) this.byRevoked.add(index, user.id);
     if (user.closed && !user.joinedTo && account && ownBalance(account) > 0)
       this.#leaversWithCredit.add(user.id);
     else this.#leaversWithCredit.delete(user.id);
@@ -185,7 +197,7 @@ export class PeopleIndex {
       .filter(([column]) => !known || known[column] !== after[column])
       .map(([, people]) => people);
     if (known) for (const people of affectedIndexes) people.delete(known);
-    if (searchedColumns.some((column) => person[column] !== after[column])) person.block.text = undefined;
+    if (person.details !== facts.details || searchedColumns.some((column) => person[column] !== after[column])) person.block.text = undefined;
     if (known && !known.closed) known.membership.members -= 1;
     if (!facts.closed) facts.membership.members += 1;
     if (person.email !== facts.email) {
@@ -314,6 +326,8 @@ export class PeopleIndex {
   #findMatches(
     {
       words,
+      inDetails,
+      also,
       closed,
       owed,
       guests,
@@ -341,7 +355,7 @@ export class PeopleIndex {
     const found: Person[] = [];
     const memberships = unit && this.labels.findInUnit(unit, nesting);
     for (const person of words.length > 0
-      ? this.#texts.search(words)
+      ? this.#search(words, inDetails, also)
       : closed
         ? this.#closedPeople
         : this.#people.values()) {
@@ -360,6 +374,15 @@ export class PeopleIndex {
       found.push(person);
     }
     return found;
+  }
+
+  #search(words: readonly string[], inDetails = false, also?: UserId): Person[] {
+    const found = this.#texts.search(words.map(withoutDomains)).filter((person) =>
+      // The search texts have more than the columns, and less than the whole addresses.
+      words.every((word) => (inDetails && (!word.includes("@") || containsText(person.details, word))) || hasInColumns(person, word)),
+    );
+    const added = also && this.#people.get(also);
+    return added && !found.includes(added) ? [...found, added] : found;
   }
 
   /** Lists some active members of a group. Like a rule, it ignores the capitals and accents of the name. */
@@ -417,6 +440,7 @@ export class PeopleIndex {
   #factsOf(user: User, account: Account | undefined): PersonFacts {
     const email = normalizeEmail(user.email ?? "");
     const mailbox = takenMailboxOf(user);
+    const details = foldForSearch(listSearchedDetails(user).join("\t"));
     return {
       closed: user.closed,
       joined: user.joinedTo !== undefined,
@@ -426,6 +450,7 @@ export class PeopleIndex {
       email,
       mailbox: mailbox === email ? email : mailbox, // one string in memory where they are equal
       indexedNames: joinIndexedNames(user),
+      details: details === email ? email : details,
       login: foldForSearch(user.login),
       name: foldForSearch(user.name),
       membership: this.labels.hold(user),

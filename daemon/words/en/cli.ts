@@ -44,7 +44,7 @@ export const cli = {
   "cli.option.json": "For programs: one object, money in ten-thousandths",
   "cli.option.language": "The language of the answers",
   "cli.option.administrator": "Administrator; --no-administrator removes this right",
-  "cli.option.search": "Part of a login or a name",
+  "cli.option.search": "A card's number, or part of a name, login, mail address or comment",
   "cli.option.reason": "Reason, kept in the ledger",
   "cli.option.name": "The person's name",
   "cli.option.limited": "Prints within the credit (the default)",

@@ -260,6 +260,7 @@ export const problems = {
   "refused.password-common": "This password is too easy to guess. Try a few unrelated words.",
   "refused.card-awaited": "Card read. Confirm it on your page.",
   "refused.card-taken": "This card already belongs to someone. Ask an administrator to free it.",
+  "refused.card-taken.holder": "This card belongs to {holder}. Remove it there first.",
   "refused.card-taken.patron":
     "This card already has the account “{patron}”. Same person? An administrator opens it and chooses “Join to another account”.",
   "refused.cannot-undo": "There is no change that can be undone.",
@@ -303,6 +304,7 @@ export const problems = {
   "refused.locked": "Too many wrong tries. Try again in a quarter of an hour.",
   "refused.locked.until": "Too many wrong tries. Try again at {until}.",
   "refused.no-such-thing": "Not found. Check the name.",
+  "refused.no-such-thing.holder": "This card belongs to {holder}. Check the login.",
   "refused.no-such-thing.simulated":
     "This terminal has no {kind} “{name}”. Add {settings} and that driver to the settings, then restart the box.",
   "refused.no-such-thing.named": "There is no {kind} “{name}”. Check the name.",

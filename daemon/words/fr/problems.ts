@@ -282,6 +282,7 @@ export const problems: Translation<typeof english> = {
   "refused.card-awaited": "Carte lue. Confirmez-la sur votre page.",
   "refused.card-taken":
     "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
+  "refused.card-taken.holder": "Cette carte appartient à {holder}. Retirez-la d'abord de sa fiche.",
   "refused.card-taken.patron":
     "Cette carte a déjà le compte « {patron} ». Même personne ? Un administrateur l'ouvre et choisit « Fusionner avec un autre compte ».",
   "refused.cannot-undo": "Aucune modification ne peut être annulée.",
@@ -329,6 +330,7 @@ export const problems: Translation<typeof english> = {
   "refused.locked": "Trop d'erreurs. Réessayez dans un quart d'heure.",
   "refused.locked.until": "Trop d'erreurs. Réessayez à {until}.",
   "refused.no-such-thing": "Introuvable. Vérifiez le nom.",
+  "refused.no-such-thing.holder": "Cette carte appartient à {holder}. Vérifiez l'identifiant.",
   "refused.no-such-thing.simulated":
     "Ce terminal n'a pas d'{kind} « {name} ». Ajoutez {settings} et ce pilote aux réglages, puis redémarrez le boîtier.",
   "refused.no-such-thing.named": "Introuvable : {kind} « {name} ». Vérifiez le nom.",

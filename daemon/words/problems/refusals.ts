@@ -153,7 +153,7 @@ export const refusalRules = {
   "backup-not-made": { ...badGateway, more: { detail: ["detail"] } },
   "scan-not-delivered": { ...badGateway, more: { detail: ["detail"] } },
   "scan-not-made": { ipp: "server-error-device-error", http: 502, more: { detail: ["detail"] } },
-  "card-taken": { ...conflict, more: { patron: ["patron"] } },
+  "card-taken": { ...conflict, more: { patron: ["patron"], holder: ["holder"] } },
   "cannot-undo": {
     ...conflict,
     more: {
@@ -286,7 +286,7 @@ export const refusalRules = {
   "network-not-pending": gone,
   "no-such-thing": {
     ...absent,
-    more: { simulated: ["kind", "name", "settings"], named: ["kind", "name"], kind: ["kind"] },
+    more: { holder: ["holder"], simulated: ["kind", "name", "settings"], named: ["kind", "name"], kind: ["kind"] },
   },
   "update-by-system": conflict,
   "update-under-way": conflict,

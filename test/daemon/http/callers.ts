@@ -9,13 +9,14 @@ import { myRouteCallers } from "./my-route-callers.ts";
  *   terminal, t = the operator's token, s = the box's own socket.
  * - Roles: l = the administrator of one site, o = an operator, c = a cashier, h = the head of a department,
  *   n = a technician, u = an auditor.
- * - Scopes of API keys, named only for routes that change something: P = people, J = jobs, M = money,
+ * - Scopes of API keys, named only for routes that are no GET: R = read, P = people, J = jobs, M = money,
  *   C = counting.
  * - ! = the caller must send an Idempotency-Key.
  */
 export const routeCallers: Readonly<Record<RouteName, string>> = {
   ...myRouteCallers,
   "POST /api/v1/users": "mltsP",
+  "POST /api/v1/search": "mlochnutsRPJM",
   "GET /api/v1/users": "mlohuts",
   "GET /api/v1/users/{login}": "mlohuts",
   "GET /api/v1/users/{login}/missing-groups": "mlohuts",
@@ -508,5 +509,5 @@ export const pageCallers: Readonly<Record<string, string>> = {
   "GET /healthz": "apmkts",
   "GET /readyz": "apmkts",
   "GET /metrics": "mnts",
-  "GET /api/openapi.json": "mts",
+  "GET /api/openapi.json": "mlochnuts",
 };

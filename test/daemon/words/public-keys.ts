@@ -50,7 +50,7 @@ const forOperators = [
   /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(oneself|rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
   /^refused\.(coin-line-|coin-trial-|coins-not-ready|device-kind-|port-|terminal-elsewhere)/,
   /^refused\.(currency-fixed|voucher-owed|budget-in-use|charge-not-movable|accounts-not-set|not-a-fec|not-in-suspense|payment-(not-held|findings|test)|jobs-wait-here|shuts-you-out|still-in-use|too-large-to-store|right-is-never|already-claimed|slip-needs-mail|printer-not-calibrated|upgrade-under-way\.full)/,
-  /^refused\.(cannot-join|card-taken\.patron|disk-not-offered|not-an-appliance|source-unread|takeover-)/,
+  /^refused\.(cannot-join|card-taken\.(patron|holder)|no-such-thing\.holder|disk-not-offered|not-an-appliance|source-unread|takeover-)/,
 ];
 
 export function listPublicKeys(): string[] {

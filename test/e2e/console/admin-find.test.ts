@@ -11,7 +11,7 @@ import { addPerson, printJob } from "../support/box-process.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { shareConsole, withPreparation } from "../support/browser/shared-console.ts";
-import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "../support/hall.ts";
+import { fetchHeldJobs, fetchUser, shareHall, tapCard, waitForPricedJobs } from "../support/hall.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = withPreparation(shareHall(), ({ box }) =>
@@ -211,4 +211,37 @@ test('searching for an action such as "badge" asks for a user and opens it on th
     .getByRole("dialog")
     .getByRole("button", { name: /Amélie/ })
     .waitFor();
+});
+
+test("a card on a reader opens its holder, and its number gets into no address", { skip, timeout }, async () => {
+  const { box } = await shared();
+  const card = "4123456789";
+  await addPerson(box, { login: "kim", name: "Kim Carter", card });
+  const { page, picture } = await consoleOn();
+  const urls: string[] = [];
+  page.on("request", (request) => urls.push(request.url()));
+  page.on("framenavigated", (frame) => urls.push(frame.url()));
+  await page.getByRole("combobox", { name: "Chercher une personne" }).waitFor();
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type(`${card}\n`);
+  await page.waitForURL(/\/admin\/accounts\/kim$/);
+
+  await type(page, "lire carte ha");
+  const reading = page.waitForRequest(/card-readings$/);
+  await page.getByRole("option", { name: "hall" }).click();
+  await waitForStatus(page, "Présentez la carte au lecteur de hall.");
+  await reading;
+  // A request that was sent later is answered after the box has begun to wait for the card.
+  await fetchUser(box, "kim");
+  await tapCard(box, card);
+  await page.getByRole("option", { name: /Kim Carter kim · sa carte/ }).waitFor();
+  await picture("find-holder");
+
+  await page.goto(new URL("/admin/accounts", page.url()).href);
+  await page.getByRole("link", { name: "Amélie" }).waitFor();
+  await page.getByRole("searchbox").pressSequentially(card);
+  await page.getByRole("link", { name: "Amélie" }).waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "Kim Carter" }).waitFor();
+  assert.equal(await page.getByRole("searchbox").inputValue(), card);
+  assert.deepEqual(urls.filter((url) => url.includes(card) || url.includes(`=${card.slice(0, 4)}`)), []);
 });

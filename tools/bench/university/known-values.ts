@@ -44,6 +44,17 @@ const valuesByField: Readonly<Record<string, unknown>> = {
   email: `${administrator}@university.example`,
 };
 
+/** What a help desk types: a card, an address, everybody's domain, common words, a receipt, a batch, a number. */
+export const searchedTexts = [
+  cardOf(0),
+  `${busiest}@university.example`,
+  "@university.example",
+  "person e 1",
+  `${tillOf(0)}-1`,
+  "Batch 0",
+  "1",
+];
+
 const kindsByPath = { groups: "group", departments: "department", activities: "activity", sites: "site" };
 
 export function findKnownValue(

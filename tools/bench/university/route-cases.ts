@@ -7,7 +7,7 @@ import { routeCallers } from "#test/daemon/http/callers.ts";
 import { Caller, routeNames, routeOf, type ShortName } from "./caller.ts";
 import type { Campus } from "./campus.ts";
 import type { Act, Case } from "./case.ts";
-import { findKnownValue } from "./known-values.ts";
+import { findKnownValue, searchedTexts } from "./known-values.ts";
 import type { Recipes, Values } from "./recipe.ts";
 import { deviceRecipes } from "./recipes/devices.ts";
 import { jobRecipes } from "./recipes/jobs.ts";
@@ -45,6 +45,7 @@ type Schema = z.core.JSONSchema.JSONSchema;
 interface Variant {
   readonly params?: Values;
   readonly query?: Values;
+  readonly body?: Values;
   readonly isScoped?: true;
 }
 
@@ -93,6 +94,8 @@ function listTrialValues(schema: Schema, name: string, route: ShortName): readon
  */
 function listVariants(name: ShortName): Variant[] {
   const { params, query, who, file } = routeOf(name);
+  if (name === "POST /search")
+    return [{}, { isScoped: true }, ...searchedTexts.map((search) => ({ body: { search } }))];
   if (!name.startsWith("GET ")) return [{}];
   const callers = routeCallers[name.replace(" ", " /api/v1") as RouteName];
   const others = (field: string, schema: Schema): unknown[] =>
@@ -126,13 +129,14 @@ function chooseCaller(campus: Campus, name: ShortName, { isScoped }: Variant): C
   if (who === "anyone") return new Caller(campus.box, "browser");
   if (who !== "operator") return campus[who];
   if (isScoped) return campus.siteAdministrator;
-  return name.startsWith("GET ") && !routeOf(name).file ? campus.administrator : campus.owner;
+  const isReading = name.startsWith("GET ") || routeOf(name).onlyReads;
+  return isReading && !routeOf(name).file ? campus.administrator : campus.owner;
 }
 
 /** A case that `isRepeated` leaves what its recipe has set up as it is, and does not parse its answers. */
 function makeCase(name: ShortName, variant: Variant, { isRepeated = false } = {}): Case {
   const { params, query, body } = routeOf(name);
-  const choice = { ...variant.params, ...variant.query };
+  const choice = { ...variant.params, ...variant.query, ...variant.body };
   const choices = Object.entries(choice).map((entry) => entry.join("="));
   return {
     name: [name, ...choices, ...(variant.isScoped ? ["(one site)"] : [])].join(" "),
@@ -150,7 +154,7 @@ function makeCase(name: ShortName, variant: Variant, { isRepeated = false } = {}
         isDiscarded: isRepeated,
         params: { ...fillObject(toSchema(params), name), ...given.params, ...variant.params },
         query: { ...fillObject(toSchema(query), name), ...given.query, ...variant.query },
-        ...(body ? { body: { ...fillObject(toSchema(body), name), ...given.body } } : {}),
+        ...(body ? { body: { ...fillObject(toSchema(body), name), ...given.body, ...variant.body } } : {}),
       };
       const kind = variant.params?.["kind"];
       if (kind !== undefined) Object.assign(input.params, { name: findKnownValue(String(kind), {}, name) });

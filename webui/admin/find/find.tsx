@@ -5,8 +5,10 @@ import { useHotkeys } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from "react";
 import { useLocation } from "wouter";
+import { Problem } from "#shared/api.ts";
 import { helpTab } from "#shared/help.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { useCardReader } from "../parts/inputs/card-reader.ts";
 import { CommandConfirmation, useCommandRunner } from "./confirm.tsx";
 import classes from "./find.module.css";
 import { type SearchResult, type SearchResults, useSearchResults } from "./results.ts";
@@ -15,10 +17,11 @@ export function SearchPalette() {
   const { say } = useWords();
   const field = useRef<HTMLInputElement>(null);
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
-  const { typed, write, finding, command, doing, choose, back, leave } = usePalette(combobox, field);
+  const { typed, write, finding, command, doing, choose, back, leave, deferEnter } = usePalette(combobox, field);
   useHotkeys([["mod+K", () => field.current?.select()]], []);
   /** While a confirmation is shown, handle Enter and Escape here before the combobox sees them. */
   const onKeyDownCapture = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && deferEnter()) return event.stopPropagation();
     if (!command || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
     event.stopPropagation();
@@ -80,7 +83,13 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   const [, navigate] = useLocation();
   const [typed, setTyped] = useState("");
   const [commandId, setCommandId] = useState<string>();
-  const finding = useSearchResults(typed);
+  const [reading, setReading] = useState<{ readonly terminal: string; readonly error?: string }>();
+  const [isEntered, setEntered] = useState(false);
+  const { say } = useWords();
+  const results = useSearchResults(typed);
+  const finding: SearchResults = reading
+    ? { groups: [], hint: reading.error ?? say("search.read.now", { terminal: reading.terminal }) }
+    : results;
   const found = finding.groups.flatMap((group) => group.found);
   // Look up the command that awaits confirmation in the latest search results, instead of keeping a copy.
   // Someone else might change its job or user while the confirmation is shown.
@@ -90,6 +99,8 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   const leave = (): void => {
     setTyped("");
     setCommandId(undefined);
+    setReading(undefined);
+    setEntered(false);
     combobox.closeDropdown();
     field.current?.blur();
   };
@@ -97,12 +108,18 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   const write = (text: string): void => {
     setTyped(text);
     setCommandId(undefined);
+    setReading(undefined);
+    setEntered(false);
     doing.forget();
   };
+  useCardReader(combobox.dropdownOpened && !reading?.error ? reading?.terminal : undefined, write, (error) =>
+    setReading(reading && { ...reading, error: error instanceof Problem ? error.message : say("page.lost") }),
+  );
   const choose = (id: string): void => {
     const result = found.find((each) => idOf(each) === id);
     if (!result) return;
     if ("type" in result) return write(result.type);
+    if ("reader" in result) return setReading({ terminal: result.reader });
     if ("command" in result) return setCommandId(result.command.id);
     leave();
     if ("help" in result) window.open(result.help, helpTab);
@@ -116,17 +133,26 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   useEffect(() => {
     if (combobox.dropdownOpened && !isConfirming) combobox.selectFirstOption();
   }, [topResultId, typed, combobox.dropdownOpened, isConfirming]);
-  return { typed, write, finding, command: pendingCommand, doing, choose, leave, back: () => write(typed) };
+  // A card reader types its number and Enter before the box can answer, so that Enter waits for the results.
+  const deferEnter = (): boolean => {
+    const isDeferred = finding.isPending === true && combobox.getSelectedOptionIndex() <= 0;
+    setEntered(isDeferred);
+    return isDeferred;
+  };
+  useEffect(() => {
+    if (!isEntered || finding.isPending) return;
+    setEntered(false);
+    if (topResultId && combobox.dropdownOpened) choose(topResultId);
+  });
+  return { typed, write, finding, command: pendingCommand, doing, choose, leave, back: () => write(typed), deferEnter };
 }
 
-const idOf = (found: SearchResult): string =>
-  "at" in found
-    ? `${found.at} ${found.name}`
-    : "help" in found
-      ? found.help
-      : "type" in found
-        ? found.type
-        : found.command.id;
+function idOf(found: SearchResult): string {
+  if ("at" in found) return `${found.at} ${found.name}`;
+  if ("help" in found) return found.help;
+  if ("reader" in found) return found.reader;
+  return "type" in found ? found.type : found.command.id;
+}
 
 function ResultList({ groups, hint }: SearchResults) {
   const { say } = useWords();

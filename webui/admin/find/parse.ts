@@ -35,7 +35,7 @@ export type ParsedCommand =
 /** Reasons are cut to this length to keep ledger lines readable. */
 const maxReasonLength = 200;
 /** Matches a job number, optionally with the name of another box: `12@north`. */
-export const jobNumberPattern = /^[1-9]\d{0,9}(@[^@\s]{1,64})?$/;
+const jobNumberPattern = /^[1-9]\d{0,9}(@[^@\s]{1,64})?$/;
 
 /** Parses typed text as a command. Returns undefined unless it begins with a command's verb and a space. */
 export function parseCommand(verbs: Verbs, typed: string): ParsedCommand | undefined {

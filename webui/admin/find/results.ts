@@ -1,23 +1,23 @@
-// Collects the results of the console's search: commands, users, printers, queues, terminals, jobs by number,
-// activities, pages, settings and manual headings.
+// Collects the results of the console's search: commands, what the box's search finds, printers, queues, terminals,
+// pages, settings and manual headings.
 import { useDebouncedValue } from "@mantine/hooks";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "#help/find.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
-import { containsText, foldForSearch, watermarkNumberPattern } from "#words/index.ts";
+import { containsText, foldForSearch } from "#words/index.ts";
 import { listNamedPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
 import { isMoneySetting } from "../parts/settings/setting-groups.ts";
-import { unitLabel, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
-import { useUnitNames } from "../parts/unit-names.ts";
-import { accountUrl, endedJobUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
+import { unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { accountUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
 import { useOwnOpenTill } from "../tills/own-till.ts";
 import type { PaletteCommand } from "./commands.ts";
-import { jobNumberPattern, type Verbs } from "./parse.ts";
+import { useFoundRecords } from "./found-records.ts";
+import type { Verbs } from "./parse.ts";
 import { findPersonQuestion, findPlaces } from "./places.ts";
 import { commandKinds, useCommandMatches, useVerbs } from "./use-commands.ts";
 
@@ -26,6 +26,7 @@ export type SearchResult = { readonly name: string; readonly more?: string | und
   | { /** URL of a manual heading to open. */ readonly help: string }
   | { /** Text to put in the search field for the user to complete. */ readonly type: string }
   | { readonly command: PaletteCommand }
+  | { /** The terminal whose reader is to read a card. */ readonly reader: string }
 );
 
 export interface ResultGroup {
@@ -37,10 +38,11 @@ export interface SearchResults {
   readonly groups: readonly ResultGroup[];
   /** Hint that says what the command still lacks or why it cannot be run. */
   readonly hint?: string | undefined;
+  /** Set while the box has not answered for the text as it is now. */
+  readonly isPending?: boolean;
 }
 
 const maxResults = 8;
-const maxLeavers = 4;
 const maxHeadings = 4;
 /** Minimum length for searching settings and the manual, because shorter text matches nearly everything. */
 const minSearchLength = 3;
@@ -52,10 +54,12 @@ export function useSearchResults(typed: string): SearchResults {
   const personAct = usePersonAct(typed.trim());
   // "Delete a pupil" begins like the command that deletes a job, but names no job.
   const isCommand = matches !== undefined && !matches.mayBeWords;
-  const recordGroups = useRecordResults(isCommand || personAct.isChosen ? "" : typed.trim());
+  const readers = useReaderResults(typed);
+  const records = useRecordResults(isCommand || personAct.isChosen ? "" : typed.trim());
+  if (readers) return readers;
   if (personAct.isChosen) return personAct;
-  const groups = [...personAct.groups, ...recordGroups];
-  if (!matches || (!isCommand && groups.length > 0)) return { groups };
+  const groups = [...personAct.groups, ...records.groups];
+  if (!matches || (!isCommand && groups.length > 0)) return { ...records, groups };
   const people = matches.people?.map(({ login, name }) => ({
     at: accountUrl(login),
     name: say("admin.find.why.of", { name }),
@@ -105,6 +109,22 @@ function usePersonAct(text: string): SearchResults & { readonly isChosen: boolea
   return { groups: [{ title: say(`find.act.${act.name}`), found }], isChosen };
 }
 
+/** Lists the terminals that fit the text after "read card". Returns undefined for any other text. */
+function useReaderResults(typed: string): SearchResults | undefined {
+  const { say } = useWords();
+  const verb = foldForSearch(`${say("search.read")} `);
+  const text = foldForSearch(typed);
+  const isAsked = usePermissions()("cards.change") && text.startsWith(verb);
+  // Whoever gives cards may lack the right to list terminals, whose names every person gets here.
+  const terminals = useApi("GET /api/v1/me/cards", { enabled: isAsked }).data?.terminals ?? [];
+  if (!isAsked) return undefined;
+  const found = terminals
+    .filter((name) => containsText(foldForSearch(name), text.slice(verb.length).trim()))
+    .slice(0, maxResults)
+    .map((name) => ({ name, reader: name }));
+  return { groups: found.length > 0 ? [{ title: say("search.read.where"), found }] : [] };
+}
+
 const headingsQuery = (language: string) =>
   queryOptions({
     queryKey: ["manual", language],
@@ -121,12 +141,6 @@ function useLists(search: string) {
   const { language } = useWords();
   const may = usePermissions();
   const isLong = search.length >= minSearchLength;
-  const options = { isAbortable: true, enabled: search !== "" && may("people.see"), keepsPrevious: true };
-  const present = useApi("GET /api/v1/users", { query: { search, limit: maxResults }, ...options });
-  const left = useApi("GET /api/v1/users", {
-    query: { search, limit: maxLeavers, left: true },
-    ...options,
-  });
   const seesPrinters = search !== "" && may("printers.see");
   const changesQueues = search !== "" && may("equipment.change");
   const { data: printers = [] } = useQuery({ ...printersQuery, enabled: seesPrinters });
@@ -138,7 +152,6 @@ function useLists(search: string) {
   });
   const { data: headings = [] } = useQuery({ ...headingsQuery(language), enabled: isLong });
   return {
-    users: [present, left].flatMap(({ data }) => data?.users ?? []),
     printers,
     // Another page may have fetched these lists for a user who cannot open their records.
     queues: may("equipment.change") ? queues : [],
@@ -148,33 +161,14 @@ function useLists(search: string) {
   };
 }
 
-/** The box searches the activities' codes, names and clients. */
-function useActivityResults(search: string): ResultGroup {
-  const { say } = useWords();
-  const enabled = usePermissions()("people.see") && search !== "";
-  const { data } = useApi("GET /api/v1/activities", {
-    query: { search, limit: maxResults },
-    isAbortable: true,
-    keepsPrevious: true,
-    enabled,
-  });
-  const found = (enabled && data ? data.units : []).map((unit) => ({
-    at: unitUrl("activity", unit.name),
-    name: unitLabel(unit),
-    more: [unit.client, unit.closed && say("activities.closed")].filter(Boolean).join(" · "),
-  }));
-  return { title: say("admin.page.activities"), found };
-}
-
-function useRecordResults(text: string): readonly ResultGroup[] {
-  const { titleOf } = useUnitNames("department");
+function useRecordResults(text: string): SearchResults {
   const words = useWords();
   const { say, language } = words;
   const may = usePermissions();
   const verbs = useVerbs();
   const [search] = useDebouncedValue(toSearch(text), 120);
-  const activities = useActivityResults(text === "" ? "" : search);
-  const { users, printers, queues, terminals, settings, headings } = useLists(search);
+  const records = useFoundRecords(text);
+  const { printers, queues, terminals, settings, headings } = useLists(search);
   const matchesText = (...texts: (string | undefined)[]): boolean =>
     texts.some((item) => containsText(foldForSearch(item ?? ""), foldForSearch(text)));
   const filterMatches = <T>(items: readonly T[], textsOf: (item: T) => (string | undefined)[]): T[] =>
@@ -183,21 +177,9 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const pages = listNamedPages(may).filter(
     ({ at }) => may("money.shown") || !at.startsWith("/admin/payments"),
   );
-  return [
-    { title: say("admin.find.say"), found: suggestCommands(words, verbs, text) },
-    {
-      title: say("admin.page.accounts"),
-      found:
-        text === ""
-          ? []
-          : users.map(({ id, login, name, department, closed }) => ({
-              at: accountUrl(closed ? id : login),
-              name,
-              more: [closed ? say("person.state.closed") : department && titleOf(department), login]
-                .filter(Boolean)
-                .join(" · "),
-            })),
-    },
+  const groups = [
+    { title: say("admin.find.say"), found: suggestCommands(words, verbs, text, may("cards.change")) },
+    ...records.groups,
     {
       title: say("admin.page.printers"),
       found: filterMatches(printers, ({ name, title = "", makeModel, uri }) => [
@@ -229,8 +211,6 @@ function useRecordResults(text: string): readonly ResultGroup[] {
         more: printers.map(words.printerName).join(", "),
       })),
     },
-    { title: say("menu.jobs"), found: may("jobs.see") ? findJobByNumber(words, text) : [] },
-    activities,
     {
       title: say("find.places"),
       found:
@@ -254,25 +234,21 @@ function useRecordResults(text: string): readonly ResultGroup[] {
           more: chapter === heading ? undefined : chapter,
         })),
     },
-  ].filter(({ found }) => found.length > 0);
-}
-
-/** Offers the job with the typed number, or with that number on its watermark. */
-function findJobByNumber({ say }: Words, text: string): SearchResult[] {
-  if (jobNumberPattern.test(text)) return [{ at: jobUrl(text), name: say("admin.job", { number: text }) }];
-  // Three words of five letters fit the pattern too, but have no digit.
-  if (!watermarkNumberPattern.test(text) || !/\d/.test(text)) return [];
-  const number = text.toUpperCase().replaceAll(" ", "-");
-  return [{ at: endedJobUrl(number), name: say("admin.find.watermark", { number }) }];
+  ];
+  return { groups: groups.filter(({ found }) => found.length > 0), isPending: records.isPending };
 }
 
 /** Suggests the commands whose verb begins with the typed text, or all of them for an empty field. */
-function suggestCommands(words: Words, verbs: Verbs, text: string): SearchResult[] {
-  return commandKinds.flatMap((act) => {
-    const verb = verbs[act].find((each) => foldForSearch(each).startsWith(foldForSearch(text)));
+function suggestCommands(words: Words, verbs: Verbs, text: string, readsCards: boolean): SearchResult[] {
+  const isBegun = (verb: string): boolean => foldForSearch(verb).startsWith(foldForSearch(text));
+  const commands = commandKinds.flatMap((act) => {
+    const verb = verbs[act].find(isBegun);
     const example = words.say(`admin.find.${act}.example`);
     return verb === undefined
       ? []
       : [{ type: `${verb} `, name: example, more: words.say(`admin.find.${act}.what`) }];
   });
+  const read = words.say("search.read");
+  if (!readsCards || !isBegun(read)) return commands;
+  return [...commands, { type: `${read} `, name: read, more: words.say("search.read.what") }];
 }

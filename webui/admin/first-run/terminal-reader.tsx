@@ -8,7 +8,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { ofAllBoxes } from "../parts/queries.ts";
-import { useCardReader } from "../people/card-input.tsx";
+import { useCardReader } from "../parts/inputs/card-reader.ts";
 import { DeviceDrawing } from "../printers/printer/printer-drawing.tsx";
 import { describeDevice, toNewDevice } from "../terminals/device-names.ts";
 import { NetworkReaderForm } from "../terminals/network-reader.tsx";

@@ -6,7 +6,7 @@ import { callApi } from "#shared/api.ts";
 import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { useApi } from "#shared/queries.ts";
-import { useCardReader } from "../people/card-input.tsx";
+import { useCardReader } from "../parts/inputs/card-reader.ts";
 import { queuesQuery } from "../printers/queries.ts";
 import { findReader } from "./first-terminal.ts";
 import type { StepProps } from "./step-props.ts";

@@ -3,7 +3,6 @@ import { Menu } from "@mantine/core";
 import { IconMessage } from "@tabler/icons-react";
 import { Link } from "wouter";
 import type { OrderView } from "#features/print-room/routes.ts";
-import { useAddressParams } from "#shared/address.ts";
 import { SearchField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
@@ -11,6 +10,8 @@ import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { useTableView } from "#shared/tables/table-view.ts";
+import { createOrderSearch } from "#words/printing/order-search.ts";
 import { orderStateKeyOf } from "#words/printing/order-state.ts";
 import { nameOrderChoices } from "#words/printing/order-ticket.ts";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
@@ -34,15 +35,15 @@ import { PrintRoomForm } from "./print-room-form.tsx";
 export function OrdersPage() {
   const { say } = useWords();
   const aside = useAside();
-  const search = useAddressParams().bind("q");
+  const { filter, setFilter } = useTableView();
   const { data, error } = useOrders();
   const { data: room } = useApi("GET /api/v1/print-room");
-  const found = data?.orders.filter((order) => matches(order, search.value));
+  const found = data?.orders.filter(createOrderSearch(filter).matches);
   const isUnused = data?.orders.length === 0 && room?.open === false;
   return (
     <>
       <PageHead>
-        <SearchField className={classes.search} placeholder={say("orders.search")} {...search} />
+        <SearchField className={classes.search} placeholder={say("orders.search")} value={filter} change={setFilter} />
         <MoreMenu>
           <Allowed to="prices.change">
             <Menu.Item onClick={aside.add}>{say("orders.offer")}</Menu.Item>
@@ -76,18 +77,6 @@ export function OrdersPage() {
       </Aside>
     </>
   );
-}
-
-const fold = (text: string): string => text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
-
-function matches({ title, name, login, number, sentFrom = "" }: OrderView, search: string): boolean {
-  const text = fold(`${title} ${name} ${login} ${sentFrom} ${number ?? ""}`);
-  const typed = fold(search);
-  // A card writes its number as "no. 5" or "n° 5".
-  const [written = "", digits] = /\bn[o°º]\.?\s*(\d+)/.exec(typed) ?? [];
-  return (Number(digits) === number ? typed.replace(written, "") : typed)
-    .split(/\s+/)
-    .every((word) => text.includes(word));
 }
 
 /** A print that has begun comes first, then the day on which an order is needed, then its age. */

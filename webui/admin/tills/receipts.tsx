@@ -5,6 +5,7 @@ import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt, IconUserShare } fr
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { useAddressParams } from "#shared/address.ts";
 import { Problem } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
@@ -35,7 +36,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
   const [issuedReceipt, setIssuedReceipt] = useState<HandedReceiptView>();
   const [receiptToReverse, setReceiptToReverse] = useState<TillReceiptView>();
   const [receiptToMove, setReceiptToMove] = useState<TillReceiptView>();
-  const [searchedNumber, setSearchedNumber] = useState("");
+  const { value: searchedNumber, change: setSearchedNumber } = useAddressParams().bind("receipt");
   const params = { till: till.name };
   const searchResult = useApi("GET /api/v1/tills/{till}/receipts", {
     params,
@@ -82,7 +83,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
           />
         ))}
       </div>
-      {till.ever.receipts > maxShown && <ReceiptSearch seek={setSearchedNumber} />}
+      {(till.ever.receipts > maxShown || searchedNumber !== "") && <ReceiptSearch key={searchedNumber} number={searchedNumber} seek={setSearchedNumber} />}
       {mail.data && (
         <Text role="status" size="sm">
           {say("till.receipt.mailed", { receipt: mail.data.receipt })}
@@ -123,9 +124,9 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
 }
 
 /** Finds an older receipt by its number, such as for a cheque that bounces weeks later. */
-function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
+function ReceiptSearch({ number, seek }: { readonly number: string; readonly seek: (receipt: string) => void }) {
   const { say } = useWords();
-  const form = useFields({ typed: "" });
+  const form = useFields({ typed: number });
   const { typed } = form.values;
   return (
     <Form onSubmit={() => seek(typed.trim())}>

@@ -1,5 +1,6 @@
 // Keeps a table's filter, sort order and hidden columns in the URL.
 
+import { mayBeCardNumber } from "#words/card-like.ts";
 import type { Language } from "#words/index.ts";
 import { useAddressParams } from "../address.ts";
 
@@ -25,6 +26,21 @@ const nextSort = (current: Sort | undefined, key: string): Sort | undefined =>
 /** URL value that means "no column is hidden". */
 const noneHidden = "-";
 
+/** A filter that may be a card's number stays here. The URL, which the browser's history records, has its mark. */
+let hiddenFilter = { serial: 0, text: "" };
+const hiddenMark = "•";
+
+function hideIfCard(text: string): string {
+  if (!mayBeCardNumber(text)) return text;
+  hiddenFilter = { serial: hiddenFilter.serial + 1, text };
+  return `${hiddenMark}${hiddenFilter.serial}`;
+}
+
+function readFilter(param: string): string {
+  if (param === `${hiddenMark}${hiddenFilter.serial}`) return hiddenFilter.text;
+  return /^•\d+$/.test(param) ? "" : param;
+}
+
 /**
  * Reads a table's filter, sort order and hidden columns from the URL, and returns them with their setters.
  */
@@ -35,10 +51,10 @@ export function useTableView(): TableView {
   const sort =
     sortParam === "" ? undefined : { key: sortParam.replace(/^-/, ""), down: sortParam.startsWith("-") };
   return {
-    filter: search.get("q") ?? "",
+    filter: readFilter(search.get("q") ?? ""),
     sort,
     hidden: hidden === null ? undefined : hidden.split(","),
-    setFilter: (filter) => put({ q: filter }),
+    setFilter: (filter) => put({ q: hideIfCard(filter) }),
     sortBy: (key) => {
       const newSort = nextSort(sort, key);
       put({ sort: newSort ? `${newSort.down ? "-" : ""}${newSort.key}` : "" });

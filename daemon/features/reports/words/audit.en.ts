@@ -239,6 +239,7 @@ export const audit = {
   "audit.event.fresh-proof": "Identity confirmed: {who}.",
   "audit.event.lock-lifted": "{by} lifted a lock.",
   "audit.event.preview": "Document previewed at another box: {who}.",
+  "audit.event.card-lookup": "{by} looked up a card of {who}.",
   "audit.event.wrong-try": "Wrong try: {who}.",
   "audit.event.second-factor-failed": "Wrong second factor: {who}.",
   "audit.event.fresh-proof-failed": "Identity not confirmed: {who}.",

@@ -241,6 +241,7 @@ export const audit: Translation<typeof english> = {
   "audit.event.fresh-proof": "Identité confirmée : {who}.",
   "audit.event.lock-lifted": "{by} a levé un blocage.",
   "audit.event.preview": "Aperçu d'un document sur un autre boîtier : {who}.",
+  "audit.event.card-lookup": "{by} a recherché une carte de {who}.",
   "audit.event.wrong-try": "Essai erroné : {who}.",
   "audit.event.second-factor-failed": "Second facteur erroné : {who}.",
   "audit.event.fresh-proof-failed": "Identité non confirmée : {who}.",

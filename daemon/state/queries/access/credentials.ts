@@ -1,5 +1,7 @@
 // Queries about cards, print codes and personal queue tokens.
 
+import { defined } from "#domain/defined.ts";
+import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import type { UserId } from "#domain/ids.ts";
 import { hasEndedCode } from "#domain/people/slip.ts";
@@ -11,10 +13,18 @@ import { findActiveUser, findFirst, userInScope, usersInScope } from "../people/
 import type { QueryOf, QueryTable } from "../query-table.ts";
 import { ifUserInScope } from "../scope-rules.ts";
 
+export interface CardHolder {
+  readonly user: User;
+  readonly expiredAt?: number;
+  readonly isRevoked?: true;
+}
+
 export interface CredentialQueries {
   "user-by-card": { input: { indexes: readonly string[] }; answer: User | undefined };
   "user-by-code": { input: { indexes: readonly string[] }; answer: User | undefined };
   "user-by-token": { input: { hash: string }; answer: User | undefined };
+  /** Whose a card is, even an expired one, or else whose it was when it was removed. */
+  "card-holder": { input: { indexes: readonly string[] }; answer: CardHolder | undefined };
   /** Finds a card, whoever holds it, even if it has expired. */
   card: { input: { indexes: readonly string[] }; answer: UserCard | undefined };
   /** Cards of one user, in the order they were added. */
@@ -42,6 +52,10 @@ export const credentialQueries: QueryTable<CredentialQueries> = {
     answer: (state, query) => findActiveUser(state, state.get(keys.token(query.hash))?.user),
     scope: { filter: userInScope },
   },
+  "card-holder": {
+    answer: (state, { indexes }) => findCardHolder(state, indexes) ?? findFormerHolder(state, indexes),
+    scope: { filter: (holder, scope) => userInScope(holder?.user, scope) && holder },
+  },
   card: {
     answer: (state, query) => findFirst(query.indexes, (id) => findCard(state, id)),
     scope: "unscoped",
@@ -66,6 +80,22 @@ function userByCard(
     const card = state.get(keys.card(index));
     return card && isCardValid(card, state.at) ? findActiveUser(state, card.user) : undefined;
   });
+}
+
+function findCardHolder(state: StateReader, indexes: readonly string[]): CardHolder | undefined {
+  const card = findFirst(indexes, (index) => state.get(keys.card(index)));
+  const user = findActiveUser(state, card?.user);
+  if (!card || !user) return undefined;
+  return { user, ...defined({ expiredAt: isCardValid(card, state.at) ? undefined : card.endsAt }) };
+}
+
+/** A card that several people have had, such as one for loans, names none of them. */
+function findFormerHolder(state: StateReader, indexes: readonly string[]): CardHolder | undefined {
+  const [user, another] = indexes
+    .flatMap((index) => state.people.byRevoked.list(index))
+    .flatMap((id) => state.get(keys.user(id)) ?? [])
+    .filter((each) => isRevoked(each, indexes));
+  return user && !another ? { user, isRevoked: true } : undefined;
 }
 
 function listCards(state: StateReader, user: UserId): UserCard[] {

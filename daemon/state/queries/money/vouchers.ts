@@ -10,6 +10,8 @@ import type { QueryTable } from "../query-table.ts";
 export interface VoucherQueries {
   /** Newest first. */
   "voucher-batches": { input: object; answer: LongWork<readonly VoucherBatchView[]> };
+  /** Newest first. Cheaper than `voucher-batches`, since it counts no vouchers. */
+  "voucher-batch-records": { input: object; answer: readonly VoucherBatch[] };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
   "has-voucher-batches": { input: object; answer: boolean };
   /** Finds a voucher, redeemed or not, by the hash of its code. */
@@ -31,6 +33,10 @@ export const voucherQueries: QueryTable<VoucherQueries> = {
         return (yield* work).filter(({ batch }) => isSubScope(batch.within, reach));
       },
     },
+  },
+  "voucher-batch-records": {
+    answer: (state) => [...state.scan("/q/voucher-batch/")].sort((a, b) => b.madeAt - a.madeAt),
+    scope: { filter: (all, { reach }) => all.filter(({ within }) => isSubScope(within, reach)) },
   },
   "voucher-batch": {
     answer: (state, query) => state.get(keys.voucherBatch(query.batch)),

@@ -25,8 +25,8 @@ async function createKeyEndpoint(
 }
 
 /**
- * The letter that stands for each API key scope in `routeCallers`, the table of who can call each route. No
- * route in that table is marked "R", because the `read` scope allows no changes.
+ * The letter that stands for each API key scope in `routeCallers`, the table of who can call each route. "R"
+ * marks a POST that only reads, because the `read` scope allows no changes.
  */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 

@@ -27,6 +27,7 @@ const listOf = ({ login, site, department }: Side): string =>
 const peopleTrials: Trials = {
   "POST /users": ({ login, site, department }) => ({ body: { login: `${login}-2`, site, department } }),
   "POST /guests": ({ site, department }) => ({ body: { endsAt, site, department } }),
+  "POST /search": () => ({ body: { search: "o" }, isOwn: true }),
   "PATCH /users/{login}": send({ comment: "changed", groups: ["pupils"], activities: ["choir"] }),
   "POST /undo": async ({ asAdministrator, login }) => {
     await asAdministrator(`PATCH users/${login}`, { comment: "a mistake" });

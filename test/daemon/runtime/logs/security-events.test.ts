@@ -39,6 +39,19 @@ test("a security event stores nothing about its user except the id and login", (
   });
 });
 
+test("a look-up of a card that a page repeats gets one line a minute", () => {
+  const { record, lines, flush } = setUp();
+  const lookUp = (login: string): void =>
+    record({ kind: "card-lookup", way: "web", by: "sam", user: { id: login, login } });
+  for (const login of ["kim", "kim", "ann", "kim"]) lookUp(login);
+  flush();
+  lookUp("kim");
+  assert.deepEqual(
+    lines.map(({ login }) => login),
+    ["kim", "ann", "kim"],
+  );
+});
+
 test("a flood of security events from one address is summarised, while other addresses are still logged", () => {
   const { record, lines, clock } = setUp();
   for (let i = 0; i < 5_000; i++) record({ kind: "wrong-try", way: "web", address: "192.0.2.7" });

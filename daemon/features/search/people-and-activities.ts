@@ -1,0 +1,72 @@
+// Finds people and activities for the search.
+import type { Core } from "#core.ts";
+import type { User } from "#domain/people/user.ts";
+import { containsAllWords, containsText, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { lookUpCard, searchTextOfUnit } from "#features/people/index.ts";
+import { listSearchedDetails } from "#state/people/person-details.ts";
+import type { CardHolder } from "#state/queries/access/credentials.ts";
+import { formatDate } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { type Finder, joinDetails, maxResultsOfKind, referenceOf } from "./finder.ts";
+import type { SearchResultView } from "./routes.ts";
+
+const maxLeavers = 4;
+const maxDetailLength = 60;
+
+/** Lists a card's holder, then people by their names, then by their other details, and last those who have left. */
+export const findPeople: Finder = (core, text, caller) => {
+  const { language } = caller;
+  const words = splitSearchWords(text);
+  const list = (filter: { closed: boolean; inDetails: boolean; limit: number }): readonly User[] =>
+    core.accounting.query({ name: "people", sort: "login", down: false, words, ...filter }).users;
+  const named = list({ closed: false, inDetails: false, limit: maxResultsOfKind });
+  const others =
+    named.length < maxResultsOfKind ? list({ closed: false, inDetails: true, limit: maxResultsOfKind }) : [];
+  const present = [...new Map([...named, ...others].map((user) => [user.id, user])).values()];
+  const holder = lookUpCard(core, caller, text);
+  const matches = [...present.slice(0, maxResultsOfKind), ...list({ closed: true, inDetails: true, limit: maxLeavers })]
+    .filter(({ id }) => id !== holder?.user.id)
+    .map((user) => toPersonResult(core, user, language, findMatchedDetail(user, words)));
+  if (!holder) return matches;
+  const card = describeCard(core, holder, language);
+  return [{ ...toPersonResult(core, holder.user, language, card), isExact: true }, ...matches];
+};
+
+function toPersonResult({ accounting }: Core, user: User, language: Language, foundBy?: string): SearchResultView {
+  const { name, login, department, closed } = user;
+  const place = closed
+    ? say(language, "person.state.closed")
+    : department && accounting.query({ name: "unit-title", kind: "department", unit: department });
+  return { kind: "person", id: referenceOf(user), title: name, detail: joinDetails(place, login, foundBy) };
+}
+
+/** Returns the address, former login or note that has a word which the person's name and login lack. */
+function findMatchedDetail(user: User, words: readonly string[]): string | undefined {
+  const shown = foldForSearch([user.name, user.login, user.department, user.groups].join(" "));
+  const word = words.find((each) => !containsText(shown, each));
+  const detail = word && listSearchedDetails(user).find((each) => containsText(foldForSearch(each), word));
+  return detail && detail.length > maxDetailLength ? `${detail.slice(0, maxDetailLength).toWellFormed()}…` : detail;
+}
+
+function describeCard({ zone }: Core, { expiredAt, isRevoked }: CardHolder, language: Language): string {
+  if (isRevoked) return say(language, "search.card.revoked");
+  return expiredAt === undefined
+    ? say(language, "search.card")
+    : say(language, "search.card.expired", { at: formatDate(language, expiredAt, zone) });
+}
+
+export const findActivities: Finder = ({ accounting }, text, { language }) => {
+  const words = splitSearchWords(text);
+  return accounting
+    .query({ name: "units", kind: "activity" })
+    .map(({ unit }) => unit)
+    .filter((unit) => containsAllWords(foldForSearch(searchTextOfUnit(unit)), words))
+    .sort((a, b) => Number(a.closed ?? false) - Number(b.closed ?? false))
+    .slice(0, maxResultsOfKind)
+    .map(({ name, code, title = code ?? name, client, closed }) => ({
+      kind: "activity",
+      id: name,
+      title: joinDetails(code !== title && code, title),
+      detail: joinDetails(client, closed && say(language, "activities.closed")),
+    }));
+};
