@@ -16,8 +16,8 @@ import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
 import { request } from "#runtime/outgoing/http-request.ts";
-import type { Language } from "#words/index.ts";
 import { mayBeCardNumber } from "#words/card-like.ts";
+import type { Language } from "#words/index.ts";
 import { connectSecurely } from "./secure-connection.ts";
 import { usageError } from "./usage-error.ts";
 
@@ -231,7 +231,11 @@ export class Client {
     const headers: Record<string, string> = {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
-      ...defined({ "content-type": body && type, "idempotency-key": input.once, "quoin-search": hiddenSearch }),
+      ...defined({
+        "content-type": body && type,
+        "idempotency-key": input.once,
+        "quoin-search": hiddenSearch,
+      }),
       ...input.headers,
       ...(body && { "content-length": String("file" in body ? (await stat(body.file)).size : body.length) }),
     };

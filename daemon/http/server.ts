@@ -226,7 +226,9 @@ function mountRoute(
       const document = route.document
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
-      const passphrase = route.sealed ? defined({ passphrase: readTextHeader(request, "quoin-passphrase") }) : {};
+      const passphrase = route.sealed
+        ? defined({ passphrase: readTextHeader(request, "quoin-passphrase") })
+        : {};
       const scopedContext = restrictToCaller(context, principal, permissionOf(request, principal));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });

@@ -123,7 +123,10 @@ export async function sendRequest<N extends RouteName>(
 
       headers: {
         ...(body === undefined ? {} : { "content-type": "application/json" }),
-        ...defined({ "idempotency-key": key, "quoin-search": search ? encodeURIComponent(String(search).replace(/\p{Cs}/gu, "")) : undefined }),
+        ...defined({
+          "idempotency-key": key,
+          "quoin-search": search ? encodeURIComponent(String(search).replace(/\p{Cs}/gu, "")) : undefined,
+        }),
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       ...(signal ? { signal } : {}),

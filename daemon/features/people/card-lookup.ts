@@ -40,7 +40,12 @@ export const toPeopleSearch = (
 });
 
 /** Adds the holder's name to a refusal to give or remove a card. Any other outcome is returned as it is. */
-export function nameCardHolder<Outcome>(core: Core, caller: OperatorCaller, number: string, outcome: Outcome): Outcome {
+export function nameCardHolder<Outcome>(
+  core: Core,
+  caller: OperatorCaller,
+  number: string,
+  outcome: Outcome,
+): Outcome {
   if (!isRefusedAs(outcome, "card-taken", "no-such-thing")) return outcome;
   const found = lookUpCard(core, caller, number);
   if (!found || found.isRevoked) return outcome;

@@ -24,7 +24,10 @@ export const findPeople: Finder = (core, text, caller) => {
     named.length < maxResultsOfKind ? list({ closed: false, inDetails: true, limit: maxResultsOfKind }) : [];
   const present = [...new Map([...named, ...others].map((user) => [user.id, user])).values()];
   const holder = lookUpCard(core, caller, text);
-  const matches = [...present.slice(0, maxResultsOfKind), ...list({ closed: true, inDetails: true, limit: maxLeavers })]
+  const matches = [
+    ...present.slice(0, maxResultsOfKind),
+    ...list({ closed: true, inDetails: true, limit: maxLeavers }),
+  ]
     .filter(({ id }) => id !== holder?.user.id)
     .map((user) => toPersonResult(core, user, language, findMatchedDetail(user, words)));
   if (!holder) return matches;
@@ -32,7 +35,12 @@ export const findPeople: Finder = (core, text, caller) => {
   return [{ ...toPersonResult(core, holder.user, language, card), isExact: true }, ...matches];
 };
 
-function toPersonResult({ accounting }: Core, user: User, language: Language, foundBy?: string): SearchResultView {
+function toPersonResult(
+  { accounting }: Core,
+  user: User,
+  language: Language,
+  foundBy?: string,
+): SearchResultView {
   const { name, login, department, closed } = user;
   const place = closed
     ? say(language, "person.state.closed")
@@ -45,7 +53,9 @@ function findMatchedDetail(user: User, words: readonly string[]): string | undef
   const shown = foldForSearch([user.name, user.login, user.department, user.groups].join(" "));
   const word = words.find((each) => !containsText(shown, each));
   const detail = word && listSearchedDetails(user).find((each) => containsText(foldForSearch(each), word));
-  return detail && detail.length > maxDetailLength ? `${detail.slice(0, maxDetailLength).toWellFormed()}…` : detail;
+  return detail && detail.length > maxDetailLength
+    ? `${detail.slice(0, maxDetailLength).toWellFormed()}…`
+    : detail;
 }
 
 function describeCard({ zone }: Core, { expiredAt, isRevoked }: CardHolder, language: Language): string {

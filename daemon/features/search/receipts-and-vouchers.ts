@@ -3,6 +3,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { money } from "#domain/money/money.ts";
 import type { VoucherBatch } from "#domain/money/voucher.ts";
+import { refuseIfSpent } from "#domain/money/voucher.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
@@ -11,7 +12,6 @@ import { findVoucher } from "#features/vouchers/index.ts";
 import { formatDate, formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { refuseIfSpent } from "#domain/money/voucher.ts";
 import { type Finder, joinDetails, maxResultsOfKind, referenceOf } from "./finder.ts";
 import type { SearchResultView } from "./routes.ts";
 
@@ -46,7 +46,8 @@ export const findTillReceipts: Finder = async (core, text, { language }) => {
   const { accounting } = core;
   const [, name, serial] = /^(.+)-([a-z]*\d+)$/.exec(withoutLabel(text)) ?? [];
   if (!serial) return [];
-  const { till, state } = accounting.query({ name: "tills" }).find(({ till }) => foldForSearch(till.name) === name) ?? {};
+  const { till, state } =
+    accounting.query({ name: "tills" }).find(({ till }) => foldForSearch(till.name) === name) ?? {};
   const found = till && (await findReceipts(core, till.name, `${till.name}-${serial.toUpperCase()}`));
   if (!found || isRefusal(found)) return [];
   return found.receipts.map(({ receipt: number, login, ...receipt }) => {
@@ -64,7 +65,8 @@ export const findLedgerReceipts: Finder = (core, text, { language }) => {
   const number = withoutLabel(text);
   if (!/^[1-9]\d*$/.test(number) || Number(number) > books.rowCount) return [];
   const [entry] = books.entries({ before: Number(number) + 1 });
-  if (entry?.seq !== Number(number) || (entry.row.kind !== "charge" && entry.row.kind !== "top-up")) return [];
+  if (entry?.seq !== Number(number) || (entry.row.kind !== "charge" && entry.row.kind !== "top-up"))
+    return [];
   const { user, login, legs, at } = entry.row;
   // A row whose login was erased must not lead to its person.
   const payer = login ? accounting.query({ name: "user", id: user }) : undefined;
@@ -89,7 +91,9 @@ export const findVoucherBatches: Finder = (core, text, { language }) => {
   const batch = batches.find(({ id }) => id === voucher?.batch);
   if (voucher && batch) {
     const spent = refuseIfSpent(voucher, batch, clock.now());
-    const state = spent ? refusalSentence(language, spent, currency, zone) : say(language, "search.voucher.unused");
+    const state = spent
+      ? refusalSentence(language, spent, currency, zone)
+      : say(language, "search.voucher.unused");
     return [{ ...toResult({ ...batch, amount: voucher.amount }, state), isExact: true }];
   }
   const words = splitSearchWords(text);

@@ -41,7 +41,9 @@ export const routes = defineRoutes("people", {
         ),
     }),
     answer: z.object({
-      results: z.array(result).describe("The best few of each kind that the caller may see, exact ones first."),
+      results: z
+        .array(result)
+        .describe("The best few of each kind that the caller may see, exact ones first."),
     }),
   },
 });

@@ -6,7 +6,13 @@ import { userAccount } from "#domain/ids.ts";
 import { creditOf } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
-import { computeVisitBill, findVisitorByCode, listVouchers, maxVisitRows, recordCardLookup } from "#features/people/index.ts";
+import {
+  computeVisitBill,
+  findVisitorByCode,
+  listVouchers,
+  maxVisitRows,
+  recordCardLookup,
+} from "#features/people/index.ts";
 import type { Caller } from "#http/handler.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";

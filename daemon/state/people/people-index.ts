@@ -161,7 +161,9 @@ export class PeopleIndex {
   readonly #byEmail = new IdsByName();
   /** Sorted indexes of the columns that have been used. */
   readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();
-  readonly #texts = new SearchTexts<Person>((person) => `${joinColumns(person)}\t${withoutDomains(person.details)}`);
+  readonly #texts = new SearchTexts<Person>(
+    (person) => `${joinColumns(person)}\t${withoutDomains(person.details)}`,
+  );
   /** The answers of `within`, until somebody comes, goes or changes their units. */
   readonly #idsByReach = new Map<string, readonly UserId[]>();
   readonly #leaversWithCredit = new Set<UserId>();
@@ -197,7 +199,11 @@ export class PeopleIndex {
       .filter(([column]) => !known || known[column] !== after[column])
       .map(([, people]) => people);
     if (known) for (const people of affectedIndexes) people.delete(known);
-    if (person.details !== facts.details || searchedColumns.some((column) => person[column] !== after[column])) person.block.text = undefined;
+    if (
+      person.details !== facts.details ||
+      searchedColumns.some((column) => person[column] !== after[column])
+    )
+      person.block.text = undefined;
     if (known && !known.closed) known.membership.members -= 1;
     if (!facts.closed) facts.membership.members += 1;
     if (person.email !== facts.email) {
@@ -379,7 +385,11 @@ export class PeopleIndex {
   #search(words: readonly string[], inDetails = false, also?: UserId): Person[] {
     const found = this.#texts.search(words.map(withoutDomains)).filter((person) =>
       // The search texts have more than the columns, and less than the whole addresses.
-      words.every((word) => (inDetails && (!word.includes("@") || containsText(person.details, word))) || hasInColumns(person, word)),
+      words.every(
+        (word) =>
+          (inDetails && (!word.includes("@") || containsText(person.details, word))) ||
+          hasInColumns(person, word),
+      ),
     );
     const added = also && this.#people.get(also);
     return added && !found.includes(added) ? [...found, added] : found;

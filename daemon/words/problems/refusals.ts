@@ -286,7 +286,12 @@ export const refusalRules = {
   "network-not-pending": gone,
   "no-such-thing": {
     ...absent,
-    more: { holder: ["holder"], simulated: ["kind", "name", "settings"], named: ["kind", "name"], kind: ["kind"] },
+    more: {
+      holder: ["holder"],
+      simulated: ["kind", "name", "settings"],
+      named: ["kind", "name"],
+      kind: ["kind"],
+    },
   },
   "update-by-system": conflict,
   "update-under-way": conflict,

@@ -213,7 +213,10 @@ test('searching for an action such as "badge" asks for a user and opens it on th
     .waitFor();
 });
 
-test("a card on a reader opens its holder, and its number gets into no address", { skip, timeout }, async () => {
+test("a card on a reader opens its holder, and its number gets into no address", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const card = "4123456789";
   await addPerson(box, { login: "kim", name: "Kim Carter", card });
@@ -243,5 +246,8 @@ test("a card on a reader opens its holder, and its number gets into no address",
   await page.getByRole("link", { name: "Amélie" }).waitFor({ state: "detached" });
   await page.getByRole("link", { name: "Kim Carter" }).waitFor();
   assert.equal(await page.getByRole("searchbox").inputValue(), card);
-  assert.deepEqual(urls.filter((url) => url.includes(card) || url.includes(`=${card.slice(0, 4)}`)), []);
+  assert.deepEqual(
+    urls.filter((url) => url.includes(card) || url.includes(`=${card.slice(0, 4)}`)),
+    [],
+  );
 });

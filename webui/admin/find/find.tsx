@@ -17,7 +17,10 @@ export function SearchPalette() {
   const { say } = useWords();
   const field = useRef<HTMLInputElement>(null);
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
-  const { typed, write, finding, command, doing, choose, back, leave, deferEnter } = usePalette(combobox, field);
+  const { typed, write, finding, command, doing, choose, back, leave, deferEnter } = usePalette(
+    combobox,
+    field,
+  );
   useHotkeys([["mod+K", () => field.current?.select()]], []);
   /** While a confirmation is shown, handle Enter and Escape here before the combobox sees them. */
   const onKeyDownCapture = (event: KeyboardEvent): void => {
@@ -144,7 +147,17 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
     setEntered(false);
     if (topResultId && combobox.dropdownOpened) choose(topResultId);
   });
-  return { typed, write, finding, command: pendingCommand, doing, choose, leave, back: () => write(typed), deferEnter };
+  return {
+    typed,
+    write,
+    finding,
+    command: pendingCommand,
+    doing,
+    choose,
+    leave,
+    back: () => write(typed),
+    deferEnter,
+  };
 }
 
 function idOf(found: SearchResult): string {

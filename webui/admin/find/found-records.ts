@@ -43,7 +43,10 @@ export function useFoundRecords(text: string): FoundRecords {
   };
 }
 
-function urlOf({ kind, id, title, person, till }: SearchResultView, may: ReturnType<typeof usePermissions>): string {
+function urlOf(
+  { kind, id, title, person, till }: SearchResultView,
+  may: ReturnType<typeof usePermissions>,
+): string {
   switch (kind) {
     case "person":
       return accountUrl(id);

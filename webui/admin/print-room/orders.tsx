@@ -43,7 +43,12 @@ export function OrdersPage() {
   return (
     <>
       <PageHead>
-        <SearchField className={classes.search} placeholder={say("orders.search")} value={filter} change={setFilter} />
+        <SearchField
+          className={classes.search}
+          placeholder={say("orders.search")}
+          value={filter}
+          change={setFilter}
+        />
         <MoreMenu>
           <Allowed to="prices.change">
             <Menu.Item onClick={aside.add}>{say("orders.offer")}</Menu.Item>

@@ -83,7 +83,9 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
           />
         ))}
       </div>
-      {(till.ever.receipts > maxShown || searchedNumber !== "") && <ReceiptSearch key={searchedNumber} number={searchedNumber} seek={setSearchedNumber} />}
+      {(till.ever.receipts > maxShown || searchedNumber !== "") && (
+        <ReceiptSearch key={searchedNumber} number={searchedNumber} seek={setSearchedNumber} />
+      )}
       {mail.data && (
         <Text role="status" size="sm">
           {say("till.receipt.mailed", { receipt: mail.data.receipt })}
@@ -124,7 +126,13 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
 }
 
 /** Finds an older receipt by its number, such as for a cheque that bounces weeks later. */
-function ReceiptSearch({ number, seek }: { readonly number: string; readonly seek: (receipt: string) => void }) {
+function ReceiptSearch({
+  number,
+  seek,
+}: {
+  readonly number: string;
+  readonly seek: (receipt: string) => void;
+}) {
   const { say } = useWords();
   const form = useFields({ typed: number });
   const { typed } = form.values;

@@ -1,9 +1,9 @@
 // Queries about cards, print codes and personal queue tokens.
 
-import { defined } from "#domain/defined.ts";
-import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
+import { isRevoked } from "#domain/people/revoked-credentials.ts";
 import { hasEndedCode } from "#domain/people/slip.ts";
 import { isCardValid, type PrintCode, type User, type UserCard } from "#domain/people/user.ts";
 import { slipCodeCutoffOf } from "#state/migrations/slip-codes.ts";

@@ -32,7 +32,10 @@ async function startDesk(clock?: ManualClock): Promise<ServedBox> {
 }
 
 async function search(caller: Endpoint, text: string): Promise<SearchResultView[]> {
-  const answer = await requestApi(caller, "POST", "/api/v1/search", { body: { search: text }, headers: english });
+  const answer = await requestApi(caller, "POST", "/api/v1/search", {
+    body: { search: text },
+    headers: english,
+  });
   assert.equal(answer.status, 200, answer.text);
   return answer.json.results;
 }
@@ -52,15 +55,28 @@ async function createKey(it: ServedBox, scope: string): Promise<Endpoint> {
 }
 
 const listLookups = ({ box }: ServedBox): string[] =>
-  box.securityEvents.filter(({ kind }) => kind === "card-lookup").map(({ by, user }) => `${by} ${user?.login}`);
+  box.securityEvents
+    .filter(({ kind }) => kind === "card-lookup")
+    .map(({ by, user }) => `${by} ${user?.login}`);
 
 test("the search, the list and the command line find a person by card, address, former login or note", async () => {
   await using it = await startDesk();
-  for (const text of [card, "04 12:34-56 78", "Kimmy@Saint-Martin.example", "kimmy", "ksmith", "kim UMBRELLA"]) {
+  for (const text of [
+    card,
+    "04 12:34-56 78",
+    "Kimmy@Saint-Martin.example",
+    "kimmy",
+    "ksmith",
+    "kim UMBRELLA",
+  ]) {
     assert.deepEqual(await find(it.web, text), ["person carter"], text);
     assert.deepEqual(await listLogins(it.web, text), ["carter"], text);
     for (const command of [["search"], ["user", "list", "--search"]])
-      assert.match((await runQuoinInProcess([...command, text, "--data", it.data])).stdout, /Kim Carter/, text);
+      assert.match(
+        (await runQuoinInProcess([...command, text, "--data", it.data])).stdout,
+        /Kim Carter/,
+        text,
+      );
   }
   for (const text of ["041234567", "0555555555", "kimmy@elsewhere.example"]) {
     assert.deepEqual(await find(it.web, text), [], text);
@@ -133,7 +149,10 @@ test("a refusal to give or remove a card names its holder to staff who may know,
   assert.deepEqual(listLookups(it), ["api carter", "api carter"]);
   await mustRequest(it.socket, "PATCH users/ann", { site: "north" });
   const nora = await signInBrowser(it, "nora", ["secretary"], { sites: ["north"] });
-  for (const text of [await refuse(nora, "users/ann/cards"), await refuse(await signInBrowser(it, "ann"), "me/cards")]) {
+  for (const text of [
+    await refuse(nora, "users/ann/cards"),
+    await refuse(await signInBrowser(it, "ann"), "me/cards"),
+  ]) {
     assert.match(text, /card-taken/);
     assert.doesNotMatch(text, /carter/i);
   }
@@ -143,13 +162,26 @@ test("receipts, vouchers, orders and jobs are found by their numbers and titles,
   await using it = await startDesk();
   await mustRequest(it.socket, "PUT tills/desk", {});
   await mustRequest(it.socket, "POST tills/desk/opening", { float: 0 });
-  const { receipt } = await mustRequest(it.socket, "POST tills/desk/payments", { login: "carter", amount: 20_000 });
+  const { receipt } = await mustRequest(it.socket, "POST tills/desk/payments", {
+    login: "carter",
+    amount: 20_000,
+  });
   const row = it.box.world.rows.findLastIndex(({ kind }) => kind === "top-up") + 1;
-  const { batch, codes } = await mustRequest(it.socket, "POST vouchers", { title: "Open day", amount: 10_000, count: 2 });
+  const { batch, codes } = await mustRequest(it.socket, "POST vouchers", {
+    title: "Open day",
+    amount: 10_000,
+    count: 2,
+  });
   await mustRequest(it.socket, "POST users/ann/vouchers", { code: codes[1] });
   await mustRequest(it.socket, "PUT print-room", { open: true, papers: [], bindings: [] });
-  const job = it.box.hold("Physics exam", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
-  const order = await mustRequest(await signInBrowser(it, "ann"), "POST me/orders", { job: job.id, copies: 2 });
+  const job = it.box.hold(
+    "Physics exam",
+    it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id,
+  );
+  const order = await mustRequest(await signInBrowser(it, "ann"), "POST me/orders", {
+    job: job.id,
+    copies: 2,
+  });
   const expected = [
     [receipt.toUpperCase(), `receipt ${receipt}`],
     [`Reçu, réf. ${row}`, `receipt ${row}`],
@@ -170,13 +202,20 @@ test("receipts, vouchers, orders and jobs are found by their numbers and titles,
   assert.match(paid?.detail ?? "", /^Kim Carter · €2\.00 · /);
   assert.match((await search(it.web, codes[0]))[0]?.detail ?? "", /has not been used/);
   assert.doesNotMatch((await search(it.web, codes[1]))[0]?.detail ?? "", /has not been used/);
-  assert.deepEqual(await find(await signInBrowser(it, "audrey", ["auditor"]), "physics"), [], "a hidden title");
+  assert.deepEqual(
+    await find(await signInBrowser(it, "audrey", ["auditor"]), "physics"),
+    [],
+    "a hidden title",
+  );
 });
 
 test("a search that is empty, too long or wrongly encoded is refused", async () => {
   await using it = await startDesk();
   for (const text of [" ", "x".repeat(65)])
-    assert.equal((await requestApi(it.web, "POST", "/api/v1/search", { body: { search: text } })).json.code, "bad-input");
+    assert.equal(
+      (await requestApi(it.web, "POST", "/api/v1/search", { body: { search: text } })).json.code,
+      "bad-input",
+    );
   const broken = await requestApi(it.web, "GET", "/api/v1/users", { headers: { "quoin-search": "%E0" } });
   assert.equal(broken.json.code, "bad-input");
 });

@@ -6,7 +6,11 @@ import { callApi } from "#shared/api.ts";
  * Waits for one card at the terminal's reader. That card signs nobody in, so a page that somebody has left open must
  * not go on taking them.
  */
-export function useCardReader(terminal: string | undefined, onCard: (number: string) => void, onError?: (error: unknown) => void): void {
+export function useCardReader(
+  terminal: string | undefined,
+  onCard: (number: string) => void,
+  onError?: (error: unknown) => void,
+): void {
   const listeners = useRef({ onCard, onError });
   listeners.current = { onCard, onError };
   useEffect(() => {
