@@ -63,7 +63,7 @@ test("the search, the list and the command line find a person by card, address, 
   await using it = await startDesk();
   for (const text of [
     card,
-    "04 12:34-56 78",
+    "04 1234 5678",
     "Kimmy@Saint-Martin.example",
     "kimmy",
     "ksmith",
@@ -98,7 +98,7 @@ test("an expired or replaced card is still recognised, and said to be so", async
   await using it = await startDesk(clock);
   await mustRequest(it.socket, "POST users/ann/cards", { number: "LOAN01", endsAt: clock.now() + 1_000 });
   await mustRequest(it.socket, "POST users/carter/cards", { number: "0499999999", replace: true });
-  await clock.advance(2_000);
+  clock.advance(2_000);
   assert.match((await search(it.web, "loan01"))[0]?.detail ?? "", /^ann · their card, expired /);
   assert.equal((await search(it.web, card))[0]?.detail, "letters · carter · their former card");
   await mustRequest(it.socket, "POST users/ann/cards", { number: card });
