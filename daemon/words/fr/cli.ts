@@ -46,8 +46,7 @@ export const cli: Translation<typeof english> = {
   "cli.option.json": "Pour les programmes : un objet, l'argent en dix-millièmes",
   "cli.option.language": "La langue des réponses",
   "cli.option.administrator": "Administrateur ; --no-administrator retire ce droit",
-  "cli.option.search":
-    "Un numéro de carte, ou une partie du nom, de l'identifiant, de l'e-mail ou du commentaire",
+  "cli.option.search": "Un numéro de carte, ou une partie du nom, identifiant, e-mail ou commentaire",
   "cli.option.reason": "Motif, noté dans les comptes",
   "cli.option.name": "Le nom de la personne",
   "cli.option.limited": "Imprime dans la limite du crédit (par défaut)",
