@@ -42,5 +42,11 @@ export const containsText = (text: string, wanted: string): boolean =>
     ? straightenApostrophes(text).includes(straightenApostrophes(wanted))
     : text.includes(wanted);
 
+export type TextTest = (text: string) => boolean;
+
+/** Like {@link containsText}, for testing many texts. */
+export const createTextTest = (wanted: string): TextTest =>
+  apostrophe.test(wanted) ? (text) => containsText(text, wanted) : (text) => text.includes(wanted);
+
 export const containsAllWords = (text: string, words: readonly string[]): boolean =>
   words.every((word) => containsText(text, word));

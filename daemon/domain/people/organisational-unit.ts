@@ -99,3 +99,6 @@ export interface UnitView {
   readonly unit: Unit;
   readonly members: number;
 }
+
+export const searchTextOfUnit = ({ title, name, code, client, comment }: Unit): string =>
+  [title, name, code, client, comment].join(" ");

@@ -5,7 +5,7 @@ import { isOwnDevice, isSessionExpired } from "#domain/access/session-lifetime.t
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
-import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
+import { searchTextOfUnit, type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
@@ -47,7 +47,7 @@ import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
 import { requestPasswordReset } from "./slips/password-reset.ts";
 import { previewSlips } from "./slips/plan.ts";
-import { buildUnitDetails, searchTextOfUnit, toUnitView } from "./unit-view.ts";
+import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
 import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";

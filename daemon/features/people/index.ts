@@ -22,7 +22,6 @@ export { handlers } from "./handlers.ts";
 export { isLeaversAddress } from "./leavers-address.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
-export { searchTextOfUnit } from "./unit-view.ts";
 export { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
 export { giveRestAsVoucher, listVouchers, maxVisitRows } from "./visit-voucher.ts";
 export { findVisitorByCode, type Visits } from "./visits.ts";

@@ -2,7 +2,7 @@
 
 import type { Core } from "#core.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
-import type { Unit, UnitView as UnitWithMembers } from "#domain/people/organisational-unit.ts";
+import type { UnitView as UnitWithMembers } from "#domain/people/organisational-unit.ts";
 import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { listLinkedGroups } from "./nested-groups.ts";
@@ -32,6 +32,3 @@ export function toUnitView({ accounting }: Core, { unit, members }: UnitWithMemb
   const manager = head && { login: head.login, name: head.name };
   return completeView({ closed: false, version: 0, ...unit, members, manager });
 }
-
-export const searchTextOfUnit = ({ title, name, code, client, comment }: Unit): string =>
-  [title, name, code, client, comment].join(" ");

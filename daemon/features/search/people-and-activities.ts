@@ -1,8 +1,8 @@
 // Finds people and activities for the search.
 import type { Core } from "#core.ts";
 import type { User } from "#domain/people/user.ts";
-import { containsAllWords, containsText, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
-import { lookUpCard, searchTextOfUnit } from "#features/people/index.ts";
+import { containsText, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { lookUpCard } from "#features/people/index.ts";
 import { listSearchedDetails } from "#state/people/person-details.ts";
 import type { CardHolder } from "#state/queries/access/credentials.ts";
 import { formatDate } from "#words/format.ts";
@@ -10,24 +10,15 @@ import { type Language, say } from "#words/index.ts";
 import { type Finder, joinDetails, maxResultsOfKind, referenceOf } from "./finder.ts";
 import type { SearchResultView } from "./routes.ts";
 
-const maxLeavers = 4;
 const maxDetailLength = 60;
 
 /** Lists a card's holder, then people by their names, then by their other details, and last those who have left. */
 export const findPeople: Finder = (core, text, caller) => {
   const { language } = caller;
   const words = splitSearchWords(text);
-  const list = (filter: { closed: boolean; inDetails: boolean; limit: number }): readonly User[] =>
-    core.accounting.query({ name: "people", sort: "login", down: false, words, ...filter }).users;
-  const named = list({ closed: false, inDetails: false, limit: maxResultsOfKind });
-  const others =
-    named.length < maxResultsOfKind ? list({ closed: false, inDetails: true, limit: maxResultsOfKind }) : [];
-  const present = [...new Map([...named, ...others].map((user) => [user.id, user])).values()];
   const holder = lookUpCard(core, caller, text);
-  const matches = [
-    ...present.slice(0, maxResultsOfKind),
-    ...list({ closed: true, inDetails: true, limit: maxLeavers }),
-  ]
+  const matches = core.accounting
+    .query({ name: "best-people", words, limit: maxResultsOfKind })
     .filter(({ id }) => id !== holder?.user.id)
     .map((user) => toPersonResult(core, user, language, findMatchedDetail(user, words)));
   if (!holder) return matches;
@@ -65,18 +56,12 @@ function describeCard({ zone }: Core, { expiredAt, isRevoked }: CardHolder, lang
     : say(language, "search.card.expired", { at: formatDate(language, expiredAt, zone) });
 }
 
-export const findActivities: Finder = ({ accounting }, text, { language }) => {
-  const words = splitSearchWords(text);
-  return accounting
-    .query({ name: "units", kind: "activity" })
-    .map(({ unit }) => unit)
-    .filter((unit) => containsAllWords(foldForSearch(searchTextOfUnit(unit)), words))
-    .sort((a, b) => Number(a.closed ?? false) - Number(b.closed ?? false))
-    .slice(0, maxResultsOfKind)
+export const findActivities: Finder = ({ accounting }, text, { language }) =>
+  accounting
+    .query({ name: "best-activities", words: splitSearchWords(text), limit: maxResultsOfKind })
     .map(({ name, code, title = code ?? name, client, closed }) => ({
       kind: "activity",
       id: name,
       title: joinDetails(code !== title && code, title),
       detail: joinDetails(client, closed && say(language, "activities.closed")),
     }));
-};

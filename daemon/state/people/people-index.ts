@@ -13,9 +13,10 @@ import { takenMailboxOf } from "#domain/people/mailbox.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldEntraName } from "#domain/people/windows-name.ts";
-import { containsText, foldForSearch } from "#domain/search-text.ts";
+import { createTextTest, foldForSearch, type TextTest } from "#domain/search-text.ts";
 import { Debtors } from "../money/debtors.ts";
 import { SortedIndex, type SortPosition } from "../storage/sorted-index.ts";
+import { isAmongFirst, keepFirst } from "./first-logins.ts";
 import { IdsByName, joinIndexedNames, WindowsNameIndex } from "./name-index.ts";
 import { listSearchedDetails, withoutDomains } from "./person-details.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
@@ -132,8 +133,8 @@ class Person implements Record<PeopleColumn, string | number> {
 
 const joinColumns = (person: Person): string => searchedColumns.map((column) => person[column]).join("\t");
 
-const hasInColumns = (person: Person, word: string): boolean =>
-  searchedColumns.some((column) => containsText(person[column], word));
+const hasInColumns = ({ login, name, membership }: Person, has: TextTest): boolean =>
+  has(login) || has(name) || has(membership.department) || has(membership.groups);
 
 type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "groups">;
 
@@ -264,6 +265,22 @@ export class PeopleIndex {
     return this.#findMatches({ ...search, closed: false }, nesting, () => true) ?? [];
   }
 
+  /** Lists who matches by name, then who matches only by details, each by login. Half as many leavers follow. */
+  listBest({
+    words,
+    within = "everywhere",
+    limit,
+  }: Pick<PeopleQuery, "words" | "within" | "limit">): UserId[] {
+    const [named, others, left]: [Person[], Person[], Person[]] = [[], [], []];
+    const tests = words.map(createTextTest);
+    for (const person of this.#findMatches({ words, within, inDetails: true }) ?? []) {
+      if (person.closed) keepFirst(left, person, Math.ceil(limit / 2));
+      else if (isAmongFirst(named, person, limit))
+        keepFirst(tests.every((has) => hasInColumns(person, has)) ? named : others, person, limit);
+    }
+    return [...[...named, ...others].slice(0, limit), ...left].map(({ id }) => id);
+  }
+
   /** Lists the active members of a unit, in the order of their logins. */
   *listMembers(unit: UnitName, within: Reach, nesting: Nesting): LongWork<UserId[]> {
     const found = this.#findMatches({ words: [], closed: false, unit, within }, nesting) ?? [];
@@ -328,7 +345,7 @@ export class PeopleIndex {
     return { ids: ids.slice(0, limit), total, next: { at: last[sort], id: last.id } };
   }
 
-  /** Returns the people who match the filter, or undefined if it matches all active users. */
+  /** Returns the people who match the filter, or undefined if it matches all active users. Without `closed`, words also find leavers. */
   #findMatches(
     {
       words,
@@ -341,7 +358,7 @@ export class PeopleIndex {
       withoutGuests,
       unit,
       within = "everywhere",
-    }: PeopleSearch & Pick<PeopleQuery, "closed" | "owed">,
+    }: PeopleSearch & Partial<Pick<PeopleQuery, "closed" | "owed">>,
     nesting?: Nesting,
     test?: PersonTest,
   ): Person[] | undefined {
@@ -366,7 +383,7 @@ export class PeopleIndex {
         ? this.#closedPeople
         : this.#people.values()) {
       if (
-        person.closed !== closed ||
+        person.closed !== (closed ?? person.closed) ||
         person.joined ||
         (!person.owed && (owed || person.login === "")) ||
         (person.guest ? withoutGuests : guests) ||
@@ -383,14 +400,13 @@ export class PeopleIndex {
   }
 
   #search(words: readonly string[], inDetails = false, also?: UserId): Person[] {
-    const found = this.#texts.search(words.map(withoutDomains)).filter((person) =>
-      // The search texts have more than the columns, and less than the whole addresses.
-      words.every(
-        (word) =>
-          (inDetails && (!word.includes("@") || containsText(person.details, word))) ||
-          hasInColumns(person, word),
-      ),
-    );
+    // The search texts have more than the columns, and less than the whole addresses.
+    const tests = (inDetails ? words.filter((word) => word.includes("@")) : words).map(createTextTest);
+    const found = this.#texts
+      .search(words.map(withoutDomains))
+      .filter((person) =>
+        tests.every((has) => (inDetails && has(person.details)) || hasInColumns(person, has)),
+      );
     const added = also && this.#people.get(also);
     return added && !found.includes(added) ? [...found, added] : found;
   }

@@ -121,6 +121,11 @@ export class UnitLabels {
     return counts;
   }
 
+  /** Lists the units that any person is in, even a closed one. */
+  listNames(kind: UnitKind): MapIterator<string> {
+    return this.#byUnit[kind].keys();
+  }
+
   count(unit: UnitName, nesting?: Nesting, within: Reach = "everywhere"): number {
     const serial = ++this.#countSerial;
     let members = 0;

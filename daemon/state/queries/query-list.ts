@@ -28,6 +28,7 @@ import { type CreditQueries, creditQueries } from "./money/credit.ts";
 import { type PaymentQueries, paymentQueries } from "./money/payments.ts";
 import { type TillQueries, tillQueries } from "./money/tills.ts";
 import { type VoucherQueries, voucherQueries } from "./money/vouchers.ts";
+import { type BestMatchQueries, bestMatchQueries } from "./people/best-matches.ts";
 import { type DirectoryQueries, directoryQueries } from "./people/directories.ts";
 import { type PeopleQueries, peopleQueries } from "./people/people.ts";
 import { type PrivacyQueries, privacyQueries } from "./people/privacy.ts";
@@ -49,6 +50,7 @@ export interface AllQueries
     PrinterQueries,
     TerminalQueries,
     PeopleQueries,
+    BestMatchQueries,
     CredentialQueries,
     SignInQueries,
     DirectoryQueries,
@@ -91,6 +93,7 @@ export const queries: QueryTable<AllQueries> = {
   ...printerQueries,
   ...terminalQueries,
   ...peopleQueries,
+  ...bestMatchQueries,
   ...credentialQueries,
   ...signInQueries,
   ...directoryQueries,

@@ -93,6 +93,18 @@ test("a name comes before a note that mentions it, and a word of the site's doma
   assert.deepEqual(await listLogins(it.web, "@saint-martin"), ["carter"]);
 });
 
+test("of many matches the first logins are found, then leavers, then activities with or without a record", async () => {
+  await using it = await startDesk();
+  for (const n of [9, 3, 0, 7, 1, 8, 2, 6, 4, 5])
+    await mustRequest(it.socket, "POST users", { login: `choir${n}`, activities: ["choir-trip"] });
+  await mustRequest(it.socket, "DELETE users/choir0");
+  await mustRequest(it.socket, "PUT activities/music", { title: "Choir and band" });
+  assert.deepEqual(
+    (await search(it.web, "choir")).map(({ title }) => title),
+    [...[1, 2, 3, 4, 5, 6, 7, 8, 0].map((n) => `choir${n}`), "Choir and band", "choir-trip"],
+  );
+});
+
 test("an expired or replaced card is still recognised, and said to be so", async () => {
   const clock = new ManualClock(Date.UTC(2026, 8, 1));
   await using it = await startDesk(clock);
