@@ -20,12 +20,13 @@ const matrix = { ...routeCallers, ...pageCallers };
 /** A director may call what an auditor shares with an operator, a cashier or a department's head. */
 const admitsDirector = (allowed: string): boolean => allowed.includes("u") && /[och]/.test(allowed);
 
-test("a director reads every report and budget, and sends nothing but a trial and a report's export", () => {
+test("a director reads every report and budget, and sends nothing but a search, a trial and an export", () => {
   const routes = Object.entries(routeCallers);
   const admitted = routes.flatMap(([route, allowed]) => (admitsDirector(allowed) ? [route] : []));
   assert.deepEqual(admitted.filter((route) => !route.startsWith("GET ")).sort(), [
     "POST /api/v1/limits/trial",
     "POST /api/v1/report-files",
+    "POST /api/v1/search",
     // It undoes only one's own changes, and a director makes none.
     "POST /api/v1/undo",
   ]);
