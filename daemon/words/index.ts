@@ -2,7 +2,6 @@
 
 export { isExternalHost } from "#domain/access/external-host.ts";
 export { firstPartOf } from "#domain/jobs/job-parts.ts";
-export { watermarkNumberPattern } from "#domain/jobs/watermark.ts";
 export { includesGroup } from "#domain/people/group-nesting.ts";
 export type { AnyFacts } from "#domain/refusal.ts";
 export { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";

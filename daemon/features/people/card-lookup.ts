@@ -3,7 +3,7 @@ import type { Core } from "#core.ts";
 import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
-import { addFacts, isRefusedAs } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
 import type { Caller, OperatorCaller } from "#http/handler.ts";
 import { restrictToPermission } from "#http/operator-scope.ts";
@@ -40,12 +40,12 @@ export const toPeopleSearch = (
 });
 
 /** Adds the holder's name to a refusal to give or remove a card. Any other outcome is returned as it is. */
-export function nameCardHolder<Outcome>(
+export function nameCardHolder(
   core: Core,
   caller: OperatorCaller,
   number: string,
-  outcome: Outcome,
-): Outcome {
+  outcome: User | Refusal,
+): User | Refusal {
   if (!isRefusedAs(outcome, "card-taken", "no-such-thing")) return outcome;
   const found = lookUpCard(core, caller, number);
   if (!found || found.isRevoked) return outcome;

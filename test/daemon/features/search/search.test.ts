@@ -194,7 +194,7 @@ test("receipts, vouchers, orders and jobs are found by their numbers and titles,
     job: job.id,
     copies: 2,
   });
-  const expected = [
+  const expected: [text: string, result: string][] = [
     [receipt.toUpperCase(), `receipt ${receipt}`],
     [`Reçu, réf. ${row}`, `receipt ${row}`],
     ["open day", `vouchers ${batch.id}`],
