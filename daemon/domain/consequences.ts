@@ -13,10 +13,14 @@ export interface NamedPerson {
 }
 
 export type HarmFacts =
+  /** Their account gets an end that lies in the past, and is closed once that can no longer be undone. */
+  | { readonly kind: "ended" }
   /** They could print a page before, or lacked only credit. With `isColor`, black pages still print. */
   | { readonly kind: "cannot-print"; readonly obstacle: Obstacle; readonly isColor?: true }
   /** The directory that checked their password is gone, and they have no other. */
   | { readonly kind: "password" }
+  /** The print rule with this id asks for an approval of their prints, which nobody is left to give. */
+  | { readonly kind: "approver"; readonly rule: string }
   /**
    * Documents that wait could no longer be printed. The people are their owners. Also a queue that loses its last
    * printer or, with `lacksCleared`, a confidential one that keeps only printers which are not cleared.
@@ -45,8 +49,10 @@ export type HarmFacts =
 
 /** Worst first. */
 export const harmKinds = [
+  "ended",
   "cannot-print",
   "password",
+  "approver",
   "documents",
   "terminal",
   "money",

@@ -36,10 +36,16 @@ export function toConsequencesView(
   { isPast = false, hidesPeople }: Wording = {},
 ): ConsequencesView {
   const reader = { ...core, language, titleOf: createTitleLookup(core) };
+  const titleOfRule = (id: string): string =>
+    core.accounting.query({ name: "rules" })?.rules.find((rule) => rule.id === id)?.title ?? id;
   const harms = gatherStrips(found.harms).map(([harm, ...alongside]) => {
     const people = hidesPeople ? [] : [...harm.people];
     const groups = harm.leftGroups.map((group) => reader.titleOf("group", group));
-    const words = describeHarm({ ...reader, isPast }, [{ ...harm, people }, ...alongside], groups);
+    const words = describeHarm(
+      { ...reader, isPast, titleOfRule },
+      [{ ...harm, people }, ...alongside],
+      groups,
+    );
     const remedy = (harm.kind === "documents" && findQueueRemedy(reader, harm)) || words.remedy;
     return { kind: harm.kind, count: harm.count, ...words, remedy, people, leftGroups: [...harm.leftGroups] };
   });

@@ -2,6 +2,8 @@
 import type { ChangeLine, Harm } from "#domain/consequences.ts";
 import type { PagePayer } from "#domain/limits/print-terms.ts";
 import { money } from "#domain/money/money.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { undoWithinMs } from "#domain/undo.ts";
 import { formatMoney, toLowerStart, toUpperStart } from "./format.ts";
 import { localeOf } from "./languages.ts";
 import { pagesOfObstacles } from "./printing/obstacle-pages.ts";
@@ -12,6 +14,7 @@ export interface HarmReader {
   readonly currency: string;
   /** The change has been made already. */
   readonly isPast?: boolean;
+  readonly titleOfRule: (id: string) => string;
 }
 
 interface HarmWords {
@@ -75,7 +78,7 @@ export function describeHarm(
   return { ...words, details: [...names, ...left, ...details, ...more] };
 }
 
-function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): HarmWords {
+function describeFacts({ language, currency, isPast, titleOfRule }: HarmReader, harm: Harm): HarmWords {
   const tense = isPast ? ".done" : "";
   const n = harm.count;
   const format = (amount: number): string => formatMoney(language, money(amount), currency);
@@ -84,6 +87,18 @@ function describeFacts({ language, currency, isPast }: HarmReader, harm: Harm): 
     path: pagesOfObstacles[obstacle],
   });
   switch (harm.kind) {
+    case "ended":
+      return {
+        sentence: say(language, `harm.ended${tense}`, { n }),
+        details: [say(language, "harm.ended.why", { n: undoWithinMs / minuteMs })],
+        remedy: { label: say(language, "harm.password.fix"), path: "/admin/accounts" },
+      };
+    case "approver":
+      return {
+        sentence: say(language, `harm.approver${tense}`, { n }),
+        details: [say(language, "harm.approver.rule", { rule: titleOfRule(harm.rule) })],
+        remedy: { label: say(language, "harm.approver.fix"), path: pagesOfObstacles.rule },
+      };
     case "cannot-print":
       return {
         sentence: say(language, `harm.${harm.isColor ? "no-color" : "cannot-print"}${tense}`, { n }),

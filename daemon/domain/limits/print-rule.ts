@@ -67,10 +67,18 @@ const leftUnder = <Bound extends number>(unit: QuotaUnit, audit: ConditionAudit)
 type Names<Name = string> = readonly Name[];
 type NamedUsers = readonly (UserId | null)[];
 
-function namesOwner(logins: Names, { job }: Print, users: NamedUsers | undefined): boolean {
+type Owner = Pick<RuledJob, "user" | "login" | "department" | "groups">;
+
+function namesOwner(logins: Names, { job }: { readonly job: Owner }, users: NamedUsers | undefined): boolean {
   if (job.user !== undefined && users?.includes(job.user)) return true;
   return accepts(users ? logins.filter((_, n) => users[n] === null) : logins, job.login);
 }
+
+/** Whether a rule's conditions on the owner of a job hold for this person. */
+export const concernsPerson = ({ when, users }: Rule, person: Owner): boolean =>
+  (!when.groups || sharesName(when.groups, person.groups)) &&
+  accepts(when.departments, person.department) &&
+  (!when.logins || namesOwner(when.logins, { job: person }, users));
 
 /** Conditions are tested in this order, so the costly ones come last. */
 export const conditions = {

@@ -217,6 +217,8 @@ export interface User extends PersonProfile {
   readonly suspension?: Suspension;
   /** When the user's access expires, in ms since 1970. */
   readonly endsAt?: number;
+  /** When a change last ended their access with a date in the past. The account is closed once that is past undoing. */
+  readonly endedAt?: number;
   /**
    * When the user left the organisation. Their cards, code and sign-in are disabled from then on. Their
    * account is closed once nothing of theirs is pending.

@@ -47,8 +47,9 @@ import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
 import { requestPasswordReset } from "./slips/password-reset.ts";
 import { previewSlips } from "./slips/plan.ts";
+import { measureRemoval, removeUnit } from "./unit-removal.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
-import { listUnits, removeUnit, setUnit } from "./units.ts";
+import { listUnits, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
 import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
 import { giveRestAsVoucher } from "./visit-voucher.ts";
@@ -56,6 +57,10 @@ import { describeVisit, listUnusedVouchers, listVisitors } from "./visitor-list.
 
 interface NamedUnit {
   readonly params: { readonly name: string };
+}
+
+interface UnitToRemove extends NamedUnit {
+  readonly query: { readonly successor?: string };
 }
 
 const createUnitHandlers = (kind: UnitKind) => ({
@@ -93,8 +98,11 @@ const createUnitHandlers = (kind: UnitKind) => ({
     return isRefusal(found) ? found : buildUnitDetails(core, found);
   },
 
-  remove: (core: Core, { params, by }: NamedUnit & Pick<Caller, "by">) =>
-    removeUnit(core, { kind, name: params.name }, by),
+  remove: (core: Core, { params, query, by }: UnitToRemove & Pick<Caller, "by">) =>
+    removeUnit(core, { kind, ...params, ...query }, by),
+
+  measureRemoval: (core: Core, { params, query }: UnitToRemove) =>
+    measureRemoval(core, { kind, ...params, ...query }),
 });
 
 const groups = createUnitHandlers("group");
@@ -249,7 +257,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     measure: (core, { params, body }) => measureLinks(core, params.name, body),
     handle: groups.set,
   },
-  "DELETE /api/v1/groups/{name}": groups.remove,
+  "DELETE /api/v1/groups/{name}": { measure: groups.measureRemoval, handle: groups.remove },
   "GET /api/v1/departments": departments.list,
   "GET /api/v1/departments/{name}": departments.one,
   "PUT /api/v1/departments/{name}": departments.set,
@@ -257,7 +265,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     const found = await ensureDepartmentGroup(core, params.name, by);
     return isRefusal(found) ? found : buildUnitDetails(core, found);
   },
-  "DELETE /api/v1/departments/{name}": departments.remove,
+  "DELETE /api/v1/departments/{name}": { measure: departments.measureRemoval, handle: departments.remove },
   "GET /api/v1/activities": async (context, call) => {
     const page = await activities.list(context, call);
     if (isRefusal(page)) return page;

@@ -1,4 +1,4 @@
-// Lists, changes and removes sites, groups, departments and activities.
+// Lists and changes sites, groups, departments and activities.
 
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
@@ -7,10 +7,9 @@ import { defined } from "#domain/defined.ts";
 import type { BoxId, SourceName } from "#domain/ids.ts";
 import { labelActivity } from "#domain/people/activity.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { withUser } from "#http/find-user.ts";
-import type { Outcome } from "#state/commands.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { unitFields } from "#state/fields/people.ts";
 import { resolveLinks } from "./nested-groups.ts";
@@ -68,7 +67,26 @@ function findActivityCoded(core: Core, name: string, code: string | undefined): 
   )?.unit;
 }
 
-type UnitKey = Pick<Unit, "kind" | "name">;
+export type UnitKey = Pick<Unit, "kind" | "name">;
+
+/** Finds another unit that a title would give the same name as this one. Activities with codes differ by those. */
+function findNamesake(
+  core: Core,
+  { kind, name }: UnitKey,
+  before: Unit | undefined,
+  change: UnitChange,
+): Unit | undefined {
+  const { title, code } = { ...before, ...change };
+  const shown = foldForSearch(title || name);
+  if (code || (before && foldForSearch(before.title ?? name) === shown)) return undefined;
+  return listAllUnits(core, kind).find(
+    ({ unit }) =>
+      unit.name !== (before?.name ?? name) &&
+      unit.code === undefined &&
+      (change.title !== undefined || unit.title !== undefined) &&
+      foldForSearch(unit.title ?? unit.name) === shown,
+  )?.unit;
+}
 
 /** Adds or changes a site, group, department or activity. Its manager is given by login. */
 export async function setUnit(
@@ -86,6 +104,8 @@ export async function setUnit(
   const changesCode = kind === "activity" && (rest.code !== undefined || !before);
   const twin = changesCode ? findActivityCoded(core, name, rest.code) : undefined;
   if (twin) return refuse("already-exists", { kind, name: labelActivity(twin) });
+  const namesake = findNamesake(core, { kind, name }, before, change);
+  if (namesake) return refuse("already-exists", { kind, name: namesake.title ?? namesake.name });
   const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;
   const wrong = validateZone(zone);
@@ -123,16 +143,4 @@ export async function setUnit(
   if (isRefusal(outcome)) return outcome;
   const members = core.accounting.query({ name: "unit", kind, unit: name })?.members ?? 0;
   return { unit: outcome, members };
-}
-
-/** Removes a site, group, department or activity, unless it has members. */
-export async function removeUnit(
-  core: Core,
-  { kind, name }: UnitKey,
-  by: Actor,
-): Promise<Outcome<"remove-unit">> {
-  const found = core.accounting.query({ name: "unit", kind, unit: name });
-  if (!found) return notFound(kind, name);
-  if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
-  return core.accounting.execute({ name: "remove-unit", by, kind, unit: found.unit.name });
 }

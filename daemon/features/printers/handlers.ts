@@ -67,7 +67,8 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     return isRefusal(outcome) ? outcome : buildPriceView(core, outcome);
   },
 
-  "DELETE /api/v1/prices/{price}": (core, { params, by }) => removePrice(core, params.price, by),
+  "DELETE /api/v1/prices/{price}": (core, { params, query, by }) =>
+    removePrice(core, params.price, query, by),
 
   // Printers: their settings, capabilities, test pages and page-count calibration.
 

@@ -4,6 +4,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import type { PriceName } from "#domain/ids.ts";
 import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
+import { removeWithSuccessor } from "#http/successors.ts";
 import { beginningOf } from "#runtime/days.ts";
 import type { Outcome } from "#state/commands.ts";
 import { setsNewPrice } from "#state/fields/money.ts";
@@ -33,9 +34,12 @@ export async function savePrice(
 }
 
 export function removePrice(
-  { accounting }: Core,
+  core: Core,
   price: PriceName,
+  { successor }: { readonly successor?: PriceName },
   by: Actor,
 ): Promise<Outcome<"remove-price">> {
-  return accounting.execute({ name: "remove-price", by, price });
+  return removeWithSuccessor(core, { kind: "price", name: price }, successor, by, ({ accounting }, by) =>
+    accounting.execute({ name: "remove-price", by, price }),
+  );
 }

@@ -10,6 +10,7 @@ import { creditSize } from "#http/approvals/request-size.ts";
 import { completeView } from "#http/complete-view.ts";
 import { refuseFields } from "#http/error-responses.ts";
 import type { Call, Handlers } from "#http/handler.ts";
+import { removeWithSuccessor } from "#http/successors.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { actAtVoter } from "#runtime/voter-act.ts";
 import { findTerminalBox } from "#settings/terminal-boxes.ts";
@@ -300,8 +301,10 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     return buildTerminalView(context, outcome, language);
   },
 
-  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) =>
-    context.accounting.execute({ name: "remove-terminal", by, terminal }),
+  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, query: { successor }, by }) =>
+    removeWithSuccessor(context, { kind: "terminal", name: terminal }, successor, by, ({ accounting }, by) =>
+      accounting.execute({ name: "remove-terminal", by, terminal }),
+    ),
 
   "GET /api/v1/terminals/{terminal}/screen": (context, { params, language }) =>
     buildScreenView(context, params.terminal, language),

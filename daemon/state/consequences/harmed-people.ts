@@ -9,7 +9,7 @@ import type { Obstacle, PagePayer } from "#domain/limits/print-terms.ts";
 import { budgetOwnerOf, type Purse, toBudgetName } from "#domain/limits/purse.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { Money } from "#domain/money/money.ts";
-import type { User } from "#domain/people/user.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { pickDeciding } from "../fields/deciding-fields.ts";
 import { titleOfBudget } from "../money/budgets.ts";
@@ -25,7 +25,9 @@ import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
 import { findAffectedPeople } from "./affected-people.ts";
 import type { ComparedStates } from "./compared-states.ts";
+import { isEndedBy } from "./ended-accounts.ts";
 import type { HarmList } from "./harm-list.ts";
+import { createApproverTest } from "./lost-approvers.ts";
 import { lacksPassword } from "./lost-passwords.ts";
 
 const manyPeople = 1_000;
@@ -175,7 +177,7 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
     if (affected !== "everybody" && !affected.has(person.id)) continue;
     const indexed = states.changed.has(keys.user(person.id)) ? undefined : person;
     const [old, now] = [before.judge(person.id, indexed), after.judge(person.id, indexed)];
-    if (!old || !now) continue;
+    if (!old || !now || isEndedBy(states, now.user)) continue;
     const found: HarmFacts[] = [];
     const obstacle = now.findObstacle();
     const earlier = obstacle && old.findObstacle();
@@ -197,7 +199,10 @@ export function* findHarmedPeople(states: ComparedStates, within: Reach, harms: 
 /** Makes the test of whether a person who was harmed in some way is still so today. */
 export function createHarmTest(state: StateReader): (harm: HarmFacts, id: UserId) => boolean {
   const today = new Side(state);
+  const lacksApprover = createApproverTest(state);
   return (harm, id) => {
+    if (harm.kind === "ended") return !isUserActive(state.get(keys.user(id)) ?? { closed: true }, state.at);
+    if (harm.kind === "approver") return lacksApprover(harm.rule, id);
     if (harm.kind === "password") return lacksPassword(state, id);
     const now = today.judge(id, undefined);
     const listPrices = (service: string, isColor: boolean): Money[] => {

@@ -13,6 +13,7 @@ import { Rehearsal } from "../release/release-explanation.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
 import type { ComparedStates } from "./compared-states.ts";
+import { isEndedBy } from "./ended-accounts.ts";
 import type { HarmList } from "./harm-list.ts";
 
 /** Says whether the asker may know of a person, or of what belongs to nobody. */
@@ -77,14 +78,17 @@ const isSpendable = (state: StateReader, budget: Budget | undefined): boolean =>
   budget !== undefined && !unitOfBudget(state, budget.owner).closed && !readBudget(state, budget).stopped;
 
 export function* findStrandedMoney(
-  { before, after, changed }: ComparedStates,
+  states: ComparedStates,
   inScope: InScope,
   harms: HarmList,
 ): LongWork<void> {
+  const { before, after, changed, isPast } = states;
   for (const key of changed.values().filter((each) => each.startsWith("/q/user/"))) {
     yield;
     const user = after.get(key as `/q/user/${string}`);
-    if (!user?.closed || before.get(keys.user(user.id))?.closed !== false || !inScope(user.id)) continue;
+    if (!user || before.get(keys.user(user.id))?.closed !== false || !inScope(user.id)) continue;
+    // A preview foresees the closing that follows an end. Afterwards that closing is a change of its own.
+    if (!user.closed && (isPast || !isEndedBy(states, user))) continue;
     // What a joined account still holds is lent to a box, and follows when it comes back.
     if (user.joinedTo) continue;
     const account = after.get(keys.account(userAccount(user.id)));

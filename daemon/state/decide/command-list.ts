@@ -90,6 +90,7 @@ import { type PrinterCommands, printerCommands } from "./printers/printers.ts";
 import { type QueueCommands, queueCommands } from "./printers/queues.ts";
 import { type TerminalCommands, terminalCommands } from "./printers/terminals.ts";
 import { type DanglingNameCommands, danglingNameCommands } from "./references/dangling-names.ts";
+import { type SuccessorCommands, successorCommands } from "./references/successors.ts";
 import { type AlertCommands, alertCommands } from "./reports/alerts.ts";
 import { type AuditCommands, auditCommands } from "./reports/audit.ts";
 import { type IncidentCommands, incidentCommands } from "./reports/incidents.ts";
@@ -194,6 +195,7 @@ export interface AllCommands
     AuditCommands,
     UndoCommands,
     DanglingNameCommands,
+    SuccessorCommands,
     ExecutedCommands,
     SystemCommands {}
 
@@ -292,6 +294,7 @@ const commands: CommandTable<AllCommands> = {
   ...auditCommands,
   ...undoCommands,
   ...danglingNameCommands,
+  ...successorCommands,
   ...executedCommands,
 };
 

@@ -35,6 +35,7 @@ import { assertAccounts } from "./money/account-assertions.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
 import { followJoinedUsers } from "./people/joining.ts";
 import { endOutdatedResetLinks, endUnfitSlips } from "./people/slips.ts";
+import { recordSuddenEnds } from "./people/sudden-ends.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
@@ -146,6 +147,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   recordAccountControl(view, command);
   recordFormerIdentifiers(view);
   recordLoginSpans(view);
+  recordSuddenEnds(view);
   followPeopleInRules(view);
   recordVisitSites(view);
   // A credential that is restored is still the work of whoever had set it.

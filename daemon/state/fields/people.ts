@@ -126,6 +126,7 @@ export const userFields = {
   leftSource: inert,
   lastActivity: indirect,
   sources: inert,
+  endedAt: inert,
   leavingSince: indirect,
   erasedAt: inert,
   returns: inert,

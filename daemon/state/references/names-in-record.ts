@@ -91,16 +91,26 @@ export function withoutRemoved(record: object, fields: object, removed: Removed)
   );
 }
 
-/** Returns a record in which `heir` stands for a thing, in the fields that hold a single name. */
-export function withHeir(record: object, fields: object, named: Named, heir: string): object {
+/** Returns a record in which `heir` stands for a thing, in the references that `passes`. They hold no map. */
+export function withHeir(
+  record: object,
+  fields: object,
+  named: Named,
+  heir: string,
+  passes: (reference: AnyReference) => boolean = () => true,
+): object {
   const changed = { ...record } as Record<string, unknown>;
   for (const [field, described] of Object.entries(fields)) {
     const value = changed[field];
     const references = asReferences(described);
-    if (!references && isObject(value) && !Array.isArray(value))
-      changed[field] = withHeir(value, described, named, heir);
-    else if (value === named.name && references?.some(({ names }) => names === named.kind))
-      changed[field] = heir;
+    const passOn = (inner: object): object => withHeir(inner, described, named, heir, passes);
+    if (!references && isObject(value))
+      changed[field] = Array.isArray(value) ? value.map(passOn) : passOn(value);
+    for (const reference of references?.filter(passes) ?? []) {
+      const isNamed = (name: string): boolean => isSameThing({ kind: reference.names, name }, named);
+      if (listNames(record as Fields, field, reference).some(isNamed))
+        changed[field] = Array.isArray(value) ? dropName(value, isNamed, [heir]) : heir;
+    }
   }
   return changed;
 }

@@ -3,6 +3,9 @@
 //
 // No rename needs an entry: things and units keep their stored name when their title changes, and people are named
 // by their ids.
+//
+// A successor takes the place of a removed thing where something depends on it. What was only set for a group or
+// a department does not pass on, since it would hold for the successor's present members too.
 
 import type { SourceName, UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
@@ -62,8 +65,14 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     thing: "printer",
     nameOf: byName,
     keyOf: ({ name }) => keys.printer(name),
+    act: "printer set",
     // A group of printers is only a label that they share.
-    fields: { name: "own-name", price: refuses("price"), site: refuses("site"), groups: "own-name" },
+    fields: {
+      name: "own-name",
+      price: orSuccessor(refuses("price")),
+      site: orSuccessor(refuses("site")),
+      groups: "own-name",
+    },
   },
   "/q/queue/": {
     thing: "queue",
@@ -84,9 +93,12 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     act: "copier set",
     fields: {
       name: "own-name",
-      terminal: drops("terminal"),
+      terminal: orSuccessor(drops("terminal")),
       printer: drops("printer"),
-      price: { ...refuses("price"), otherwise: ({ printer }) => (printer ? undefined : defaultPrice) },
+      price: {
+        ...orSuccessor(refuses("price")),
+        otherwise: ({ printer }) => (printer ? undefined : defaultPrice),
+      },
       box,
     },
   },
@@ -106,7 +118,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     thing: "scanner",
     nameOf: ({ to }) => to,
     act: "scans set",
-    fields: { scanners: { terminal: drops("terminal") }, groups: drops("group") },
+    fields: { scanners: { terminal: orSuccessor(drops("terminal")) }, groups: drops("group") },
   },
   "/q/price/": {
     thing: "price",
@@ -152,9 +164,12 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
         users: reportsLeaver,
         action: {
           printer: orSuccessor(switchesRuleOff("printer")),
-          activity: switchesRuleOff("activity"),
+          activity: orSuccessor(switchesRuleOff("activity")),
           // Without its approvers a rule goes on refusing, where switching it off would let everything print.
-          approver: { name: "kept", user: reportsLeaver },
+          approver: {
+            name: orSuccessor({ names: "group", onRemoval: "own-command", only: isKind("group") } as const),
+            user: reportsLeaver,
+          },
         },
       },
     },
@@ -226,7 +241,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     act: "group changed",
     fields: {
       name: "own-name",
-      parents: refuses("group"),
+      parents: orSuccessor(refuses("group")),
       department: drops("department"),
       manager: passesOn,
       source: "history",
@@ -239,7 +254,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
   "/q/user/": {
     fields: {
       id: "own-name",
-      // A unit that has members is not removed.
+      // A unit is removed only once its members have left it, or have moved to its successor.
       site: "own-command",
       groups: "own-command",
       department: "own-command",

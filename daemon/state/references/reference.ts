@@ -12,7 +12,7 @@ import type { AuditAct } from "#domain/reports/audit-acts.ts";
  * - `drop`: the name leaves its list or map, or the field is emptied.
  * - `end`: the entry of a list that has the field goes, or else the whole record.
  * - `report`: the name stays, and is a task. For people, who may come back. `off` is as below.
- * - `own-command`: as below, for a person whose name passes to the account that theirs is joined to.
+ * - `own-command`: as below, for a name that only passes on: to a successor, or to the account that one is joined to.
  * - `switch-off`: the name leaves a list that has others. Without the last one the entry or record would hold for
  *   everything, so it keeps that name and gets the fields of `off`.
  */

@@ -9,9 +9,23 @@ export const consequences = {
   "consequences.rename": "Rename",
   "consequences.change": "Change",
   "consequences.history": "Its history stays in the reports and the ledger.",
+  "consequences.prices-now": "These prices apply at once. Past prints keep their price.",
+  "consequences.successor": "Replace with",
+  "consequences.successor.none": "Choose…",
+  "consequences.successor.hint": "The replacement keeps its own settings.",
   "consequences.anyway": "{act} anyway",
 
   "harm.others": { one: "{n} other", other: "{n} others" },
+  "harm.ended": {
+    one: "{n} account would end at once, since the date has passed",
+    other: "{n} accounts would end at once, since the date has passed",
+  },
+  "harm.ended.done": {
+    one: "{n} account was given an end date that has passed",
+    other: "{n} accounts were given an end date that has passed",
+  },
+  "harm.ended.why":
+    "Such an account is closed for good after {n} minutes. It loses its cards, password and waiting documents.",
   "harm.cannot-print": { one: "{n} person could no longer print", other: "{n} people could no longer print" },
   "harm.cannot-print.done": {
     one: "{n} person can no longer print",
@@ -35,6 +49,16 @@ export const consequences = {
   },
   "harm.password.why": "Only the directory can check it. Cards and codes keep working.",
   "harm.password.fix": "See the people",
+  "harm.approver": {
+    one: "Nobody would be left to approve the prints of {n} person",
+    other: "Nobody would be left to approve the prints of {n} people",
+  },
+  "harm.approver.done": {
+    one: "Nobody is left to approve the prints of {n} person",
+    other: "Nobody is left to approve the prints of {n} people",
+  },
+  "harm.approver.rule": "The rule “{rule}” asks for an approval.",
+  "harm.approver.fix": "Choose another approver",
   "harm.documents": {
     one: "{n} waiting document could no longer be printed",
     other: "{n} waiting documents could no longer be printed",

@@ -470,6 +470,7 @@ export const problems = {
   "field.card": "cards",
   "field.code": "code",
   "field.department": "department",
+  "field.successor": "replacement",
   "field.file": "file",
   "field.gateway": "gateway",
   "field.groups": "groups",

@@ -11,9 +11,24 @@ export const consequences: Translation<typeof english> = {
   "consequences.rename": "Renommer",
   "consequences.change": "Modifier",
   "consequences.history": "Son historique reste dans les rapports et les comptes.",
+  "consequences.prices-now":
+    "Ces prix s'appliquent dès maintenant. Les impressions passées gardent leur prix.",
+  "consequences.successor": "Remplacer par",
+  "consequences.successor.none": "Choisir…",
+  "consequences.successor.hint": "Le remplaçant garde ses propres réglages.",
   "consequences.anyway": "{act} quand même",
 
   "harm.others": { one: "{n} autre", other: "{n} autres" },
+  "harm.ended": {
+    one: "{n} compte prendrait fin aussitôt, car la date est passée",
+    other: "{n} comptes prendraient fin aussitôt, car la date est passée",
+  },
+  "harm.ended.done": {
+    one: "{n} compte a reçu une date de fin déjà passée",
+    other: "{n} comptes ont reçu une date de fin déjà passée",
+  },
+  "harm.ended.why":
+    "Un tel compte est fermé définitivement après {n} minutes. Il perd ses cartes, son mot de passe et ses documents en attente.",
   "harm.cannot-print": {
     one: "{n} personne ne pourrait plus imprimer",
     other: "{n} personnes ne pourraient plus imprimer",
@@ -40,6 +55,16 @@ export const consequences: Translation<typeof english> = {
   },
   "harm.password.why": "Seul l'annuaire peut le vérifier. Cartes et codes restent valables.",
   "harm.password.fix": "Voir les personnes",
+  "harm.approver": {
+    one: "Plus personne ne pourrait approuver les impressions de {n} personne",
+    other: "Plus personne ne pourrait approuver les impressions de {n} personnes",
+  },
+  "harm.approver.done": {
+    one: "Plus personne ne peut approuver les impressions de {n} personne",
+    other: "Plus personne ne peut approuver les impressions de {n} personnes",
+  },
+  "harm.approver.rule": "La règle « {rule} » demande un accord.",
+  "harm.approver.fix": "Choisir qui donne l'accord",
   "harm.documents": {
     one: "{n} document en attente ne sortirait plus",
     other: "{n} documents en attente ne sortiraient plus",

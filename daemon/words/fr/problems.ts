@@ -516,6 +516,7 @@ export const problems: Translation<typeof english> = {
   "field.card": "cartes",
   "field.code": "code",
   "field.department": "département",
+  "field.successor": "remplacement",
   "field.file": "fichier",
   "field.gateway": "passerelle",
   "field.groups": "groupes",

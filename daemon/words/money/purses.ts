@@ -44,12 +44,16 @@ interface Standing {
 export const usableSentence = (language: Language, { amount, reason }: Usable, money: FormatMoney): string =>
   fill(language, `credit.usable.${reason}`, { amount: money(amount) });
 
-/** Returns what a purse has left, with what can be spent of it if that differs. Undefined if it has no limit. */
+/**
+ * Returns what a purse has left, with what can be spent of it if that differs. Undefined if it has no limit.
+ * A budget that has stopped paying still has its money, so it shows no amount.
+ */
 export function purseAmount(
   language: Language,
-  { spendable, credit, usable }: Standing,
+  { spendable, credit, usable, stopped }: Standing,
   money: FormatMoney,
 ): string | undefined {
+  if (stopped) return fill(language, "budget.stopped", {});
   if (credit === undefined || !usable) return spendable === undefined ? undefined : money(spendable);
   return fill(language, "credit.with-usable", { credit: money(credit), amount: money(usable.amount) });
 }
@@ -61,8 +65,8 @@ export function payerLabel(language: Language, standing: Standing, money?: Forma
     purse === "credit" || purse === "establishment"
       ? fill(language, purse === "credit" ? "payer.myself" : "payer.establishment", {})
       : (title ?? budgetOwnerOf(purse)?.name ?? purse);
-  if (money && standing.stopped) return `${payer} · ${fill(language, "budget.stopped", {})}`;
   const amount = money && purseAmount(language, standing, money);
+  if (money && standing.stopped) return `${payer} · ${amount}`;
   return amount === undefined ? payer : fill(language, "payer.with-rest", { payer, amount });
 }
 

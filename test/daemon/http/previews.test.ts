@@ -9,12 +9,11 @@ import type { Route } from "#http/route.ts";
 import type { ConsequencesView } from "#http/schemas/consequences.ts";
 import { runQuoinInProcess } from "../cli/quoin.ts";
 import { type Endpoint, requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
+import { listSentences } from "./request-lines.ts";
 
 const english = { "accept-language": "en" };
 const preview = (endpoint: Endpoint, method: string, path: string, body?: object) =>
   requestApi(endpoint, method, `/api/v1/previews/${path}`, { headers: english, ...(body && { body }) });
-const listSentences = ({ harms, lines }: ConsequencesView): string[] =>
-  [...harms, ...lines].map(({ sentence }) => sentence);
 
 test("the preview of a closing names the money that stays behind, and closes nothing", async () => {
   await using it = await startFurnishedApi();
@@ -145,7 +144,8 @@ test("--dry-run asks for the preview instead of sending the request, and prints 
   const { stdout } = await runQuoinInProcess(["queue", "remove", "main", "--dry-run"]);
   const requests = call.mock.calls.map(({ arguments: sent }) => JSON.parse(JSON.stringify(sent)));
   call.mock.restore();
-  assert.deepEqual(requests, [["DELETE /api/v1/previews/queues/{queue}", { params: { queue: "main" } }]]);
+  const input = { params: { queue: "main" }, query: {} };
+  assert.deepEqual(requests, [["DELETE /api/v1/previews/queues/{queue}", input]]);
   assert.equal(stdout, "- 1 queue is removed\n  main\n");
 });
 

@@ -71,6 +71,7 @@ export const samples: Samples<CommandName> = {
   ...moneySamples,
   "init-box": (_, n) => ({ by, box, boxName: "box", incarnation: "i", currency: n % 2 ? "EUR" : "CHF" }),
   "record-executed": () => ({ by, commands: [] }),
+  "pass-to-successor": () => ({ by, named: { kind: "group", name: "pupils" }, successor: "staff" }),
   "drop-dangling-name": () => ({ by, named: { kind: "queue", name: exam } }),
   "record-acts": () => ({ by, acts: [{ act: "network set", subject: "" }] }),
   "undo-act": (world) => {

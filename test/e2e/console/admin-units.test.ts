@@ -44,7 +44,8 @@ test("putting a user in a new group creates a console page for that group, which
   assert.equal(await countInputs(page), 0);
   await editFact(page, "Nom affiché");
   await page.getByRole("textbox", { name: "Nom affiché" }).fill("Personnel");
-  await saveFact(page);
+  await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
+  await page.getByRole("button", { name: "Renommer", exact: true }).click();
   await page.getByText(/a enregistré le groupe/).waitFor();
   await picture("unit-history");
   await openRecordTab(page, "Membres");

@@ -7,6 +7,7 @@ import { addPerson } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { shareHall } from "../support/hall.ts";
+import { chooseRareAct, editFact } from "../support/records.ts";
 
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
@@ -99,6 +100,69 @@ test("a printer that is the last of its queue is replaced by another, and the un
   await page.getByText(/Arts.*retirée/).waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
   await untilEqual("the queue to get its printer back", listPrinters, "arts");
+});
+
+test("a group with members is replaced, a past end or start day is asked about, and each is undone", {
+  skip: needs("window"),
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await addPerson(box, { login: "lou", name: "Lou Berthier", card: "04A1D0" });
+  const params = { login: "lou" };
+  await box.client.call("PATCH /api/v1/users/{login}", { params, body: { groups: ["Théâtre"] } });
+  await box.client.call("PUT /api/v1/groups/{name}", { params: { name: "Scène" }, body: {} });
+  const fetchLou = () => box.client.call("GET /api/v1/users/{login}", { params });
+  const { page, picture, assertAccessible } = await consoleOn(
+    `/admin/groups/${encodeURIComponent("Théâtre")}`,
+  );
+  const pictures = async (name: string): Promise<void> => {
+    await picture(name);
+    await page.setViewportSize(sizes.phone);
+    await picture(`${name}-phone`);
+    await page.setViewportSize(sizes.desk);
+  };
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const undo = () => page.locator("[data-toast]").getByRole("button", { name: "Annuler" }).click();
+
+  await chooseRareAct(page, "Retirer");
+  await page
+    .getByRole("dialog")
+    .getByText(/sert encore.*Lou Berthier/)
+    .waitFor();
+  await pictures("successor-asked");
+  await page.getByLabel("Remplacer par").selectOption("Scène");
+  await page.getByText("1 personne change de groupe").waitFor();
+  await pictures("successor-chosen");
+  await assertAccessible();
+  await press("Retirer");
+  const fetchGroups = async () => (await fetchLou()).groups?.join();
+  await untilEqual("the member to move", fetchGroups, "Scène");
+  await undo();
+  await untilEqual("the member to be back", fetchGroups, "Théâtre");
+
+  await moveTo(page, "/admin/accounts/lou");
+  await editFact(page, "Fin du compte");
+  await page.getByRole("main").locator("input[type^=date]").fill("2020-01-31T12:00");
+  await press("Enregistrer");
+  await page.getByText("1 compte prendrait fin aussitôt").waitFor();
+  await pictures("past-end");
+  await press("Modifier quand même");
+  await undo();
+  await untilEqual("the end to be gone", async () => (await fetchLou()).endsAt === undefined, true);
+
+  const fetchPrice = async () => (await box.client.call("GET /api/v1/prices", {})).prices[0]?.mono ?? 0;
+  const price = await fetchPrice();
+  await moveTo(page, "/admin/prices");
+  await page.getByRole("link", { name: "Tarif général" }).click();
+  await page.getByRole("dialog").getByRole("textbox").first().fill("0,90");
+  await page.getByRole("dialog").getByLabel("À partir du").fill("2020-01-31");
+  await page.getByRole("dialog").getByRole("button", { name: "Enregistrer", exact: true }).click();
+  await page.getByText("Ces prix s'appliquent dès maintenant.").waitFor();
+  await pictures("past-price");
+  await press("Modifier quand même");
+  await untilEqual("the new price", fetchPrice, 9_000);
+  await undo();
+  await untilEqual("the old price", fetchPrice, price);
 });
 
 test("removing a budget's member says who would pay for themselves, and the undo brings them back", {

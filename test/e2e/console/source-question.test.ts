@@ -93,6 +93,7 @@ test("an operator renames a department and a group by hand", { skip, timeout }, 
     await page.getByRole("button", { name: /^Modifier\W+Nom affiché/ }).click();
     await page.getByRole("textbox", { name: "Nom affiché" }).fill("Beaux-arts");
     await page.getByRole("button", { name: "Enregistrer" }).click();
+    await page.getByRole("button", { name: "Renommer", exact: true }).click();
     const fetchTitle = async () => (await box.client.call(`GET /api/v1/${kind}/{name}`, { params })).title;
     await untilEqual("the new name", fetchTitle, "Beaux-arts");
   }

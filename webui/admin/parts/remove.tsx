@@ -5,10 +5,10 @@ import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { useReviewed } from "./review.tsx";
+import { type ReviewWords, useReviewed } from "./review.tsx";
 import { undoOf } from "./undo.ts";
 
-interface Props<N extends RehearsableRoute> {
+interface Props<N extends RehearsableRoute> extends Pick<ReviewWords, "successorField"> {
   readonly route: N;
   readonly input: ApiInput<N>;
   /** The name of what is removed. */
@@ -25,16 +25,21 @@ export function RemoveButton<N extends RehearsableRoute>({
   subject,
   sentence,
   keep,
+  successorField,
   done,
 }: Props<N>) {
   const { say } = useWords();
-  const removal = useAction(() => sendRequest<RehearsableRoute>(route, input as RequestParts), {
-    onSuccess: () => done(),
-    toast: (answer) => ({ sentence, undo: undoOf(answer) }),
-  });
+  const removal = useAction(
+    (confirmed: ApiInput<N>) => sendRequest<RehearsableRoute>(route, confirmed as RequestParts),
+    {
+      onSuccess: () => done(),
+      toast: (answer) => ({ sentence, undo: undoOf(answer) }),
+    },
+  );
   const remove = useReviewed(removal, route, input, {
     act: say("admin.remove"),
     subject,
+    successorField,
     ...(keep && { keep }),
   });
   return (

@@ -1,11 +1,14 @@
 // Asks the box what a request would change before it is sent. Unless that is simple, a dialog shows it and asks.
 import { Button, Group, Modal } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { createContext, type ReactNode, use, useState } from "react";
 import type { RehearsableRoute, RouteName } from "#contract.ts";
 import type { ConsequencesView, HarmView } from "#http/schemas/consequences.ts";
 import { useAction } from "#shared/actions.ts";
-import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
+import { type ApiInput, Problem, type RequestParts, sendRequest } from "#shared/api.ts";
+import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { previewRouteOf } from "#words/preview-route.ts";
 import { Consequences, TakenRemedy } from "./consequences.tsx";
 
@@ -16,7 +19,7 @@ const zIndex = 250;
 export const fetchPreview = <N extends RehearsableRoute>(route: N, input: ApiInput<N>) =>
   sendRequest(previewRouteOf(route) as RouteName, input as RequestParts) as Promise<ConsequencesView>;
 
-interface ReviewWords {
+export interface ReviewWords {
   /** The button's verb, such as "Remove". */
   readonly act: string;
   /** The name of what it acts on. Without it, the verb alone is the title. */
@@ -25,6 +28,10 @@ interface ReviewWords {
   readonly stays?: string;
   /** For a request that cannot be undone, and is therefore always asked about: the button that gives it up. */
   readonly keep?: string;
+  /** Asks also if nobody is harmed and only one record changes. */
+  readonly isAlwaysAsked?: boolean;
+  /** For a removal: the field in which a successor is chosen. What is still in use is then asked about. */
+  readonly successorField?: ((bound: Bound<string>) => ReactNode) | undefined;
   /** Is called before the dialog opens. */
   readonly onAsk?: () => void;
 }
@@ -32,12 +39,14 @@ interface ReviewWords {
 type Remedy = HarmView["remedy"];
 
 interface Question extends ReviewWords {
-  readonly view: ConsequencesView;
+  /** A problem if the request is refused without a successor. */
+  readonly view: ConsequencesView | Problem;
   readonly taken: Remedy | undefined;
+  readonly previewWith: (successor: string) => Promise<ConsequencesView>;
 }
 
-/** Whether the reader confirms, or else the remedy with which they want to see the request again. */
-type Reply = boolean | { readonly remedy: Remedy | undefined };
+/** Whether the reader confirms, the successor with which they do, or the remedy with which they want to see it again. */
+type Reply = boolean | { readonly successor: string } | { readonly remedy: Remedy | undefined };
 
 const AskContext = createContext<(question: Question) => Promise<Reply>>(async () => false);
 
@@ -53,15 +62,24 @@ export function useReview(): Review {
   return async (route, input, words) => {
     let planned = input;
     let taken: Remedy | undefined;
-    let view = await fetchPreview(route, planned);
-    if (view.isSimple && !words.keep) return planned;
+    const withQuery = (query: object | undefined): typeof input => ({
+      ...input,
+      query: { ...(input as RequestParts).query, ...query },
+    });
+    const previewWith = (successor: string) => fetchPreview(route, withQuery({ successor }));
+    let view = await fetchPreview(route, planned).catch((error: unknown) => {
+      if (words.successorField && error instanceof Problem && error.code === "still-in-use") return error;
+      throw error;
+    });
+    if (!(view instanceof Problem) && view.isSimple && !words.keep && !words.isAlwaysAsked) return planned;
     words.onAsk?.();
     for (;;) {
-      const reply = await ask({ ...words, view, taken });
+      const reply = await ask({ ...words, view, taken, previewWith });
       if (!reply) return undefined;
       if (reply !== true) {
+        if ("successor" in reply) return withQuery(reply);
         taken = reply.remedy;
-        planned = { ...input, query: { ...(input as RequestParts).query, ...taken?.query } };
+        planned = withQuery(taken?.query);
       }
       // If the site has changed while the reader was reading, they are asked again.
       const read = JSON.stringify(view);
@@ -129,9 +147,19 @@ export function ReviewProvider({ children }: { readonly children: ReactNode }) {
 }
 
 function ReviewBody(props: Question & { readonly answer: (reply: Reply) => void }) {
-  const { act, subject, stays, keep, view, taken, answer } = props;
+  const { act, subject, stays, keep, taken, successorField, previewWith, answer } = props;
   const { say } = useWords();
-  const isHarmful = view.harms.length > 0;
+  const [successor, setSuccessor] = useState("");
+  const replaced = useQuery({
+    queryKey: ["successor", successor],
+    queryFn: () => previewWith(successor),
+    enabled: successor !== "",
+    gcTime: 0,
+    retry: false,
+  });
+  const shown = successor === "" ? props.view : (replaced.error ?? replaced.data);
+  const view = shown instanceof Error ? undefined : shown;
+  const isHarmful = Boolean(view?.harms.length);
   return (
     <>
       <Group justify="space-between" wrap="nowrap" px="md" py="sm">
@@ -142,22 +170,27 @@ function ReviewBody(props: Question & { readonly answer: (reply: Reply) => void 
       </Group>
       {/* A remedy's link leads away, which gives up the request. */}
       <Modal.Body onClick={({ target }) => (target as Element).closest("a") && answer(false)}>
-        <Consequences
-          view={view}
-          stays={stays}
-          remedyOf={({ remedy }) =>
-            remedy.query && <Button onClick={() => answer({ remedy })}>{remedy.label}</Button>
-          }
-          above={
-            taken && (
-              <TakenRemedy
-                sentence={taken.label}
-                label={say("consequences.change")}
-                giveUp={() => answer({ remedy: undefined })}
-              />
-            )
-          }
-        />
+        {successorField?.({ value: successor, change: setSuccessor })}
+        {shown === undefined && <Pending error={null} />}
+        {shown instanceof Error && <ProblemNotice error={shown} />}
+        {view && (
+          <Consequences
+            view={view}
+            stays={stays}
+            remedyOf={({ remedy }) =>
+              remedy.query && <Button onClick={() => answer({ remedy })}>{remedy.label}</Button>
+            }
+            above={
+              taken && (
+                <TakenRemedy
+                  sentence={taken.label}
+                  label={say("consequences.change")}
+                  giveUp={() => answer({ remedy: undefined })}
+                />
+              )
+            }
+          />
+        )}
       </Modal.Body>
       <Group
         justify="flex-end"
@@ -172,7 +205,11 @@ function ReviewBody(props: Question & { readonly answer: (reply: Reply) => void 
         <Button variant="subtle" color="gray" onClick={() => answer(false)}>
           {keep ?? say("page.cancel")}
         </Button>
-        <Button variant={isHarmful ? "default" : "filled"} onClick={() => answer(true)}>
+        <Button
+          variant={isHarmful ? "default" : "filled"}
+          disabled={!view}
+          onClick={() => answer(successor === "" || { successor })}
+        >
           {isHarmful ? say("consequences.anyway", { act }) : act}
         </Button>
       </Group>

@@ -57,10 +57,6 @@ export const deleteUnitRoute = (kind: UnitKind) =>
 export const saveUnit = (kind: UnitKind, name: string, body: Partial<UnitChange>) =>
   callApi(saveUnitRoute(kind), { params: { name }, body });
 
-/** Deletes a site, group, department or activity on the box. */
-export const deleteUnit = (kind: UnitKind, name: string) =>
-  callApi(deleteUnitRoute(kind), { params: { name } });
-
 /** Returns the display title of a site, group, department or activity, or its name if it has no title. */
 export const unitTitle = ({ title, name }: Pick<UnitView, "title" | "name">): string => title ?? name;
 

@@ -6,7 +6,8 @@ import type { ReactNode } from "react";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
 import { useAction } from "#shared/actions.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { type ApiInput, callApi } from "#shared/api.ts";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
@@ -18,14 +19,17 @@ import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
-import { useReview, useReviewed } from "../parts/review.tsx";
+import { useReviewed } from "../parts/review.tsx";
+import { useReviewedSave } from "../parts/reviewed-save.ts";
+import { SuccessorSelect } from "../parts/successor-select.tsx";
 import { undoOf } from "../parts/undo.ts";
 import {
-  deleteUnit,
   deleteUnitRoute,
   saveUnit,
   saveUnitRoute,
+  unitLabel,
   unitListUrl,
+  unitsQuery,
   unitTitle,
 } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
@@ -35,20 +39,26 @@ interface Props {
   readonly unit: UnitDetails;
 }
 
+/** A rename, and the fields that decide rights, payer and who approves. */
+const reviewedFields: readonly (keyof UnitChange)[] = ["title", "parents", "department", "manager"];
+
 /** Returns a function that builds the props for editing and saving one field of the unit. */
 function useSaving(unit: UnitView) {
   const { kind, name, version } = unit;
   const { say } = useWords();
-  const review = useReview();
+  const saveReviewed = useReviewedSave();
   const mayChange = usePermissions()("local.change");
-  const save = async (body: Partial<UnitChange>): Promise<void> => {
-    const act = say("title" in body ? "consequences.rename" : "consequences.change");
-    const isReviewed = "title" in body || "parents" in body || "department" in body;
-    if (
-      !isReviewed ||
-      (await review(saveUnitRoute(kind), { params: { name }, body }, { act, subject: unitTitle(unit) }))
-    )
-      await saveUnit(kind, name, body);
+  const save = (body: Partial<UnitChange>): Promise<unknown> => {
+    if (!reviewedFields.some((field) => field in body)) return saveUnit(kind, name, body);
+    const words =
+      "title" in body
+        ? { act: say("consequences.rename"), stays: say("consequences.history"), isAlwaysAsked: true }
+        : { act: say("consequences.change") };
+    return saveReviewed(
+      saveUnitRoute(kind),
+      { params: { name }, body },
+      { ...words, subject: unitTitle(unit) },
+    );
   };
   return (field: keyof UnitChange) => ({
     version,
@@ -192,33 +202,50 @@ function SiteFacts({ unit }: Props) {
   );
 }
 
+function UnitSuccessor({ unit, ...bound }: Props & Bound<string>) {
+  const choices = useQuery(unitsQuery(unit.kind))
+    .data?.units.filter(({ closed }) => !closed)
+    .map((each) => ({ value: each.name, label: unitLabel(each) }));
+  return <SuccessorSelect removed={unit.name} choices={choices} {...bound} />;
+}
+
 /** `children` are further items, which also those get who may not change the unit. */
 export function UnitMenu({ unit, children }: Props & { readonly children?: ReactNode }) {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const { kind, name, version, members, closed } = unit;
-  const toggling = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
-  const removal = useAction(() => deleteUnit(kind, name), {
-    onSuccess: () => navigate(unitListUrl(kind)),
+  const subject = unitTitle(unit);
+  const toggling = useAction(() => saveUnit(kind, name, { closed: !closed, version }), {
     toast: (answer) => ({
-      sentence: say("unit.removed", { name: unitTitle(unit) }),
+      sentence: answer.closed ? say("unit.now-closed", { name: subject }) : say("page.saved"),
       undo: undoOf(answer),
     }),
   });
-  const subject = unitTitle(unit);
+  const route = deleteUnitRoute(kind);
+  const removal = useAction((confirmed: ApiInput<typeof route>) => callApi(route, confirmed), {
+    onSuccess: () => navigate(unitListUrl(kind)),
+    toast: (answer) => ({
+      sentence: say("unit.removed", { name: subject }),
+      undo: undoOf(answer),
+    }),
+  });
   const params = { name };
   const closing = useReviewed(
     toggling,
     saveUnitRoute(kind),
     { params, body: { closed: true } },
-    { act: say("unit.close"), subject, stays: say("consequences.history") },
+    { act: say("unit.close"), subject, stays: say("consequences.history"), isAlwaysAsked: true },
   );
   const toggle = closed ? toggling : closing;
   const remove = useReviewed(
     removal,
-    deleteUnitRoute(kind),
+    route,
     { params },
-    { act: say("admin.remove"), subject },
+    {
+      act: say("admin.remove"),
+      subject,
+      successorField: (bound) => <UnitSuccessor unit={unit} {...bound} />,
+    },
   );
   if (!usePermissions()(kind === "group" || kind === "activity" ? "local.change" : "settings.change"))
     return children ? <MoreMenu>{children}</MoreMenu> : null;
@@ -227,7 +254,7 @@ export function UnitMenu({ unit, children }: Props & { readonly children?: React
       <MoreMenu>
         {children}
         <Menu.Item onClick={() => toggle.mutate()}>{say(closed ? "unit.reopen" : "unit.close")}</Menu.Item>
-        {version > 0 && members === 0 && !(kind === "group" && unit.groups) && (
+        {(version > 0 || members > 0 || unit.groups) && (
           <Menu.Item c="var(--quoin-danger)" onClick={() => remove.mutate()}>
             {say("admin.remove")}
           </Menu.Item>

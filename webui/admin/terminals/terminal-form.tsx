@@ -1,14 +1,17 @@
 // Form for a terminal: its name and the printers that it serves.
 
+import { useQuery } from "@tanstack/react-query";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { FormFoot } from "#shared/forms/form.tsx";
+import { type Bound, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { maxItemsOf } from "#shared/limits.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/inputs/name-input.tsx";
+import { terminalsQuery } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
+import { SuccessorSelect } from "../parts/successor-select.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
 
 interface Props {
@@ -60,6 +63,11 @@ export function TerminalForm({ terminal, printer, done }: Props) {
   );
 }
 
+function TerminalSuccessor(props: Bound<string> & { readonly removed: string }) {
+  const choices = useQuery(terminalsQuery).data?.map(({ name }) => ({ value: name, label: name }));
+  return <SuccessorSelect choices={choices} {...props} />;
+}
+
 function RemoveTerminalButton({
   terminal: { name, screens },
   done,
@@ -74,6 +82,7 @@ function RemoveTerminalButton({
       route="DELETE /api/v1/terminals/{terminal}"
       input={{ params }}
       subject={name}
+      successorField={(bound) => <TerminalSuccessor removed={name} {...bound} />}
       sentence={
         screens > 0
           ? say("admin.terminal.removed.screens", { n: screens, name })

@@ -17,7 +17,8 @@ import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { saveUnit } from "../parts/unit-kinds.ts";
+import { useReviewedSave } from "../parts/reviewed-save.ts";
+import { saveUnitRoute } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
 import { isValidShare, ShareFields, type ShareValue } from "./share-fields.tsx";
@@ -40,18 +41,24 @@ interface Props {
   readonly budget: BudgetView;
 }
 
+/** The terms that decide whether the budget pays, and for whom. */
+const reviewedTerms: readonly BudgetTerm[] = ["lastDay", "pays", "groups"];
+
 /** Returns a function that builds the props for editing and saving one term of the budget. */
-function useSaving({ kind, name, version }: BudgetView) {
+function useSaving({ kind, name, title, version }: BudgetView) {
+  const { say } = useWords();
   const mayChange = usePermissions()("local.change");
+  const saveReviewed = useReviewedSave();
+  const save = (term: BudgetTerm, value: unknown, seen: number): Promise<unknown> => {
+    const route = "PATCH /api/v1/budgets/{kind}/{name}";
+    const input = { params: { kind, name }, body: { [term]: value, version: seen } };
+    return reviewedTerms.includes(term)
+      ? saveReviewed(route, input, { act: say("consequences.change"), subject: title })
+      : callApi(route, input);
+  };
   return <Value,>(term: BudgetTerm, toBody: (value: Value) => unknown = (value) => value) => ({
     version,
-    save: mayChange
-      ? (value: Value, seen: number) =>
-          callApi("PATCH /api/v1/budgets/{kind}/{name}", {
-            params: { kind, name },
-            body: { [term]: toBody(value), version: seen },
-          })
-      : undefined,
+    save: mayChange ? (value: Value, seen: number) => save(term, toBody(value), seen) : undefined,
   });
 }
 
@@ -135,8 +142,15 @@ export function BudgetTerms({ budget }: Props) {
   );
 }
 
-function HeadFact({ budget: { kind, name, manager = "", managerName = "", version } }: Props) {
+function HeadFact({ budget: { kind, name, title, manager = "", managerName = "", version } }: Props) {
   const { say } = useWords();
+  const saveReviewed = useReviewedSave();
+  const save = (login: string): Promise<boolean> =>
+    saveReviewed(
+      saveUnitRoute(kind),
+      { params: { name }, body: { manager: login } },
+      { act: say("consequences.change"), subject: title },
+    );
   const mayChange = usePermissions()("local.change");
   return (
     <ValueFact<string>
@@ -144,7 +158,7 @@ function HeadFact({ budget: { kind, name, manager = "", managerName = "", versio
       value={manager}
       format={(login) => (login === manager ? managerName : login)}
       version={version}
-      save={mayChange ? (login) => saveUnit(kind, name, { manager: login }) : undefined}
+      save={mayChange ? save : undefined}
     >
       {({ value: login, change }) => (
         <>

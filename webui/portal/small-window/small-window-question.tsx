@@ -196,7 +196,7 @@ function ActivityName({ name, code, title = name, purses }: ActivityNameProps) {
       <span className={classes.name}>
         {isNone ? none : code && code !== title ? `${code} · ${title}` : title}
       </span>
-      {amount && <Hint span>{say("window.left", { amount })}</Hint>}
+      {amount && <Hint span>{payer?.stopped ? amount : say("window.left", { amount })}</Hint>}
     </>
   );
 }

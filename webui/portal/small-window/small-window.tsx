@@ -174,7 +174,9 @@ function WhatIsLeft({ me, payer }: { readonly me: MeView; readonly payer: LastPr
           payer.purse === "credit"
             ? say("portal.credit")
             : say("portal.payer.budget", { name: payerLabel(language, payer) }),
-          say("window.left", { amount: money(payer.credit ?? payer.spendable) }),
+          payer.stopped
+            ? say("budget.stopped")
+            : say("window.left", { amount: money(payer.credit ?? payer.spendable) }),
         ];
   if (!words.charges) return null;
   return (

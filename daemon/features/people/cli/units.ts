@@ -13,6 +13,7 @@ import {
   type Pair,
   previewRequest,
   text,
+  usageError,
 } from "#cli/declare.ts";
 import { splitNames } from "#cli/input.ts";
 import { subtractGroups } from "#domain/people/group-nesting.ts";
@@ -114,12 +115,14 @@ function declareVerbs(kind: UnitKind): Command[] {
     }),
     command("remove <name> [logins..]", {
       help: "cli.help.unit.remove",
-      options: memberOptions,
-      async run(context, { name, logins, dryRun }) {
+      options: { ...memberOptions, successor: text("cli.option.unit.successor") },
+      async run(context, { name, logins, dryRun, successor }) {
+        if (logins.length > 0 && successor !== undefined) throw usageError("cli.usage.unit-successor");
         if (logins.length > 0)
           return changeMembers(context, { act: "leave", kind, unit: name }, logins, dryRun);
-        if (dryRun) return previewRequest(context, `DELETE ${path}`, { params: { name } });
-        const value = await context.client.call(`DELETE ${path}`, { params: { name } });
+        const input = { params: { name }, query: { successor } };
+        if (dryRun) return previewRequest(context, `DELETE ${path}`, input);
+        const value = await context.client.call(`DELETE ${path}`, input);
         return { value, lines: context.say("cli.removed", { name }) };
       },
     }),

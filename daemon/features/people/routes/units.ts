@@ -129,7 +129,18 @@ const list = {
 };
 const read = { params, answer: unitDetails };
 const set = { params, body: change, answer: unitDetails, rehearsable: true } as const;
-const remove = { params, answer: done, rehearsable: true } as const;
+const remove = {
+  params,
+  query: z.object({
+    successor: text
+      .exactOptional()
+      .describe(
+        "Another of its kind, which gets its members and what depends on it, and keeps its own settings.",
+      ),
+  }),
+  answer: done,
+  rehearsable: true,
+} as const;
 
 export const unitRoutes = defineRoutes("people", {
   "GET /api/v1/groups": {
@@ -153,9 +164,13 @@ export const unitRoutes = defineRoutes("people", {
     body: groupChange,
   },
   "DELETE /api/v1/groups/{name}": {
-    summary: { en: "Delete a group that has no members", fr: "Supprimer un groupe sans membre" },
+    summary: {
+      en: "Delete a group that has no members, or replace it",
+      fr: "Supprimer un groupe sans membre, ou le remplacer",
+    },
     permission: "local.change",
     ...usualSafeguards,
+    approval: "when-large",
     ...remove,
   },
 
@@ -188,9 +203,13 @@ export const unitRoutes = defineRoutes("people", {
     ...read,
   },
   "DELETE /api/v1/departments/{name}": {
-    summary: { en: "Delete a department that has no members", fr: "Supprimer un département sans membre" },
+    summary: {
+      en: "Delete a department that has no members, or replace it",
+      fr: "Supprimer un département sans membre, ou le remplacer",
+    },
     permission: "settings.change",
     ...usualSafeguards,
+    approval: "when-large",
     ...remove,
   },
 
@@ -218,8 +237,8 @@ export const unitRoutes = defineRoutes("people", {
   },
   "DELETE /api/v1/activities/{name}": {
     summary: {
-      en: "Delete an activity that has no members",
-      fr: "Supprimer une activité sans membre",
+      en: "Delete an activity that has no members, or replace it",
+      fr: "Supprimer une activité sans membre, ou la remplacer",
     },
     permission: "local.change",
     ...usualSafeguards,
@@ -244,7 +263,10 @@ export const unitRoutes = defineRoutes("people", {
     body: siteChange,
   },
   "DELETE /api/v1/sites/{name}": {
-    summary: { en: "Delete a site to which nobody belongs", fr: "Supprimer un site sans personne" },
+    summary: {
+      en: "Delete a site to which nobody belongs, or replace it",
+      fr: "Supprimer un site sans personne, ou le remplacer",
+    },
     permission: "settings.change",
     ...usualSafeguards,
     ...remove,

@@ -101,7 +101,8 @@ export const accounts = {
   "admin.close.mails":
     "They will no longer get the administrators' mails. Check who gets the mails about problems.",
   "admin.close.reason": "Reason (optional)",
-  "admin.close.typed": "This cannot be undone. Type {login} to confirm",
+  "admin.close.typed": "You may not be able to undo this. Type {login} to confirm",
+  "admin.close.done": "The account of {name} is closed.",
   "admin.close.act": "Close {login}",
 
   "timeline.title": "What happened",

@@ -104,7 +104,8 @@ export const accounts: Translation<typeof english> = {
   "admin.close.mails":
     "Cette personne ne recevra plus les e-mails des administrateurs. Vérifiez qui reçoit ceux sur les problèmes.",
   "admin.close.reason": "Motif (facultatif)",
-  "admin.close.typed": "C'est définitif. Tapez {login} pour confirmer",
+  "admin.close.typed": "Cela peut être définitif. Tapez {login} pour confirmer",
+  "admin.close.done": "Le compte de {name} est fermé.",
   "admin.close.act": "Fermer {login}",
 
   "timeline.title": "Ce qui s'est passé",

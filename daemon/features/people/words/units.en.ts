@@ -91,6 +91,7 @@ export const units = {
   "unit.prices": "Prices",
   "unit.price.times": "{price}: × {times}",
   "unit.prices.none": "The same prices as everybody.",
+  "unit.now-closed": "{name} is closed.",
   "unit.removed": "{name} is deleted.",
 
   "refused.card-ended": "This card is no longer valid.",
@@ -176,6 +177,8 @@ export const units = {
   "cli.help.unit.set": "Adds or changes one",
   "cli.help.unit.add": "Adds people to one",
   "cli.help.unit.remove": "Removes people from one. Without people: deletes it",
+  "cli.option.unit.successor": "The one that gets all its members when it is deleted",
+  "cli.usage.unit-successor": "With --successor all members move. Name no people.",
   "cli.option.unit.title": "The displayed name",
   "cli.option.unit.comment": "A comment",
   "cli.option.unit.manager": "The manager's login",

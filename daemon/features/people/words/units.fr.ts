@@ -98,6 +98,7 @@ export const units: Translation<typeof english> = {
   "unit.prices": "Prix",
   "unit.price.times": "{price} : × {times}",
   "unit.prices.none": "Les mêmes prix que tout le monde.",
+  "unit.now-closed": "{name} est clôturé.",
   "unit.removed": "{name} est supprimé.",
 
   "refused.card-ended": "Cette carte n'est plus valable.",
@@ -185,6 +186,8 @@ export const units: Translation<typeof english> = {
   "cli.help.unit.set": "En ajoute ou en modifie un",
   "cli.help.unit.add": "Y ajoute des personnes",
   "cli.help.unit.remove": "En retire des personnes. Sans personne : le supprime",
+  "cli.option.unit.successor": "Celui qui reçoit tous ses membres à sa suppression",
+  "cli.usage.unit-successor": "Avec --successor, tous les membres sont déplacés. Ne nommez personne.",
   "cli.option.unit.title": "Le nom affiché",
   "cli.option.unit.comment": "Un commentaire",
   "cli.option.unit.manager": "L'identifiant du responsable",

@@ -50,6 +50,7 @@ export const priceCommands = noun("price", [
       from: text("cli.option.from"),
     },
     route: "PUT /api/v1/prices/{price}",
+    rehearsable: true,
     input: ({ a3, a5, sizes = [], largeFormat, ...prices }) => ({
       ...prices,
       ...largeFormat,
@@ -78,6 +79,12 @@ export const priceCommands = noun("price", [
         ["cli.head.sizes", (price) => formatSizePrices(context, price)],
         ["admin.account.groups", ({ groups }) => formatFactors(context, groups)],
       ]),
+  }),
+  command("remove <name>", {
+    options: { successor: text("cli.option.price.successor") },
+    route: "DELETE /api/v1/prices/{price}",
+    rehearsable: true,
+    done: "cli.removed",
   }),
   command("import <file>", {
     options: {

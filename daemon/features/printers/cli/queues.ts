@@ -88,6 +88,7 @@ export const queueCommands = noun("queue", [
     ],
   }),
   command("remove <name>", {
+    options: { successor: text("cli.option.queue.successor") },
     route: "DELETE /api/v1/queues/{queue}",
     rehearsable: true,
     done: "cli.removed",

@@ -133,6 +133,7 @@ export const priceRoutes = defineRoutes("prices", {
     },
     permission: "local.change",
     ...usualSafeguards,
+    rehearsable: true,
     params: z.object({ price: priceName }),
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
@@ -177,7 +178,7 @@ export const priceRoutes = defineRoutes("prices", {
         .union([day, z.literal("never")])
         .exactOptional()
         .describe(
-          "The day from which these prices apply. `never` applies them now and cancels any scheduled change.",
+          "The day from which these prices apply. A past day applies them now, and to no earlier print. `never` applies them now and cancels any scheduled change.",
         ),
       version: version.exactOptional(),
     }),
@@ -185,13 +186,16 @@ export const priceRoutes = defineRoutes("prices", {
   },
   "DELETE /api/v1/prices/{price}": {
     summary: {
-      en: "Remove a price profile that no printer or copier uses",
-      fr: "Retirer un profil de prix qu'aucune imprimante ni aucun copieur n'utilise",
+      en: "Remove a price profile that no printer or copier uses, or replace it with another",
+      fr: "Retirer un profil de prix qu'aucune imprimante ni aucun copieur n'utilise, ou le remplacer par un autre",
     },
     permission: "local.change",
     ...usualSafeguards,
     rehearsable: true,
     params: z.object({ price: priceName }),
+    query: z.object({
+      successor: priceName.exactOptional().describe("The profile that its printers and copiers get."),
+    }),
     answer: done,
   },
 });

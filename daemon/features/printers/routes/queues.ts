@@ -190,6 +190,9 @@ export const queueRoutes = defineRoutes("queues", {
     params: queue,
     query: z.object({
       ifEmpty: queryBoolean.exactOptional().describe("Refuse while documents wait or print there."),
+      successor: queueName
+        .exactOptional()
+        .describe("The queue that gets its waiting documents, and becomes the default one if this one is."),
     }),
     answer: done,
   },

@@ -78,6 +78,8 @@ export const calibration = {
   "detail.answers-alone": "send them without `attended`, once the pages are printed",
 
   "cli.option.format": "The format sent to the printer",
+  "detail.itself": "it must be another one",
+  "detail.closed": "it must not be closed",
   "detail.other-site": "it must be at the same site",
   "cli.option.successor": "The printer that takes its place in queues, terminals, rules and rights",
   "cli.option.login-user": "The user, if the printer requires a password, which is then asked. Empty: none",

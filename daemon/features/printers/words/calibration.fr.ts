@@ -83,6 +83,8 @@ export const calibration: Translation<typeof english> = {
   "detail.answers-alone": "envoyez-les sans `attended`, une fois les pages sorties",
 
   "cli.option.format": "Le format envoyé à l'imprimante",
+  "detail.itself": "il faut en choisir un autre",
+  "detail.closed": "il ne doit pas être clôturé",
   "detail.other-site": "elle doit être sur le même site",
   "cli.option.successor": "L'imprimante qui prend sa place dans les files, terminaux, règles et droits",
   "cli.option.login-user":

@@ -100,6 +100,11 @@ export const terminalRoutes = defineRoutes("terminals", {
     ...usualSafeguards,
     rehearsable: true,
     params: terminal,
+    query: z.object({
+      successor: terminal.shape.terminal
+        .exactOptional()
+        .describe("The terminal at which people then sign in for its copiers and scanners."),
+    }),
     answer: done,
   },
   "GET /api/v1/terminals/{terminal}/screen": {

@@ -40,10 +40,10 @@ export const payerCommands = noun("payer", [
   command("show <login>", {
     route: "GET /api/v1/users/{login}/purses",
     show: ({ say, money, language }, { purses, preset }) =>
-      purses.map(({ purse, title, spendable, credit = spendable }) =>
+      purses.map(({ purse, title, spendable, credit = spendable, stopped }) =>
         say(purse === preset ? "cli.payer.preset" : "cli.payer.choice", {
           payer: purseLabel(language, purse, title),
-          amount: money(credit) ?? say("purse.unlimited"),
+          amount: stopped ? say("budget.stopped") : (money(credit) ?? say("purse.unlimited")),
         }),
       ),
   }),

@@ -46,9 +46,10 @@ function describeStep(view: View, command: object): KeptStep | undefined {
     const before = view.getStored(key as Key);
     if (before !== undefined || after !== undefined) records.push({ key, ...defined({ before, after }) });
   }
-  // Audit rows without a record tell of something that was done outside the state.
+  // Audit rows without a record tell of something that was done outside the state. Only a unit needs none.
   const isKept =
-    records.length > 0 && records.every((each) => isRestorable(each) && !evadesApproval(view, each));
+    (records.length > 0 || ("name" in command && command.name === "remove-unit")) &&
+    records.every((each) => isRestorable(each) && !evadesApproval(view, each));
   return isKept ? { at: view.at, command, records, audited } : undefined;
 }
 

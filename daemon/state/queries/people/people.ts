@@ -12,6 +12,7 @@ import type { ActivityChoice, Unit, UnitKind, UnitView } from "#domain/people/or
 import { noActivity } from "#domain/people/organisational-unit.ts";
 import { isUserActive, type LoginSpan, type User } from "#domain/people/user.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { isTooOldToUndo } from "#domain/undo.ts";
 import { listChoices, type SearchableChoice } from "#state/money/activities.ts";
 import { measureNestingGifts, type NestingGifts } from "#state/money/nesting-gifts.ts";
 import { findPurseOutsideActivities } from "#state/money/purse-choice.ts";
@@ -279,7 +280,8 @@ function listEndedUsers(state: StateReader): User[] {
   return state.people
     .expiringUsers()
     .flatMap((id) => state.get(keys.user(id)) ?? [])
-    .filter((user) => !user.closed && !isUserActive(user, state.at));
+    .filter((user) => !user.closed && !isUserActive(user, state.at))
+    .filter(({ endedAt }) => endedAt === undefined || isTooOldToUndo({ at: endedAt }, state.at));
 }
 
 /** The order is: this code, this name, the one chosen last, prefix matches, the others, and "none" where it is allowed. */

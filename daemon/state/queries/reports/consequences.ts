@@ -8,8 +8,10 @@ import {
   type EarlierRecords,
 } from "#state/consequences/compared-states.ts";
 import { listCreditLines } from "#state/consequences/credit-line.ts";
+import { findEndedAccounts } from "#state/consequences/ended-accounts.ts";
 import { HarmList } from "#state/consequences/harm-list.ts";
 import { findHarmedPeople } from "#state/consequences/harmed-people.ts";
+import { findLostApprovers } from "#state/consequences/lost-approvers.ts";
 import { findLostPasswords } from "#state/consequences/lost-passwords.ts";
 import {
   findStrandedDocuments,
@@ -70,8 +72,10 @@ function* findConsequences(
   if (states.changed.size === 0 && since === undefined) return { harms: [], lines: [] };
   const harms = new HarmList();
   const inScope = scope?.includesUser ?? (() => true);
+  yield* findEndedAccounts(states, inScope, harms);
   yield* findHarmedPeople(states, scope?.reach ?? "everywhere", harms);
   yield* findLostPasswords(states, scope?.reach ?? "everywhere", harms);
+  yield* findLostApprovers(states, scope?.reach ?? "everywhere", harms);
   yield* findStrandedDocuments(states, inScope, harms);
   findStrandedTerminals(states, inScope, harms);
   yield* findStrandedMoney(states, inScope, harms);

@@ -239,3 +239,46 @@ test("the task about a very large change fits into one record, and names somebod
   assert.ok(JSON.stringify(stored).length < storeLimits.valueLength);
   assert.ok(stored.harms.every((each) => each.people.length > 0));
 });
+
+/** Ben alone approves the long prints of pupils. */
+function createSiteWithApprover(): World {
+  const world = createFurnishedSite();
+  const action = { do: "approve", approver: { kind: "group", name: "heads" } } as const;
+  world.must({ name: "change-user", by: script, user: ben, change: { groups: ["staff", "heads"] } });
+  world.must({
+    name: "set-rules",
+    by: script,
+    zone: "UTC",
+    rules: [{ id: "long", when: { groups: ["pupils"], pagesOver: 5 }, action }],
+  });
+  return world;
+}
+
+const listHarmKinds = (world: World): string[] =>
+  listTasks(world).flatMap(({ consequences }) => consequences.harms.map(({ kind }) => kind));
+
+test("a script that ends the last approver's account causes a task, which lasts until that is mended", async () => {
+  const world = createSiteWithApprover();
+  const main = startBox(world);
+  main.send({ name: "change-user", by: script, user: ben, change: { endsAt: world.now - dayMs } });
+  await main.wait(quietMs);
+  assert.deepEqual(listHarmKinds(world), ["ended", "approver"]);
+  world.must({ name: "change-user", by: script, user: ben, change: { endsAt: 0 } });
+  assert.deepEqual(listHarmKinds(world), []);
+});
+
+test("the last approver's account that reaches its end causes a task when the box closes it", async () => {
+  const world = createSiteWithApprover();
+  world.must({ name: "change-user", by: script, user: ben, change: { endsAt: world.now + minuteMs } });
+  const main = startBox(world);
+  await main.wait(2 * minuteMs);
+  main.send({
+    name: "close-user",
+    by: { kind: "box", name: box },
+    user: ben,
+    jobs: [],
+    reason: "account ended",
+  });
+  await main.wait(quietMs);
+  assert.deepEqual(listHarmKinds(world), ["approver", "money"]);
+});

@@ -64,6 +64,7 @@ type AllowedBy = "the box" | "the person" | "an administrator" | "nobody there";
 export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCommands[N]["input"]] } = {
   "record-executed": ["nobody there", { commands: ["c-1" as CommandId] }],
   "undo-act": ["an administrator", { act: "a" }],
+  "pass-to-successor": ["an administrator", { named: { kind: "group", name: "old" }, successor: "new" }],
   "drop-dangling-name": ["an administrator", { named: { kind: "queue", name: "old" } }],
   "record-acts": ["an administrator", { acts: [{ act: "network set", subject: "" }] }],
   "init-box": ["nobody there", { box: otherBox, boxName: "b", incarnation: "i", currency: "EUR" }],

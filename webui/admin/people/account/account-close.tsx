@@ -1,10 +1,11 @@
-// Form that closes an account for good. It shows what that changes, and asks for the login as confirmation.
+// Form that closes an account. It shows what that changes, and asks for the login as confirmation.
 import { IconAlertTriangle, IconMinus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import { ConsequenceLine, Consequences } from "#admin/parts/consequences.tsx";
 import { EndingKeys } from "#admin/parts/inputs/ending-keys.tsx";
 import { fetchPreview } from "#admin/parts/review.tsx";
+import { undoOf } from "#admin/parts/undo.ts";
 import { accountUrl } from "#admin/parts/urls.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -33,7 +34,10 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
   const remove = useApiAction(
     route,
     { params, query: reason.trim() === "" ? {} : { reason } },
-    (closedUser) => navigate(accountUrl(closedUser.id)),
+    {
+      onSuccess: (closedUser) => navigate(accountUrl(closedUser.id)),
+      toast: (answer) => ({ sentence: say("admin.close.done", { name: user.name }), undo: undoOf(answer) }),
+    },
   );
   const ready = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (

@@ -32,7 +32,8 @@ function PayerFigure({ user: { login } }: Props) {
   const purse = purses?.find(({ title }) => title && title === pages?.black?.title);
   const left = purse && purseAmount(words.language, purse, words.money);
   const [payer, ...notes] = pages ? describeNextPages(words, pages) : ["…"];
-  if (left !== undefined) notes.unshift(words.say("person.payer.left", { amount: left }));
+  if (left !== undefined)
+    notes.unshift(purse?.stopped ? left : words.say("person.payer.left", { amount: left }));
   return (
     <Figure name={words.say("payer.head.payer")} value={payer}>
       {notes.join(" · ")}

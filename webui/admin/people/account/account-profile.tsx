@@ -9,7 +9,7 @@ import { ExpiryInput } from "#admin/parts/inputs/expiry-input.tsx";
 import { TextareaField } from "#admin/parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "#admin/parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "#admin/parts/permissions.tsx";
-import { useReview } from "#admin/parts/review.tsx";
+import { useReviewedSave } from "#admin/parts/reviewed-save.ts";
 import { useSchoolGroups } from "#admin/parts/school-groups.ts";
 import { useUnitNames } from "#admin/parts/unit-names.ts";
 import { ValueFact } from "#admin/parts/value-fact.tsx";
@@ -28,7 +28,7 @@ import { AccountTaughtNames } from "./account-taught-names.tsx";
 
 const maxNameLength = maxLengthOf("PATCH /api/v1/users/{login}", "name");
 
-/** Renames, and the fields that decide rights, payer and prices. */
+/** Renames, and the fields that decide access, rights, payer and prices. */
 const reviewedFields: readonly (keyof UserView)[] = [
   "login",
   "name",
@@ -36,6 +36,7 @@ const reviewedFields: readonly (keyof UserView)[] = [
   "department",
   "site",
   "activities",
+  "endsAt",
 ];
 
 interface Props {
@@ -49,14 +50,14 @@ function useField(user: UserView, field: keyof UserView) {
   const { say } = useWords();
   const source = user.sources?.find(({ fields }) => field === "login" || fields.includes(field))?.title;
   const mayChange = usePermissions()("people.change") && source === undefined;
-  const review = useReview();
+  const saveReviewed = useReviewedSave();
   const save = async (value: unknown, version: number): Promise<void> => {
     const route = "PATCH /api/v1/users/{login}";
     const body = { [field]: typeof value === "string" ? value.trim() : value, version };
     const input = { params: { login: user.login }, body };
     const act = say(field === "login" || field === "name" ? "consequences.rename" : "consequences.change");
-    if (!reviewedFields.includes(field) || (await review(route, input, { act, subject: user.name })))
-      await callApi(route, input);
+    if (reviewedFields.includes(field)) await saveReviewed(route, input, { act, subject: user.name });
+    else await callApi(route, input);
   };
   return <Value,>(value: Value, format: (value: Value) => string, note?: string) => {
     const synced = source && say("admin.account.synced", { source });

@@ -2,6 +2,7 @@
 
 import { Alert, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconCalendarEvent } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import { CopierPrices } from "#admin/copiers/copier-prices.tsx";
@@ -11,15 +12,18 @@ import { Facts } from "#admin/parts/facts.tsx";
 import { NameInput } from "#admin/parts/inputs/name-input.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
+import { useReviewedSave } from "#admin/parts/reviewed-save.ts";
+import { SuccessorSelect } from "#admin/parts/successor-select.tsx";
 import type { PriceView } from "#features/printers/routes/prices.ts";
-import { useApiAction } from "#shared/actions.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
-import { nextMonday } from "#shared/time-zone.ts";
+import { formatLocalTime, nextMonday } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import {
@@ -28,6 +32,7 @@ import {
   type PriceAmount,
   priceAmounts,
 } from "#words/money/price-samples.ts";
+import { pricesQuery } from "../queries.ts";
 import { FactorInput } from "./factor-input.tsx";
 import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
 import { PriceExample } from "./price-example.tsx";
@@ -116,11 +121,21 @@ export function PriceForm({ price, name: initialName = "", done }: Props) {
     prices && savedPrices && from !== ""
       ? { ...findChangedPrices(prices, savedPrices), from }
       : prices && withRemovals(prices, savedPrices);
-  const save = useApiAction(
-    "PUT /api/v1/prices/{price}",
-    (version: number) => ({ params: { price: name }, body: { ...changes, version } }),
-    done,
-  );
+  const zone = useZone();
+  const saveReviewed = useReviewedSave();
+  const send = (version: number): Promise<unknown> => {
+    const route = "PUT /api/v1/prices/{price}";
+    const input = { params: { price: name }, body: { ...changes, version } };
+    // Whoever names a day does not expect the prices to change at once.
+    if (from === "" || from > formatLocalTime(zone, Date.now())) return callApi(route, input);
+    return saveReviewed(route, input, {
+      act: say("consequences.change"),
+      subject: priceTitle(language, name),
+      stays: say("consequences.prices-now"),
+      isAlwaysAsked: true,
+    });
+  };
+  const save = useAction(send, (saved) => saved && done(), "PUT /api/v1/prices/{price}");
   const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
   return (
     <VersionedForm
@@ -287,12 +302,17 @@ function ScheduledChange({
 function RemovePriceButton({ price: { name }, done }: SavedProps) {
   const { say, language } = useWords();
   const params = { price: name };
+  const choices = useQuery(pricesQuery).data?.map((each) => ({
+    value: each.name,
+    label: priceTitle(language, each.name),
+  }));
   return (
     <RemoveButton
       route="DELETE /api/v1/prices/{price}"
       input={{ params }}
       subject={priceTitle(language, name)}
       sentence={say("admin.price.removed", { name })}
+      successorField={(bound) => <SuccessorSelect removed={name} choices={choices} {...bound} />}
       done={done}
     />
   );

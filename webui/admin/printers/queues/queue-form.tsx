@@ -1,6 +1,7 @@
 // Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
 
 import { Alert } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { type ConflictField, VersionedForm } from "#admin/parts/conflict.tsx";
 import { AdvancedSection } from "#admin/parts/frame/advanced.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "#admin/parts/inputs/name-input.tsx";
@@ -8,6 +9,7 @@ import { RadioField } from "#admin/parts/inputs/radio-field.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { queueModes } from "#admin/parts/queue-modes.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
+import { SuccessorSelect } from "#admin/parts/successor-select.tsx";
 import type { QueueDriverView } from "#features/printers/routes/drivers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
@@ -22,6 +24,7 @@ import { maxItemsOf } from "#shared/limits.ts";
 import { defined } from "#words/defined.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
 import { PrintersSelect } from "../printers-select.tsx";
+import { queuesQuery } from "../queries.ts";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
 import { SenderFields } from "./queue-senders.tsx";
@@ -238,12 +241,17 @@ function ReleaseModeSelect(props: Bound<QueueView["release"]>) {
 
 function RemoveQueueButton({ queue, done }: { readonly queue: QueueView; readonly done: () => void }) {
   const { say } = useWords();
+  const choices = useQuery(queuesQuery).data?.map(({ name, title }) => ({
+    value: name,
+    label: title || name,
+  }));
   return (
     <RemoveButton
       route="DELETE /api/v1/queues/{queue}"
       input={{ params: { queue: queue.name } }}
       subject={queue.name}
       sentence={say("admin.queue.removed", { name: queue.name })}
+      successorField={(bound) => <SuccessorSelect removed={queue.name} choices={choices} {...bound} />}
       done={done}
     />
   );
