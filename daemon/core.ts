@@ -70,6 +70,8 @@ export interface Core {
    * them already; a handler needs it for titles that it reads from a feature's service.
    */
   readonly hidesTitlesOf?: (owner: UserId | undefined) => boolean;
+  /** Set for a request on many items, which reports here how many it has handled. Throws to stop the request. */
+  readonly onProgress?: (done: number, total: number) => void;
   /**
    * Waits until the job records and the ledger reflect everything that this box has already confirmed to
    * clients. The HTTP server calls it before every handler.

@@ -44,6 +44,7 @@ import { UploadAdmission } from "./http/admission/upload-admission.ts";
 import { startApi } from "./http/api-listeners.ts";
 import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
+import { scheduleInterruptedRequests } from "./http/long-requests/resumable.ts";
 import { withPreviewHandlers, withPreviewRoutes } from "./http/preview-routes.ts";
 import type { WebApp } from "./http/web-app.ts";
 import type { Cluster } from "./membership/cluster.ts";
@@ -122,6 +123,7 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   const app = createWebApp(core, services);
   if (core.role !== "observer")
     core.shutdown.add("large acts", scheduleApprovedActs(core, app.handlers).stop);
+  core.shutdown.add("interrupted requests", scheduleInterruptedRequests(core, app.handlers).stop);
   const { tls } = services.network.certificates;
   const addressesKnown = Promise.withResolvers<void>();
   const api = await startApi(core, app, {
@@ -291,6 +293,7 @@ async function startBoxFeatures(
     printers: earlier.printers.printers,
     cardClaims: earlier.people.cardClaims,
     pins: earlier.lists.pins,
+    findInterruptedImport: earlier.lists.findInterruptedImport,
     payments: earlier.payments.payments,
     copiers: earlier.copiers.copiers,
     panels: earlier.copiers.panels,

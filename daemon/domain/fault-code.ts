@@ -11,6 +11,7 @@ export type FaultCode =
   | "watermark-failed" // a document could not be stamped, and so was not sent
   | "out-of-memory" // work on a document was stopped or killed, because memory ran out
   | "engine-failed" // a helper program crashed or exceeded its limits
+  | "interrupted" // another fault cut a request after some of its commands
   | "not-running" // no daemon is running on this data directory
   | "overloaded"
   | "printer-failed"

@@ -11,6 +11,8 @@ export interface ActMark {
   readonly id: string;
   /** The request's route asks for re-authentication, whatever its commands write. */
   readonly needsProof?: true;
+  /** The request may change all people or printers of a site. Each of its commands concerns another. */
+  readonly mayBeLarge?: true;
 }
 
 /** What every box knows of an act. It names nobody. */
@@ -40,6 +42,10 @@ export interface KeptStep {
   /** The command's audit rows. */
   readonly audited: readonly { readonly act: string; readonly subject: string; readonly detail?: string }[];
 }
+
+/** One decision tries the whole undo of an act that is not large, while terminals wait. */
+export const isLargeAct = ({ steps, length }: Pick<KeptAct, "steps" | "length">): boolean =>
+  steps > 600 || length > 2_000_000;
 
 /** A time far in the future counts too, since the clock must have been set back. */
 export const isTooOldToUndo = (

@@ -4,6 +4,7 @@ import type { Core } from "#core.ts";
 import type { CommandId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Refusal } from "#domain/refusal.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { Language } from "#words/index.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { BulkResultView } from "./schemas/bulk-actions.ts";
@@ -26,7 +27,7 @@ const batchSize = 16;
 
 /** Applies `act` to each id in concurrent batches. One refusal does not stop the rest. */
 export async function applyToEach<Id extends string>(
-  { currency }: Core,
+  { currency, onProgress }: Core,
   language: Language,
   ids: readonly Id[],
   act: (id: Id) => Promise<Refusal | undefined>,
@@ -36,6 +37,9 @@ export async function applyToEach<Id extends string>(
   const failed: BulkResultView["failed"] = [];
   const unique = [...new Set(ids)];
   for (let first = 0; first < unique.length; first += batchSize) {
+    onProgress?.(first, unique.length);
+    // A batch that finds nothing to write never waits for the disk.
+    if (first > 0) await yieldToEventLoop();
     const these = unique.slice(first, first + batchSize);
     const outcomes = await Promise.all(these.map(act));
     for (const [i, id] of these.entries()) {

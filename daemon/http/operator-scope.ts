@@ -93,7 +93,7 @@ export const checkOwn = ({ scope }: Pick<Core, "scope">, thing: NamedThing): Ref
 export const markIfShared = (core: Pick<Core, "scope">, thing: NamedThing): { shared?: true } =>
   checkOwn(core, thing) ? { shared: true } : {};
 
-type ScopeLimits = Pick<OperatorScope, "operator" | "reach" | "permission">;
+export type ScopeLimits = Pick<OperatorScope, "operator" | "reach" | "permission">;
 
 export function restrictToReach<C extends Core>(core: C, limits: ScopeLimits): C {
   const scope = buildScope(core, limits);

@@ -9,20 +9,24 @@ import type { Route } from "./route.ts";
 /** The header of an answer that names the act to undo. */
 export const undoHeader = "quoin-undo";
 
-const provingRoutes: readonly Route["reauthentication"][] = ["always", "conditional", "in-request"];
+const provingRoutes: readonly (Route["reauthentication"] | undefined)[] = [
+  "always",
+  "conditional",
+  "in-request",
+];
 
 /** Returns the answer of `handle`, with the act's id if it can be undone. */
 export async function handleAsAct(
   { accounting, clock, random, lastActs }: Core,
-  route: Route,
+  route: Pick<Route, "who"> & Partial<Pick<Route, "reauthentication">>,
   by: Actor,
   handle: () => Promise<unknown>,
 ): Promise<{ readonly answer: unknown; readonly act?: string }> {
   if (route.who !== "operator") return { answer: await handle() };
-  const id = uuidv7(clock.now(), random);
   const needsProof = provingRoutes.includes(route.reauthentication);
-  const request = beginAct(by, { id, ...(needsProof && { needsProof }) });
+  const request = beginAct(by, { id: uuidv7(clock.now(), random), ...(needsProof && { needsProof }) });
   const answer = await handle().finally(() => endAct(by));
+  const { id } = request.mark;
   const state = request.isPartial ? "partial" : accounting.query({ name: "kept-act", act: id })?.state;
   if (state === "kept") lastActs.set(identityOf(by), id);
   else if (state && !isRefusal(answer)) lastActs.delete(identityOf(by));

@@ -80,6 +80,10 @@ export function createUnreachableFault(message: string, cause?: unknown): Fault 
   });
 }
 
+/** Replaces a fault whose own sentence would tell the sender of a half-done request that nothing has happened. */
+export const createInterruptedFault = (cause: unknown): Fault =>
+  new Fault("interrupted", "a request was cut after some of its commands", { retry: "later", cause });
+
 /** Says whether an error is a {@link Fault}; with `code`, one of that code. */
 export const isFault = (error: unknown, code?: FaultCode): error is Fault =>
   error instanceof Fault && (code === undefined || error.code === code);

@@ -19,6 +19,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     "daemon/features/payments/notification-inbox.ts",
     "daemon/features/scans/scan-store.ts",
     "daemon/http/approvals/hold-back.ts",
+    "daemon/http/long-requests/request-files.ts",
     "daemon/printing/spool/delivery-records.ts",
     "daemon/settings/settings-file.ts",
   ],

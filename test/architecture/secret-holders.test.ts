@@ -44,6 +44,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
     "features/payments/notification-inbox.ts",
     "features/printers/printer-setup.ts", // a removed printer, for the undo
     "http/approvals/hold-back.ts",
+    "http/long-requests/request-files.ts",
     "runtime/mail/outgoing-mail-queue.ts",
   ],
 };

@@ -403,6 +403,9 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     await walk.life.take({ passMs: 0 });
     return { as: "administrator", params: { printer: "hall" } };
   },
+  "POST /printers/acts": (walk) => ({
+    body: { printers: ["hall", "laser"], copyFrom: walk.name("printer", 0.9) },
+  }),
   "POST /printers/{printer}/rerouting": async (walk, as) => ({
     params: { printer: "hall" },
     body: { to: "laser", jobs: [(await stuckJob(walk, as)).params.job] },

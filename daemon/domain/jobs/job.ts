@@ -329,3 +329,6 @@ export const mayRetryInspection = ({ document }: Job): boolean =>
   (document?.problem === "document-unreadable" ||
     document?.problem === "document-out-of-memory" ||
     document?.exceeds?.["seconds"] !== undefined);
+
+/** So many waiting jobs pass to another account in one transaction, beside all else that a joining writes. */
+export const maxJobsPerJoining = 200;

@@ -40,6 +40,7 @@ export const auditActs = {
   "user changed": { thing: "people", person: "subject", detail: "fields" },
   "user closed": { thing: "people", person: "subject" },
   "users joined": { thing: "people", person: "both" },
+  "jobs passed on": { thing: "people", person: "both" },
   "entry confirmed": { thing: "people", person: "subject", detail: "text" },
   "user left": { thing: "people", person: "subject", detail: "text" },
   "user removed": { thing: "people", person: "id" },

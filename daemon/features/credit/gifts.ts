@@ -6,7 +6,7 @@ import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { rehearse } from "#http/previews.ts";
-import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import { type BulkResultView, maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { bookCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
 import type { Gift, GiftCost, GiftOrder, GiftResult, GiftReversal } from "./routes/gifts.ts";
@@ -23,13 +23,16 @@ const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
 export const measureGift = (core: Core, gift: Gift): ActSize =>
   creditSize(gift.amount, countRecipients(core, gift));
 
-/** The form asks at each keystroke, and a unit may have thousands of members. They are all open and within reach. */
+/**
+ * The form asks at each keystroke, and a unit may have thousands of members. They are all open and within
+ * reach. So are the people of a selection that is too long to be ticked by hand.
+ */
 const maxRehearsedMembers = 16;
 
 /** Says what a gift will cost if all of it is spent, by rehearsing it. */
 export async function priceGift(core: Core, gift: Gift, request: ActRequest): Promise<GiftCost | Refusal> {
   const all = await listRecipients(core, gift);
-  const users = "users" in gift.to ? [...all] : all.slice(0, maxRehearsedMembers);
+  const users = all.slice(0, "users" in gift.to ? maxActTargets : maxRehearsedMembers);
   const given = await offerGift(rehearse(core), { reason: "preview", ...gift, to: { users } }, request);
   if (isRefusal(given)) return given;
   const people = given.done.length === 0 ? 0 : all.length - given.failed.length;

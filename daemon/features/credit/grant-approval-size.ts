@@ -2,6 +2,7 @@
 
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { findGrantPlan, type GrantPlan, yearlyAmount } from "#domain/money/grant-plan.ts";
 import { money } from "#domain/money/money.ts";
 import type { Membership } from "#domain/people/group-nesting.ts";
@@ -35,18 +36,19 @@ export function measureGrantRaise(
 }
 
 /** Computes how much more recurring free credit users would receive in a year with other groups or departments. */
-export function measureGroupJoin(
+export function* measureGroupJoin(
   { accounting }: Core,
   users: readonly string[],
   changeOf: (user: User) => Membership | undefined,
-): ActSize | undefined {
+): LongWork<ActSize | undefined> {
   const calendar = accounting.query({ name: "calendar" });
   const plans = accounting.query({ name: "grant-plans" });
   const yearlyGrant = (member: Membership): number =>
     yearlyAmount(findGrantPlan(plans, accounting.query({ name: "groups-of", member }), calendar), calendar);
-  const raises = users
-    .flatMap((id) => accounting.query({ name: "user", id: id as UserId }) ?? [])
-    .map((user) => yearlyGrant({ ...user, ...changeOf(user) }) - yearlyGrant(user))
-    .filter((raise) => raise > 0);
+  const raiseOf = (id: string): number => {
+    const user = accounting.query({ name: "user", id: id as UserId });
+    return user ? yearlyGrant({ ...user, ...changeOf(user) }) - yearlyGrant(user) : 0;
+  };
+  const raises = (yield* mapInSteps(users, raiseOf)).filter((raise) => raise > 0);
   return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumMoney(raises) };
 }

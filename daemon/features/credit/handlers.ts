@@ -6,6 +6,8 @@ import { userCreditSize } from "#http/approvals/request-size.ts";
 import { previewId } from "#http/bulk-actions.ts";
 import { withActiveOrClosedUser, withCurrentOrFormerUser, withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
+import { runResumably } from "#http/long-requests/resumable.ts";
+import { amountOfCorrection, toCorrectionFields } from "./balance-setting.ts";
 import { correctMistakes, countCorrectable, sumVat, toMistakeView } from "./book-mistakes.ts";
 import { bookForEach, sumBookings } from "./bulk-booking.ts";
 import { searchEntries } from "./entry-search.ts";
@@ -127,12 +129,16 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
   "POST /api/v1/gifts": {
     measure: (core, { body }) => measureGift(core, body),
     amount: (core, { body }) => measureGift(core, body).amount ?? 0,
-    handle: (core, { body, ...request }) => offerGift(core, body, request),
+    handle: (core, call) =>
+      runResumably(core, "POST /api/v1/gifts", call, (context) => offerGift(context, call.body, call)),
   },
 
   "POST /api/v1/gifts/reversals": {
     amount: (_, { body }) => body.amount * body.users.length,
-    handle: (core, { body, ...request }) => takeBackGift(core, body, request),
+    handle: (core, call) =>
+      runResumably(core, "POST /api/v1/gifts/reversals", call, (context) =>
+        takeBackGift(context, call.body, call),
+      ),
   },
 
   // Grants: free credit given once to a person, or regularly to a group's members.
@@ -208,22 +214,29 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
       ),
   },
 
-  "POST /api/v1/top-ups/reversals": (core, { body, ...request }) => takeBackTopUps(core, body, request),
+  "POST /api/v1/top-ups/reversals": (core, call) =>
+    runResumably(core, "POST /api/v1/top-ups/reversals", call, (context) =>
+      takeBackTopUps(context, call.body, call),
+    ),
 
   "POST /api/v1/users/{login}/adjustments": {
-    measure: (core, { params, body }) => userCreditSize(core, params.login, body.amount),
-    amount: (_, { body }) => body.amount,
-    handle: (core, { params, body, by, id }) =>
-      withActiveOrClosedUser(core, params.login, (user) =>
+    measure: (core, { params, body }) =>
+      userCreditSize(core, params.login, amountOfCorrection(core, params.login, body)),
+    amount: (core, { params, body }) => amountOfCorrection(core, params.login, body),
+    handle: (core, { params, body, by, id }) => {
+      const howMuch = toCorrectionFields(core, body);
+      if (isRefusal(howMuch)) return howMuch;
+      return withActiveOrClosedUser(core, params.login, (user) =>
         core.accounting.execute({
           name: "adjust",
           by,
           id,
           user: user.id,
-          amount: body.amount,
+          ...howMuch,
           reason: body.reason,
         }),
-      ),
+      );
+    },
   },
 
   // Pay-outs: the credit that people who left get back.

@@ -30,6 +30,7 @@ import {
 } from "./findings/data.ts";
 import { checkFailingPrinters } from "./findings/failing-printers.ts";
 import type { FindingFacts } from "./findings/finding.ts";
+import { checkInterruptions } from "./findings/interruptions.ts";
 import {
   checkCertificate,
   checkClock,
@@ -137,6 +138,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkPrinters(context, status, language),
     () => checkClaimedCards(context),
     () => checkRefusedPins(context),
+    () => checkInterruptions(context, language),
     () => checkFailingServices(context, language),
     () => checkMail(context, language),
     () => checkSnmpSecrets(context),

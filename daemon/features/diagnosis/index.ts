@@ -45,6 +45,7 @@ interface DiagnosisNeeds
     | "printers"
     | "cardClaims"
     | "pins"
+    | "findInterruptedImport"
     | "payments"
     | "copiers"
     | "panels"

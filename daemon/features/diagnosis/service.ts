@@ -33,7 +33,7 @@ export interface DiagnosisService
     Pick<NetworkService, "certificates" | "network" | "demandsTls" | "isHttpsReachable" | "plainDevices">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
-    Pick<ListsService, "pins">,
+    Pick<ListsService, "pins" | "findInterruptedImport">,
     Pick<PaymentsService, "payments">,
     Pick<CopiersService, "copiers" | "panels">,
     Pick<TerminalsService, "terminals">,

@@ -32,6 +32,7 @@ import {
 import { type CreditPlan, type CreditSource, listUnknownPayees, planCredit } from "./credit/credit-plan.ts";
 import { askBeforeAdding } from "./doubted-additions.ts";
 import type { ImportedPins } from "./imported-pins.ts";
+import { keepDoneSteps } from "./interrupted-imports.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
 import { findPinRefusal } from "./pin-mandates.ts";
 import { lacksRight, toRefusedRow } from "./reading/refused-rows.ts";
@@ -285,7 +286,8 @@ export class PeopleImporter {
   findRecord = (id: string): Promise<ImportRecord | undefined> =>
     this.#deps.records.read(id, this.#deps.scope?.reach);
 
-  past = (): Promise<readonly PastImport[]> => this.#deps.records.past(this.#deps.scope?.reach);
+  past = (): Promise<readonly PastImport[]> =>
+    this.#deps.records.past(this.#deps.scope?.reach, (record) => keepDoneSteps(this.#deps, record));
 
   /**
    * Undoes an import. Users who have since printed, got credit or been edited are left unchanged and counted

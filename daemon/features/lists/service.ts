@@ -11,6 +11,8 @@ export interface ListsService {
   readonly schoolYear: Pick<SchoolYear, "within">;
   readonly accountImporter: Pick<AccountImporter, "within">;
   readonly countImportsElsewhere: CountImportsElsewhere;
+  /** Returns when the latest import began, if it was interrupted. */
+  readonly findInterruptedImport: () => Promise<number | undefined>;
   /** PINs from imported lists that have not been hashed yet, or were refused. */
   readonly pins: Pick<ImportedPins, "waiting" | "listRefused">;
 }

@@ -4,7 +4,7 @@ import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isSubScope } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
-import type { UserId } from "#domain/ids.ts";
+import { type UserId, uuidTimeOf } from "#domain/ids.ts";
 import type { Refill } from "#domain/limits/budget.ts";
 import type { Quota } from "#domain/limits/quota.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -15,6 +15,7 @@ import { sumBy } from "#domain/sum.ts";
 import type { CreditTerms } from "#features/credit/index.ts";
 import type { ClientAnswer } from "#http/route.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
+import { createInterruptedFault, isDiskFull, isFault } from "#runtime/faults.ts";
 import { readLongJsonFile, replaceLongJsonFile } from "#runtime/formats/long-json-file.ts";
 import type { ImportedCredit } from "./credit/credit-import.ts";
 import { importFields } from "./reading/import-fields.ts";
@@ -120,6 +121,8 @@ export class ImportRecords {
   readonly #underWay = new Set<string>();
   /** The scope of each import, which saves reading its long record again. */
   readonly #scopes = new Map<string, string>();
+  /** What was last read of the latest import, for the same reason. */
+  #latest: { readonly id: string; readonly isInterrupted: boolean } | undefined;
 
   constructor(directory: string, isReadOnly = false) {
     this.#directory = directory;
@@ -138,12 +141,16 @@ export class ImportRecords {
    * cannot be undone while it runs.
    */
   async during<T>(id: string, record: ImportRecord, action: () => Promise<T>): Promise<T> {
-    await this.#write(id, record);
     this.#underWay.add(id);
+    let isBegun = false;
     try {
+      await this.#write(id, record);
+      isBegun = !this.#isReadOnly;
       const result = await action();
       await this.#write(id, { ...record, ended: true });
       return result;
+    } catch (error) {
+      throw isBegun && (isFault(error) || isDiskFull(error)) ? createInterruptedFault(error) : error;
     } finally {
       this.#underWay.delete(id);
     }
@@ -170,13 +177,28 @@ export class ImportRecords {
     if (!this.#isReadOnly) await rm(this.#file(id), { force: true });
   }
 
-  /** Imports that can be undone, newest first. */
-  async past(reach?: RoleScope): Promise<readonly PastImport[]> {
+  /** Returns when the latest import began, if it was interrupted. Importing again or undoing it thus settles it. */
+  async findInterrupted(): Promise<number | undefined> {
+    const id = (await this.#listIds()).at(-1);
+    if (id === undefined || this.#underWay.has(id)) return undefined;
+    if (this.#latest?.id !== id) {
+      const record = await this.read(id);
+      this.#latest = { id, isInterrupted: record !== undefined && record.ended !== true };
+    }
+    return this.#latest.isInterrupted ? uuidTimeOf(id) : undefined;
+  }
+
+  /** Imports that can be undone, newest first. `keepDone` narrows an interrupted one to what it carried out. */
+  async past(
+    reach?: RoleScope,
+    keepDone?: (record: ImportRecord) => Promise<ImportRecord>,
+  ): Promise<readonly PastImport[]> {
     const ids = await this.#listIds();
     const past: PastImport[] = [];
     for (const id of ids.toReversed()) {
-      const record = await this.read(id, reach);
-      if (!record) continue;
+      const stored = await this.read(id, reach);
+      if (!stored) continue;
+      const record = stored.ended || !keepDone ? stored : await keepDone(stored);
       const changed = new Set(record.pins);
       // The import itself counts nobody as changed who only got keys.
       const profiles = record.changed.filter(({ after }) => Object.keys(after).join() !== "listKeys");
@@ -184,7 +206,7 @@ export class ImportRecords {
         await mapInTurns<{ user: UserId }, unknown>(changes, ({ user }) => changed.add(user));
       past.push({
         id,
-        at: Number.parseInt(id.replace("-", "").slice(0, 12), 16),
+        at: uuidTimeOf(id),
         added: record.added.length,
         changed: changed.size,
         ...defined({ units: record.units?.length }),

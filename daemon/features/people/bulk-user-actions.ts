@@ -14,6 +14,7 @@ import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { noSuchUser } from "#http/find-user.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import type { Command } from "#state/commands.ts";
 import { closeUser } from "./account-closing.ts";
 import type { UserAct } from "./routes/user-acts.ts";
@@ -42,12 +43,16 @@ export function actOnUsers(
  * Describes the size of a bulk action on users, such as its amount and number of users, which decides whether
  * it needs a second administrator's approval. Returns undefined for actions that never need approval.
  */
-export function measureUserAct(core: Core, users: readonly string[], action: UserAct): ActSize | undefined {
+export async function measureUserAct(
+  core: Core,
+  users: readonly string[],
+  action: UserAct,
+): Promise<ActSize | undefined> {
   if ("amount" in action) return creditSize(action.amount, users.length);
   if (action.act === "limit" && !action.limited)
     return { kind: "unlimited", people: users.length, unlimited: true };
   if (action.act === "close") return { kind: "close", people: users.length };
-  return measureGroupJoin(core, users, (user) => profileChangeOf(user, action));
+  return finishInTurns(measureGroupJoin(core, users, (user) => profileChangeOf(user, action)));
 }
 
 /** The total credit that an action moves, over all its users. */

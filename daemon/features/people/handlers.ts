@@ -13,6 +13,8 @@ import { buildSessionView, describeDevice, openSession, openVisitSession } from 
 import { noSuchUser, withActiveOrClosedUser, withUser } from "#http/find-user.ts";
 import type { Caller, Handlers } from "#http/handler.ts";
 import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "#http/lists.ts";
+import { withProgress } from "#http/long-requests/progress.ts";
+import { runResumably } from "#http/long-requests/resumable.ts";
 import { toRefusalField } from "#http/previews.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import type { Outcome } from "#state/commands.ts";
@@ -20,7 +22,9 @@ import { namesNewField } from "#state/fields/field-facts.ts";
 import { userFields } from "#state/fields/people.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { closeUser, tryErasure } from "./account-closing.ts";
+import { joinAccounts } from "./account-joining.ts";
 import { previewUserAct } from "./act-preview.ts";
+import { listAllMatches } from "./all-matches.ts";
 import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
 import { nameCardHolder, toPeopleSearch } from "./card-lookup.ts";
 import { addCard, refuseIfOtherPatrons, toStoredCard } from "./cards.ts";
@@ -310,15 +314,19 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
             .filter((id) => hindered?.has(id) ?? true),
         )
       : hindered;
-    const { users, total, next } = context.accounting.query({
+    const asked = {
       name: "people",
       ...paging,
       ...search,
       closed: query.left || query.closed,
       owed: query.closed,
       ...defined({ among }),
-    });
+    } as const;
+    const all = query.all ? await listAllMatches(context, asked, signal) : undefined;
+    if (isRefusal(all)) return all;
+    const { users, total, next } = context.accounting.query(asked);
     return {
+      ...defined({ all }),
       users: query.standing
         ? await finishInTurns(buildViewsWithStanding(context, users))
         : await mapInTurns(users, (user) => buildUserView(context, user)),
@@ -372,10 +380,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
       joinedFrom && ![from, login].includes(normalizeLogin(params.login))
         ? refuse("cannot-join", { joined: login })
         : withActiveOrClosedUser(context, body.into, async ({ id: into }) =>
-            toViewOrRefusal(
-              context,
-              await context.accounting.execute({ name: "join-users", by, from, into }),
-            ),
+            toViewOrRefusal(context, await joinAccounts(context.accounting, { by, from, into })),
           ),
     ),
 
@@ -446,10 +451,15 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "POST /api/v1/users/acts": {
     measure: (core, { body }) => measureUserAct(core, body.users, body.what),
     amount: (_, { body }) => amountOfUserAct(body.users, body.what),
-    handle: (core, { body, ...request }) => actOnUsers(core, body.users as UserId[], body.what, request),
+    handle: (core, call) =>
+      runResumably(core, "POST /api/v1/users/acts", call, (context) =>
+        actOnUsers(context, call.body.users as UserId[], call.body.what, call),
+      ),
   },
   "POST /api/v1/users/acts/preview": (core, { body, ...request }) =>
-    previewUserAct(core, body.users as UserId[], body.what, request),
+    withProgress(core, { ...request, isPreview: true }, (context) =>
+      previewUserAct(context, body.users as UserId[], body.what, request),
+    ),
 
   // Visits, in which somebody prints without an account.
 

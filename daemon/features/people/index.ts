@@ -15,6 +15,7 @@ import { passwordResetAct } from "./slips/password-reset.ts";
 import { Visits } from "./visits.ts";
 
 export { closeForErasure, closeUser } from "./account-closing.ts";
+export { joinAccounts } from "./account-joining.ts";
 export type { CardBinding, TypedProof } from "./card-enrolment-at-terminal.ts";
 export type { CardReading } from "./card-enrolment-from-web.ts";
 export { lookUpCard, recordCardLookup } from "./card-lookup.ts";

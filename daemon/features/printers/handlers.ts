@@ -4,17 +4,24 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { isBrowserOfSeveral } from "#features/sign-in/index.ts";
-import type { Handlers } from "#http/handler.ts";
+import type { Caller, Handlers } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/say.ts";
 import { addPersonalAddress, describeMyAddresses, listQueueAddresses } from "./addresses.ts";
+import { changePrinters } from "./bulk-printer-changes.ts";
 import { probeAddress, searchPrinters, suggestNames } from "./discovery.ts";
 import { buildDeploymentScripts } from "./installers.ts";
 import { markMovedPrinters } from "./moved-printers.ts";
 import { listOverruns } from "./overruns.ts";
 import { removePrice, savePrice } from "./price-setup.ts";
 import { pickWorstPrinters, readPrinterHistory } from "./printer-alerts.ts";
-import { describeSnmpProblem, probePrinter, removePrinter, savePrinter } from "./printer-setup.ts";
+import {
+  describeSnmpProblem,
+  type PrinterSettings,
+  probePrinter,
+  removePrinter,
+  savePrinter,
+} from "./printer-setup.ts";
 import { removeQueue, saveQueue } from "./queue-setup.ts";
 import type { PrinterView } from "./routes/printers.ts";
 import type { routes } from "./routes.ts";
@@ -104,16 +111,18 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     return { open: [...(await context.printers.openPorts(printer))] };
   },
 
-  "PUT /api/v1/printers/{printer}": async (context, { params, body, by, language }) => {
-    const saved = await savePrinter(context, params.printer, body, by);
-    if (isRefusal(saved)) return saved;
-    // The printer is saved even if it does not answer, because it may just be switched off.
-    const problem = await probePrinter(context, params.printer, body.uri, language);
-    const view = findPrinterView(context, params.printer, language);
-    if (isRefusal(view)) return view;
-    const warning = problem ?? describeSnmpProblem(language, context.printers.condition(params.printer));
-    return { printer: view, reached: problem === undefined, ...defined({ sentence: warning }) };
+  "PUT /api/v1/printers/{printer}": (context, { params, body, ...caller }) =>
+    saveAndProbe(context, params.printer, body, caller),
+
+  "PATCH /api/v1/printers/{printer}": (context, { params, body, ...caller }) => {
+    const saved = context.accounting.query({ name: "printer", printer: params.printer });
+    if (!saved) return notFound("printer", params.printer);
+    // The version keeps an address that was changed meanwhile from being set back.
+    const kept = { uri: saved.uri, version: saved.version ?? 1, keepsDevice: true };
+    return saveAndProbe(context, params.printer, { ...kept, ...body }, caller);
   },
+
+  "POST /api/v1/printers/acts": changePrinters,
 
   "DELETE /api/v1/printers/{printer}": { handle: removePrinter, listRemedies: listSuccessors },
 
@@ -177,4 +186,20 @@ function findPrinterView(
 ): PrinterView | Refusal {
   const printer = context.accounting.query({ name: "printer", printer: name });
   return printer ? buildPrinterView(context, printer, language) : notFound("printer", name);
+}
+
+async function saveAndProbe(
+  context: PrintersContext,
+  name: PrinterName,
+  settings: PrinterSettings,
+  { by, language }: Pick<Caller, "by" | "language">,
+) {
+  const saved = await savePrinter(context, name, settings, by);
+  if (isRefusal(saved)) return saved;
+  // The printer is saved even if it does not answer, because it may just be switched off.
+  const problem = await probePrinter(context, name, settings.uri, language);
+  const view = findPrinterView(context, name, language);
+  if (isRefusal(view)) return view;
+  const warning = problem ?? describeSnmpProblem(language, context.printers.condition(name));
+  return { printer: view, reached: problem === undefined, ...defined({ sentence: warning }) };
 }

@@ -14,7 +14,7 @@ import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts
 import { isFault } from "#runtime/faults.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
-import { toStoredSettings } from "#state/fields/printer-settings.ts";
+import { type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { type Language, say } from "#words/index.ts";
 import { isSilence, troubleSentence } from "#words/printing/ways-round.ts";
@@ -24,11 +24,12 @@ import { describeAnsweringDevice } from "./moved-printers.ts";
 import { parsePrinterAccounting } from "./printer-accounting.ts";
 import { findPrinterGroup } from "./printer-groups.ts";
 import { parsePrinterLogin } from "./printer-login.ts";
+import type { SharedPrinterChange } from "./routes/printer-settings.ts";
 import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 
 export type PrinterRemoval = Call<(typeof printerRoutes)["DELETE /api/v1/printers/{printer}"]>;
-type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
+export type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 
 /**
  * Adds a printer or changes it. Its passwords are encrypted before they are stored in the replicated state.
@@ -46,7 +47,7 @@ export async function savePrinter(
     snmp: who,
     kept: sealedSettings,
     hours,
-    groups: typed,
+    groups,
     accounting: coded,
     login: typedLogin,
     ...rest
@@ -58,8 +59,6 @@ export async function savePrinter(
   if (who?.encryption && who.password === "") return badInput("snmp.password", "too-short", { n: 8 });
   const snmp: SnmpReader | "none" | undefined =
     who && (who.user === "" ? "none" : encryptSnmpUser(deriveSnmpUser(who), context.secrets.encrypt));
-  const open = hours === undefined ? {} : { open: { hours, zone: context.zone } };
-  const groups = typed && [...new Set(typed.map((group) => findPrinterGroup(context, group) ?? group))];
   const saved = context.accounting.query({ name: "printer", printer: name });
   const before = saved?.accounting;
   const isMoved = saved !== undefined && !maySendJobSecrets(saved.uri, uri);
@@ -71,13 +70,22 @@ export async function savePrinter(
   const changed = {
     ...restoreRemovedSettings(context, uri, sealedSettings),
     ...rest,
-    ...open,
+    ...toPrinterChange(context, defined({ hours, groups })),
     uri,
-    ...defined({ groups, accounting, login }),
+    ...defined({ accounting, login }),
     ...(await describeAnsweringDevice(context, saved, uri)),
   };
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
   return context.accounting.execute(snmp ? { ...set, snmp } : set);
+}
+
+/** Gives opening hours the site's time zone, and a printer group the spelling that it already has. */
+export function toPrinterChange(
+  core: Core,
+  { hours, groups: typed, ...rest }: SharedPrinterChange,
+): PrinterChange {
+  const groups = typed && [...new Set(typed.map((group) => findPrinterGroup(core, group) ?? group))];
+  return { ...rest, ...defined({ groups, open: hours && { hours, zone: core.zone } }) };
 }
 
 /** Asks a printer for its capabilities. Returns a sentence about the problem, or undefined if it answered. */

@@ -1,16 +1,18 @@
 // The API handlers of the settings feature.
-import { identityOf, signatureOf } from "#domain/access/actor.ts";
-import { isSafeguardRefusal } from "#domain/access/safeguards.ts";
+import { signatureOf } from "#domain/access/actor.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
+import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { badInput, isRefusal, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { changeSettings, isSensitiveSetting } from "#http/change-settings.ts";
 import type { Handlers } from "#http/handler.ts";
+import { findProgress } from "#http/long-requests/progress.ts";
 import { checkNewNetworks, checkNewProxies } from "./console-access.ts";
 import { buildEstablishmentView, changeEstablishment } from "./establishment.ts";
 import type { routes } from "./routes.ts";
 import type { SettingsContext } from "./service.ts";
 import { buildSettingsView } from "./settings-view.ts";
+import { undoAct } from "./undoing.ts";
 
 export const handlers: Handlers<typeof routes, SettingsContext> = {
   // The establishment's name and logo.
@@ -80,24 +82,9 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
     },
   },
 
-  "POST /api/v1/undo": async ({ accounting, lastActs }, { body, by }) => {
-    const act = body.act ?? lastActs.get(identityOf(by));
-    if (act === undefined) return refuse("cannot-undo");
-    const undoPortion = () => accounting.execute({ name: "undo-act", by, act });
-    let undone = await undoPortion();
-    // A request that waits for an approval must name its act, because the last one may be another by then.
-    if (body.act === undefined && isRefusedAs(undone, "approval-separate")) return badInput("act", "missing");
-    if (isRefusal(undone)) {
-      const isBegun = accounting.query({ name: "kept-act", act })?.undoneSteps !== undefined;
-      // With a password or an approval, the same request still finishes it.
-      return isBegun && !isSafeguardRefusal(undone) ? refuse("cannot-undo", { partly: 1 }) : undone;
-    }
-    while (undone.stepsLeft > 0) {
-      undone = await undoPortion();
-      if (isRefusal(undone)) return refuse("cannot-undo", { partly: 1 });
-    }
-    return { done: true };
-  },
+  "POST /api/v1/undo": undoAct,
+
+  "GET /api/v1/progress": (core, { by }) => defined({ running: findProgress(core, by) }),
 
   "POST /api/v1/box/restart": async (context, { by }) => {
     const { startedAt } = context;

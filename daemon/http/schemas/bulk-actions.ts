@@ -8,6 +8,16 @@ import { moneyOut } from "./shapes.ts";
  */
 export const maxActTargets = 500;
 
+/** An action on people may take a whole site. */
+export const maxActUsers = 100_000;
+export const actUsers = z
+  .array(z.string().min(1).max(64))
+  .min(1)
+  .max(maxActUsers)
+  .describe("Ids of people. `GET /api/v1/users?all=true` lists those of everybody whom a filter matches.");
+/** The size of a request that names that many people. */
+export const maxActBodyBytes = 40 * maxActUsers;
+
 export const actResult = z
   .object({
     done: z.array(z.string()).describe("Ids of the items for which the action succeeded."),

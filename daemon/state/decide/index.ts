@@ -7,9 +7,10 @@ import {
   isSafeguardRefusal,
   type Safeguards,
 } from "#domain/access/safeguards.ts";
+import { defined } from "#domain/defined.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import type { ActMark } from "#domain/undo.ts";
+import { type ActMark, isLargeAct } from "#domain/undo.ts";
 import {
   type Command,
   type CommandName,
@@ -40,7 +41,7 @@ import { recordVisitSites } from "./people/visit-sites.ts";
 import { applyReferences } from "./references/apply-references.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
 import { keepStep } from "./undo/keep-step.ts";
-import { checkEveryPortion } from "./undo/undo-portions.ts";
+import { checkEveryPortion, listPortion, openTrial } from "./undo/undo-portions.ts";
 import { checkReferencesHold } from "./undo/undo-references.ts";
 import { checkMayStillAct } from "./undo/undo-rights.ts";
 
@@ -79,15 +80,32 @@ interface DecisionContext {
   readonly partOf: ActMark | undefined;
 }
 
-/** Tries every portion of a large undo. The safeguards judge their total, which each alone may stay under. */
+/**
+ * Tries every portion of an undo. The safeguards judge their total, which each alone may stay under. Of a large act
+ * they judge each portion, as if all its steps gave as much as these.
+ */
 function checkWholeUndo(command: Command<"undo-act">, context: DecisionContext): Refusal | undefined {
+  const { view, safeguards } = context;
   const effects: Effect[] = [];
-  const refused = checkEveryPortion(context.view, command.act, (view) => {
-    const outcome = decideWithinSafeguards(command, { ...context, view, safeguards: undefined });
-    if (!isRefusal(outcome)) effects.push(...listEffects(view, command.by));
+  const decidePortion = (trial: View): Outcome => {
+    const outcome = decideWithinSafeguards(command, { ...context, view: trial, safeguards: undefined });
+    if (!isRefusal(outcome)) effects.push(...listEffects(trial, command.by));
     return outcome;
+  };
+  const act = view.peek(keys.keptAct(command.act));
+  if (!act || !isLargeAct(act))
+    return (
+      checkEveryPortion(view, command.act, decidePortion) ??
+      (safeguards && checkSafeguards(safeguards, effects))
+    );
+  if (!safeguards || act.state !== "kept") return undefined;
+  decidePortion(openTrial(view));
+  const portions = Math.ceil(act.steps / listPortion(view, command.act, act).length);
+  const scale = ({ moved, given, ...effect }: Effect): Effect => ({
+    ...effect,
+    ...defined({ moved: moved && moved * portions, given: given && given * portions }),
   });
-  return refused ?? (context.safeguards && checkSafeguards(context.safeguards, effects));
+  return checkSafeguards(safeguards, effects.map(scale));
 }
 
 /** Also reads the box's epoch, so that the transaction fails if the box is declared dead meanwhile. */

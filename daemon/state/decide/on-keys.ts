@@ -71,6 +71,7 @@ export function decideOnKeys(
   if (view.reads.size > transactionLimits.operations) dropSetupConditions(view);
   const tooLarge = stamp.preview ? undefined : checkStoreLimits(view, writes);
   // This refusal has no conditions, because they might not fit either.
-  if (tooLarge) return { outcome: tooLarge, reads: new Map(), writes: new Map() };
+  if (tooLarge)
+    return { outcome: isRefusal(outcome) ? outcome : tooLarge, reads: new Map(), writes: new Map() };
   return { outcome, reads: view.reads, guards: [...view.reads.keys()].filter(isGuard), writes };
 }

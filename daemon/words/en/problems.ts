@@ -512,6 +512,7 @@ export const problems = {
   "fault.disk-full": "The box's disk is full. Free some room, then send the document again.",
   "fault.engine-failed": "The document couldn't be checked. Try again, or send a simpler PDF.",
   "fault.document-elsewhere": "This document is on another box, which doesn't answer. Nothing was charged.",
+  "fault.interrupted": "This stopped partway. Read the task on the home page before you try again.",
   "fault.not-running": "No box is running on this data. Start it with “quoin run”, then try again.",
   "fault.out-of-memory": "The box ran out of memory. Try again, or send a smaller file.",
   "fault.overloaded": "The box is overloaded. Try again in a moment.",

@@ -559,6 +559,8 @@ export const problems: Translation<typeof english> = {
   "fault.disk-full": "Le disque du boîtier est plein. Libérez de la place, puis renvoyez le document.",
   "fault.engine-failed": "Le document n'a pas pu être analysé. Réessayez, ou envoyez un PDF plus simple.",
   "fault.document-elsewhere": "Ce document est sur un autre boîtier, qui ne répond pas. Rien n'a été débité.",
+  "fault.interrupted":
+    "L'opération s'est arrêtée en cours. Lisez la tâche sur l'accueil avant de recommencer.",
   "fault.not-running": "Aucun boîtier ne tourne sur ces données. Lancez « quoin run », puis recommencez.",
   "fault.out-of-memory": "Le boîtier a manqué de mémoire. Réessayez, ou envoyez un fichier plus léger.",
   "fault.overloaded": "Le boîtier est surchargé. Réessayez dans un instant.",

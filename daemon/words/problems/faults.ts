@@ -20,6 +20,7 @@ export const faults: Readonly<Record<FaultCode, FaultEntry>> = {
   "watermark-failed": { http: 503, ipp: "server-error-temporary-error" },
   "out-of-memory": { http: 503, ipp: "server-error-temporary-error" },
   "engine-failed": { http: 503, ipp: "server-error-temporary-error" },
+  interrupted: { http: 503, ipp: "server-error-temporary-error" },
   "not-running": { http: 503, ipp: "server-error-service-unavailable" },
   overloaded: { http: 503, ipp: "server-error-busy" },
   "printer-failed": { http: 502, ipp: "server-error-device-error" },

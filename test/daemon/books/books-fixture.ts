@@ -31,23 +31,26 @@ const secrecy = { salt: () => newSalt(systemRandom), namelessAct: anonymizeActio
 
 /**
  * Opens the fixture; the user Ann is created on the first opening. `passedMs` returns an offset that is added
- * to the time of commands.
+ * to the time of commands. With `findsReferences`, decisions find the records that name a thing.
  */
 export async function openBooksFixture(
   directory: string,
   passedMs: () => number = () => 0,
+  { findsReferences = false } = {},
 ): Promise<BooksFixture> {
   const store = await openEmbeddedStore({ directory: join(directory, "store") });
   const books = openBooks(join(directory, "books.sqlite"));
   let at = firstCommandAt;
+  const keysNaming: NonNullable<Stamp["keysNaming"]> = (named, prefix) =>
+    accounting.query({ name: "keys-naming", named, prefix });
   const executor = createExecutor<Command, Outcome, Stamp>({
     store,
     projection: store.projection,
     decide: (command, read, stamp) => decideOnKeys(command, read, { ...stamp, secrecy }, books.findCommand),
-    stamp: (order) => ({ at: at++ + passedMs(), box, order }),
+    stamp: (order) => ({ at: at++ + passedMs(), box, order, ...(findsReferences && { keysNaming }) }),
   });
   const replica = followProjection({ store, projection: store.projection });
-  const accounting = new BoxAccounting({
+  const accounting: BoxAccounting = new BoxAccounting({
     decide: (command, read) =>
       decideOnKeys(command, read, { at: at + passedMs(), order: 0, box }, books.findCommand),
     now: () => testStart,

@@ -172,6 +172,7 @@ export async function startTestApi(
   box = fakeBox(),
 ): Promise<ServedBox> {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
+  Object.assign(box.deps, { data });
   prepare(box);
   checkOwnAnswers();
   const api = await startApi(box.deps, webAppOf(box.deps), {

@@ -1,6 +1,7 @@
 // Tests the console's pages with lists that are too long to show whole: they are searched, or folded.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
@@ -122,4 +123,35 @@ test("the console's button to lift another group's ban on colour lifts it, even 
   assert.equal(await page.getByRole("article").count(), 2);
   await page.getByRole("dialog").locator("[type=submit]").click();
   await mend.waitFor({ state: "detached" });
+});
+
+test("ticked printers get one change, and the tick at the top takes 600 people", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await hall();
+  const socket = { socketPath: `${box.data}/quoin.sock` };
+  const { page, assertAccessible } = await consoleOn("/admin/printers");
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
+  for (const name of ["room-0", "room-1"])
+    await page.getByLabel(words("printers.choose", { name }), { exact: true }).check();
+  await press(words("printers.change-one"));
+  await page.getByLabel(words("printers.setting"), { exact: true }).selectOption("pinNeeded");
+  await assertAccessible();
+  await press(words("printers.change", { n: 2 }));
+  const review = page.getByRole("dialog").filter({ hasText: words("consequences.title") });
+  await review.getByRole("button", { name: words("printers.change", { n: 2 }) }).click();
+  await page.getByText(words("printers.changed", { n: 2 })).waitFor();
+  assert.equal((await mustRequest(socket, "GET printers/room-1")).pinNeeded, true);
+
+  const raw = ["login", ...Array.from({ length: 600 }, (_, n) => `pupil${n}`)].join("\n");
+  await requestApi(socket, "POST", "/api/v1/imports", { raw, headers: { "content-type": "text/csv" } });
+  await consoleOn("/admin/accounts");
+  await page.getByLabel(words("table.filter")).fill("pupil");
+  await page.getByRole("columnheader").getByRole("checkbox").click();
+  await press(words("acts.users.add-to-group"));
+  await page.getByRole("dialog").getByLabel(words("right.group"), { exact: true }).fill("choir");
+  await press(words("acts.users.join"));
+  await page.getByText(words("unit.joined", { n: 600, unit: "choir" })).waitFor();
+  assert.equal((await mustRequest(socket, "GET groups/choir")).members, 600);
 });

@@ -348,6 +348,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     headlineFindings: (language) => listHeadlineFindings(deps, language),
     forecasts: new RecentResults(),
     countImportsElsewhere: async () => [],
+    findInterruptedImport: async () => undefined,
     findOrigin: async () => undefined,
     otherBoxes: { fetchReport: async () => undefined, fetchDiagnostics: async () => undefined },
     checkDataDirectory: async () => [],

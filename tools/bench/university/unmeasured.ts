@@ -43,7 +43,6 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "POST /visits/receipt/voucher",
     "POST /tills/{till}/vouchers",
   ],
-  "it is one transaction, whose size is limited whatever the site's": ["POST /undo"],
   "it needs names that an earlier release left behind": ["DELETE /dangling-names"],
   "it needs boxes whose settings differ": ["POST /settings/choice"],
   "it waits for a sign-in by LDAP, for which the university's box has no port": [

@@ -2,7 +2,7 @@
 // console's other pages show and change. Each request can be repeated after a failure.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
-import { maxItemsOf } from "#shared/limits.ts";
+import { maximumOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { includesGroup } from "#words/index.ts";
 import { defaultPriceName } from "#words/money/price-names.ts";
@@ -207,7 +207,7 @@ export async function savePayingPlan(
 /** The establishment pays only for a group. So the people of an office, as if a list had brought them, become its staff. */
 async function gatherStaff({ staff: { group } }: School): Promise<string> {
   await saveUnit("group", group, { audience: "staff" });
-  const limit = maxItemsOf("POST /api/v1/users/acts", "users");
+  const limit = maximumOf("GET /api/v1/users", "limit");
   const pages = await fetchAllPages((after?: string) =>
     callApi("GET /api/v1/users", { query: { limit, ...(after && { after }) } }),
   );

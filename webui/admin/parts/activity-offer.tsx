@@ -1,19 +1,14 @@
 // Says that people with several activities are not asked which one pays, and offers to have them asked.
 import { Alert, Group } from "@mantine/core";
 import type { UserView } from "#features/people/routes/users.ts";
-import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import { useAction } from "#shared/actions.ts";
-import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { maxItemsOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { describeOutcome } from "./lists/bulk-result.ts";
-import { fetchAllPages } from "./lists/paging.ts";
 import { Allowed } from "./permissions.tsx";
-
-const maxPerAct = maxItemsOf("POST /api/v1/users/acts", "users");
 
 interface Props {
   /** Without `user` or `activity`, the offer is for everybody. */
@@ -26,20 +21,14 @@ export function ActivityOffer({ user, ...unit }: Props) {
   const { say } = words;
   const query = { ...unit, activityUnasked: true };
   const { data } = useApi("GET /api/v1/users", { query: { ...query, limit: 1 }, enabled: !user });
-  const fetchPage = (after?: string) =>
-    callApi("GET /api/v1/users", { query: { ...query, limit: maxPerAct, ...(after && { after }) } });
   const ask = useAction(
-    async () => {
-      const result: BulkResultView = { done: [], failed: [] };
-      for (const { users } of user ? [{ users: [user] }] : await fetchAllPages(fetchPage)) {
-        const { done, failed } = await callApi("POST /api/v1/users/acts", {
-          body: { users: users.map(({ id }) => id), what: { act: "ask-activity", asks: true } },
-          key: newIdempotencyKey(),
-        });
-        result.done.push(...done);
-        result.failed.push(...failed);
-      }
-      return result;
+    async (_, key) => {
+      const { all = [] } = user
+        ? { all: [user] }
+        : await callApi("GET /api/v1/users", { query: { ...query, limit: 1, all: true } });
+      if (all.length === 0) return { done: [], failed: [] };
+      const what = { act: "ask-activity", asks: true } as const;
+      return callApi("POST /api/v1/users/acts", { body: { users: all.map(({ id }) => id), what }, key });
     },
     { toast: (result) => describeOutcome(words, result, (n) => say("activity.asked", { n })) },
   );

@@ -2,16 +2,23 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconBan } from "@tabler/icons-react";
 import type { ActPreview } from "#features/people/routes/user-acts.ts";
-import type { UserView } from "#features/people/routes/users.ts";
+import type { MatchedUser } from "#features/people/routes/users.ts";
 import type { Body } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { ConsequenceLine, Consequences } from "../parts/consequences.tsx";
+import { ActProgress } from "./act-progress.tsx";
 
 export type UserAct = Body<"POST /api/v1/users/acts">["what"];
 
 const debounceMs = 150;
+/** The preview for more people takes too long to be made again after every print. */
+const maxLivePreview = 500;
+const maxListed = 20;
+
+export const listFirst = (names: readonly string[]): string =>
+  [...names.slice(0, maxListed), ...(names.length > maxListed ? ["…"] : [])].join(", ");
 
 interface PreviewState {
   readonly isAsked: boolean;
@@ -22,7 +29,7 @@ interface PreviewState {
   readonly isHarmful: boolean;
 }
 
-export function useActPreview(chosen: readonly UserView[], action: UserAct | undefined): PreviewState {
+export function useActPreview(chosen: readonly MatchedUser[], action: UserAct | undefined): PreviewState {
   // The reason makes no difference, so typing it does not ask again.
   const what = action && "reason" in action ? { ...action, reason: "-" } : action;
   const asked = what && chosen.length > 0 ? JSON.stringify({ users: chosen.map(({ id }) => id), what }) : "";
@@ -31,6 +38,9 @@ export function useActPreview(chosen: readonly UserView[], action: UserAct | und
     body: JSON.parse(settled || "null"),
     enabled: settled !== "",
     gcTime: 0,
+    isAbortable: true,
+    meta: { isCostly: () => chosen.length > maxLivePreview },
+    refetchOnWindowFocus: chosen.length <= maxLivePreview,
   });
   const preview = settled === asked ? data : undefined;
   return {
@@ -45,8 +55,14 @@ export function useActPreview(chosen: readonly UserView[], action: UserAct | und
 
 export function ActPreviewList({ isAsked, preview, error }: PreviewState) {
   const { say } = useWords();
-  if (!isAsked) return null;
-  if (!preview) return <Pending error={error} height={72} />;
+  if (!isAsked) return <ActProgress />;
+  if (!preview)
+    return (
+      <>
+        <ActProgress isExpected={!error} />
+        <Pending error={error} height={72} />
+      </>
+    );
   const { consequences, failed, unchanged } = preview;
   const stays = unchanged.length > 0 ? say("acts.preview.unchanged", { n: unchanged.length }) : undefined;
   return (
@@ -56,7 +72,7 @@ export function ActPreviewList({ isAsked, preview, error }: PreviewState) {
           key={sentence}
           Icon={IconBan}
           sentence={say("acts.preview.failed", { n: alike.length })}
-          summary={say("audit.fact", { name: alike.map(({ name }) => name).join(", "), value: sentence })}
+          summary={say("audit.fact", { name: listFirst(alike.map(({ name }) => name)), value: sentence })}
         />
       ))}
     </Consequences>

@@ -13,6 +13,7 @@ import { LastDayInput } from "../parts/credit-origin.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
 import { AtMainBox } from "../parts/main-box.tsx";
+import { ActProgress } from "./act-progress.tsx";
 
 const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
 
@@ -55,6 +56,7 @@ export function GiftForm({ to, done }: FormProps) {
       <Text role="status" fw={550}>
         {cost && say("gift.cost", { n: cost.people, ...formatSums(words, amount, cost) })}
       </Text>
+      <ActProgress />
       <FormFoot
         label={cost ? say("gift.act", { total: money(cost.total) }) : say("origin.offered")}
         otherError={previewError}

@@ -25,6 +25,8 @@ export const peoplePages: readonly ConsolePage[] = [
         at: accountUrl,
       },
       { codes: ["card-claimed"], label: "admin.fix.card", at: accountUrl },
+      { codes: ["action-*"], label: "admin.fix.people" },
+      { codes: ["import-interrupted"], label: "admin.fix.import", at: () => "/admin/accounts?edit=import" },
     ],
     Page: lazySection(() => import("./accounts.tsx").then((file) => file.AccountsPage)),
   },

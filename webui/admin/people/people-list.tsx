@@ -2,11 +2,12 @@
 import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo, useState } from "react";
-import type { UserView } from "#features/people/routes/users.ts";
+import type { MatchedUser, UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { maxItemsOf, maximumOf, toSearch } from "#shared/limits.ts";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maximumOf, toSearch } from "#shared/limits.ts";
 import { QuotaLeftBar } from "#shared/money/quota-bar.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "#shared/tables/table.tsx";
@@ -18,6 +19,7 @@ import { rarely } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl } from "../parts/urls.ts";
+import { ActProgress } from "./act-progress.tsx";
 import { findState, hasUsualState, StandingBadge } from "./standing.tsx";
 import { UserActions } from "./user-actions.tsx";
 
@@ -28,8 +30,6 @@ const pageSize = 50;
  */
 const debounceMs = 20;
 const maxPageSize = maximumOf("GET /api/v1/users", "limit");
-
-const maxSelected = maxItemsOf("POST /api/v1/users/acts", "users");
 
 type Sort = NonNullable<NonNullable<ApiInput<"GET /api/v1/users">["query"]>["sort"]>;
 const sortKeys: readonly string[] = [
@@ -86,17 +86,17 @@ const fetchUserPage = (
  * if only the first page is loaded.
  */
 function useSelection(
-  rows: readonly UserView[] | undefined,
-  fetchAll: (() => Promise<readonly UserView[]>) | undefined,
+  rows: readonly MatchedUser[] | undefined,
+  fetchAll: (() => Promise<readonly MatchedUser[]>) | undefined,
 ) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const [found, setFound] = useState<readonly UserView[]>([]);
+  const [found, setFound] = useState<readonly MatchedUser[]>([]);
   const everyone = useAction(async () => (await fetchAll?.()) ?? rows ?? [], { refetch: false });
   const select = (ids: ReadonlySet<string>): void => {
     everyone.reset();
     setSelected(ids);
   };
-  const selectUsers = (users: readonly UserView[]): void => {
+  const selectUsers = (users: readonly MatchedUser[]): void => {
     setFound(users);
     setSelected(new Set(users.map(({ id }) => id)));
   };
@@ -106,7 +106,11 @@ function useSelection(
   };
   const usersById = new Map([...found, ...(rows ?? [])].map((user) => [user.id, user]));
   const chosen = [...usersById.values()].filter(({ id }) => selected.has(id));
-  return { selection: { selected, select, selectAll, isPending: everyone.isPending }, chosen };
+  return {
+    selection: { selected, select, selectAll, isPending: everyone.isPending },
+    chosen,
+    selectionError: everyone.error,
+  };
 }
 
 interface Props extends Pick<TableProps<UserView>, "name" | "empty" | "tools"> {
@@ -114,7 +118,7 @@ interface Props extends Pick<TableProps<UserView>, "name" | "empty" | "tools"> {
   /** Keys of the columns that are hidden until the user enables them, for lists with little room. */
   readonly seldom?: readonly string[];
   /** Renders more buttons in the selection bar. `done` clears the selection. */
-  readonly actions?: (chosen: readonly UserView[], done: () => void) => ReactNode;
+  readonly actions?: (chosen: readonly MatchedUser[], done: () => void) => ReactNode;
 }
 
 export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
@@ -146,45 +150,46 @@ export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
   };
   // The rows of the previous search stay on the page until the box has answered the new one.
   const isStale = isPlaceholderData || search !== toSearch(filter);
-  const isPartial = hasNextPage && (partial.total ?? 0) <= maxSelected;
-  const { selection, chosen } = useSelection(
+  const { selection, chosen, selectionError } = useSelection(
     rows,
-    isStale || isPartial
-      ? () => fetchSelectableUsers({ ...userFilter, search: toSearch(filter) })
-      : undefined,
+    isStale || hasNextPage ? () => fetchMatches({ ...userFilter, search: toSearch(filter) }) : undefined,
   );
   const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => selection.select(new Set());
   return (
-    <DataTable
-      {...table}
-      columns={columns}
-      rows={rows}
-      error={error}
-      keyOf={({ id }) => id}
-      partial={partial}
-      {...(!mayAct
-        ? {}
-        : {
-            selection: {
-              ...selection,
-              label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
-              summary: describeSelection(words, chosen),
-              actions: (
-                <UserActions chosen={chosen} done={done}>
-                  {actions?.(chosen, done)}
-                </UserActions>
-              ),
-            },
-          })}
-    />
+    <>
+      {mayAct && <ActProgress />}
+      <ProblemNotice error={selectionError} />
+      <DataTable
+        {...table}
+        columns={columns}
+        rows={rows}
+        error={error}
+        keyOf={({ id }) => id}
+        partial={partial}
+        {...(!mayAct
+          ? {}
+          : {
+              selection: {
+                ...selection,
+                label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
+                summary: describeSelection(words, chosen),
+                actions: (
+                  <UserActions chosen={chosen} done={done}>
+                    {actions?.(chosen, done)}
+                  </UserActions>
+                ),
+              },
+            })}
+      />
+    </>
   );
 }
 
 const maxNamed = 2;
 
 /** Says how many people are selected, and names the first of them. */
-function describeSelection({ say, language }: Words, chosen: readonly UserView[]): string {
+function describeSelection({ say, language }: Words, chosen: readonly MatchedUser[]): string {
   const names = chosen.slice(0, maxNamed).map(({ name }) => name);
   const others = chosen.length > maxNamed ? [say("people.others", { n: chosen.length - maxNamed })] : [];
   return say("people.selected", {
@@ -198,10 +203,9 @@ async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
   return pages.flatMap(({ users }) => users);
 }
 
-/** Fetches every match, or the first page if there are more than one act may concern. */
-async function fetchSelectableUsers(userFilter: AccountFilter): Promise<readonly UserView[]> {
-  const { users, total = 0, next } = await fetchUserPage(userFilter, undefined, pageSize);
-  return next === undefined || total > maxSelected ? users : fetchAllUsers(userFilter);
+async function fetchMatches({ search, narrow }: AccountFilter): Promise<readonly MatchedUser[]> {
+  const query = { ...narrow, all: true, limit: 1, ...(search === "" ? {} : { search }) };
+  return (await callApi("GET /api/v1/users", { query })).all ?? [];
 }
 
 /** URL of a user's page. A closed account is addressed by id, because its login may have been reused. */

@@ -4,7 +4,7 @@ import { Button, Group, Stack } from "@mantine/core";
 import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UnitView } from "#features/people/routes/units.ts";
-import type { UserView } from "#features/people/routes/users.ts";
+import type { MatchedUser } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
@@ -113,7 +113,7 @@ function AddMemberForm({ unit }: { readonly unit: UnitView }) {
 
 interface RemoveProps {
   readonly unit: UnitView;
-  readonly chosen: readonly UserView[];
+  readonly chosen: readonly MatchedUser[];
   readonly done: () => void;
 }
 
@@ -127,7 +127,7 @@ function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
   const { mutate, error, isPending } = useMembership(unit, close);
   const preview = useActPreview(
     chosen,
-    isOpen ? { act: "leave", kind: unit.kind, unit: unit.name } : undefined,
+    isOpen && !isPending ? { act: "leave", kind: unit.kind, unit: unit.name } : undefined,
   );
   if (chosen.length === 0) return null;
   const label = (n: number): string => say("unit.leave", { n, unit: unitTitle(unit) });

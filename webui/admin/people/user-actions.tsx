@@ -3,7 +3,7 @@
 import { Alert, Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import type { UserView } from "#features/people/routes/users.ts";
+import type { MatchedUser } from "#features/people/routes/users.ts";
 import { type Toast, useAction } from "#shared/actions.ts";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -23,7 +23,7 @@ import { SlipsButton } from "../parts/slips-form.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { OpenTillNotice } from "../tills/open-till-notice.tsx";
-import { ActPreviewList, type UserAct, useActPreview } from "./act-preview.tsx";
+import { ActPreviewList, listFirst, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 import { SuspensionFields, toSuspensionTerms } from "./suspension.tsx";
 
@@ -46,7 +46,7 @@ const permissionFor = (form: ActionKind): Permission =>
   form === "adjust" ? "money.correct" : "people.change";
 
 interface Props {
-  readonly chosen: readonly UserView[];
+  readonly chosen: readonly MatchedUser[];
   readonly done: () => void;
   /** More buttons, which stand before the menu of rare actions. */
   readonly children?: ReactNode;
@@ -114,7 +114,7 @@ export function UserActions({ chosen, done, children }: Props) {
   );
 }
 
-function useUserAction(users: readonly UserView[], done: () => void) {
+function useUserAction(users: readonly MatchedUser[], done: () => void) {
   const words = useWords();
   const { say, money } = words;
   const { titleOf } = useUnitNames("group");
@@ -186,7 +186,7 @@ interface ActionFields {
 
 interface ActionFormProps {
   readonly form: ActionKind;
-  readonly chosen: readonly UserView[];
+  readonly chosen: readonly MatchedUser[];
   readonly run: ReturnType<typeof useUserAction>;
 }
 
@@ -210,7 +210,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
     lastDay,
     isSure: typed.trim() === String(n),
   });
-  const preview = useActPreview(chosen, action);
+  const preview = useActPreview(chosen, run.isPending ? undefined : action);
   const isMoney = form === "top-up" || form === "adjust";
   const act = say(`acts.users.${form === "groups" ? move : form}`, { n });
   // The labels of these two are no verbs.
@@ -262,7 +262,7 @@ function Debts({ chosen }: Pick<ActionFormProps, "chosen">) {
   return (
     <Alert color="yellow">
       <Text size="sm">{say("admin.close.debt", { amount: money(total) })}</Text>
-      <Text size="sm">{debtors.map(({ name, debt }) => `${name} (${money(debt)})`).join(", ")}</Text>
+      <Text size="sm">{listFirst(debtors.map(({ name, debt }) => `${name} (${money(debt)})`))}</Text>
     </Alert>
   );
 }

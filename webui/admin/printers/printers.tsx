@@ -1,7 +1,7 @@
 // Printers page: lists each printer with its model, location, price and queues.
 import { Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { Redirect, useLocation, useSearchParams } from "wouter";
 import type { PriceView } from "#features/printers/routes/prices.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
@@ -15,7 +15,7 @@ import { collatorOf } from "#shared/tables/table-view.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, statusQuery, terminalsQuery } from "../parts/queries.ts";
 import { printerUrl } from "../parts/urls.ts";
 import { PrinterForm } from "./printer/printer-form.tsx";
@@ -23,6 +23,7 @@ import { describePrinter, describeStopReasons, PrinterState } from "./printer/pr
 import { listTerminalDevices } from "./printer/printer-words.ts";
 import { findLowestSupply, formatSupplies, LowestSupply } from "./printer/supplies.tsx";
 import { pricesQuery, queuesQuery } from "./queries.ts";
+import { TickedPrinterActions } from "./ticked-printers.tsx";
 
 export function PrintersPage() {
   const words = useWords();
@@ -43,6 +44,15 @@ export function PrintersPage() {
     const { compare } = collatorOf(words.language);
     return printers?.toSorted((a, b) => compare(a.title ?? a.name, b.title ?? b.name));
   }, [printers, words.language]);
+  const mayChange = usePermissions()("printers.change");
+  const [selected, select] = useState<ReadonlySet<string>>(new Set());
+  const ticked = rows?.flatMap(({ name }) => (selected.has(name) ? name : [])) ?? [];
+  const selection = {
+    selected,
+    select,
+    label: (name: string) => say("printers.choose", { name: words.printerName(name) }),
+    actions: <TickedPrinterActions printers={ticked} done={() => select(new Set())} />,
+  };
   if (aside.open !== undefined) {
     const tab = search.get("tab");
     return (
@@ -63,6 +73,7 @@ export function PrintersPage() {
         keyOf={({ name }) => name}
         isUrgent={({ alerts = [] }) => alerts.some(({ cause }) => cause !== "supply")}
         empty="admin.printers.none"
+        {...(mayChange && { selection })}
       />
       <Aside title={say("admin.printers.add")} opened={aside.adding} close={aside.close}>
         <PrinterForm done={(name) => navigate(printerUrl(name))} />

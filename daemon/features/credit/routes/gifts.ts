@@ -2,18 +2,13 @@
 import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { actResult, actUsers, maxActBodyBytes } from "#http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text } from "#http/schemas/shapes.ts";
 import { lastDay } from "./grants.ts";
 
-const userIds = z.array(z.string().min(1).max(64)).min(1);
-
 const gift = z.strictObject({
   to: z
-    .union([
-      z.strictObject({ users: userIds.max(maxActTargets) }),
-      z.strictObject({ kind: z.enum(unitKinds), name: text }),
-    ])
+    .union([z.strictObject({ users: actUsers }), z.strictObject({ kind: z.enum(unitKinds), name: text })])
     .describe("People by their ids, or all members of a site, group, department or activity."),
   amount,
   until: lastDay,
@@ -34,7 +29,7 @@ const result = z.object({ done, failed, total: moneyOut, until: z.iso.date() });
 export type GiftResult = z.output<typeof result>;
 
 const reversal = z.strictObject({
-  users: userIds.max(maxActTargets),
+  users: actUsers,
   amount,
   until: z.iso.date(),
   reason: text,
@@ -49,6 +44,7 @@ export const giftRoutes = defineRoutes("people", {
     },
     permission: "money.correct",
     ...usualSafeguards,
+    maxBodyBytes: maxActBodyBytes,
     body: gift,
     answer: cost,
   },
@@ -61,6 +57,7 @@ export const giftRoutes = defineRoutes("people", {
     reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
+    maxBodyBytes: maxActBodyBytes,
     body: order,
     answer: result,
   },
@@ -73,6 +70,7 @@ export const giftRoutes = defineRoutes("people", {
     reauthentication: "large-amounts",
     approval: "never",
     repeat: "by-key",
+    maxBodyBytes: maxActBodyBytes,
     body: reversal,
     answer: actResult,
   },

@@ -1,7 +1,7 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { actResult, actUsers, maxActBodyBytes } from "#http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
@@ -14,7 +14,7 @@ const reversal = z.strictObject({
     .max(400)
     .exactOptional()
     .describe("Instead of `key`: the id of a statement's row that has `undoFor`."),
-  users: z.array(z.string().min(1).max(64)).min(1).max(maxActTargets),
+  users: actUsers,
   reason: text,
 });
 export type TopUpReversal = z.output<typeof reversal>;
@@ -61,20 +61,27 @@ export const topUpRoutes = defineRoutes("people", {
     },
     permission: "money.correct",
     ...usualSafeguards,
+    maxBodyBytes: maxActBodyBytes,
     body: reversal,
     answer: actResult,
   },
   "POST /api/v1/users/{login}/adjustments": {
     summary: {
-      en: "Adjust a user's credit up or down",
-      fr: "Corriger le crédit d'une personne, en plus ou en moins",
+      en: "Adjust a user's credit up or down, or set their balance",
+      fr: "Corriger le crédit d'une personne, en plus ou en moins, ou fixer son solde",
     },
     permission: "money.correct",
     reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     params,
-    body: z.strictObject({ amount, reason: text }),
+    body: z.strictObject({
+      amount: amount.exactOptional(),
+      balance: amount
+        .exactOptional()
+        .describe("Instead of `amount`: the balance to reach. The difference is booked, if there is one."),
+      reason: text,
+    }),
     answer: z.object({ balance: moneyOut }),
   },
 });

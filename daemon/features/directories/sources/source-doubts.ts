@@ -6,6 +6,7 @@ import type { User } from "#domain/people/user.ts";
 import type { DoubtedEntry, SourceDoubt, SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { joinAccounts } from "#features/people/index.ts";
 
 type Queries = Pick<Accounting, "query">;
 
@@ -79,6 +80,6 @@ function keepOneAccount(
 ): Promise<object> {
   const into = accounting.query({ name: "person-of-source", user: entry })?.id;
   return into
-    ? accounting.execute({ name: "join-users", by, from: user, into })
+    ? joinAccounts(accounting, { by, from: user, into })
     : accounting.execute({ name: "confirm-entry", by, source, user, entry });
 }

@@ -20,6 +20,10 @@ export const imports = {
   "import.field.pin": "PIN",
   "import.pin.hint": "Anyone who has a PIN keeps it.",
   "import.pins": { one: "{n} PIN being set up.", other: "{n} PINs being set up." },
+  "doctor.import-interrupted": "An import stopped before the end of its list ({when}).",
+  "doctor.import-interrupted.remedy":
+    "Import the same list again to finish it, or undo the import. If the disk is full, free some room first.",
+  "admin.fix.import": "See the import",
   "doctor.pins-refused": {
     one: "The PIN that a list gave {name} could not be set.",
     other: "{n} PINs of a list could not be set, such as that of {name}.",

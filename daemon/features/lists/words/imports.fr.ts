@@ -23,6 +23,10 @@ export const imports: Translation<typeof english> = {
   "import.field.pin": "Code PIN de la carte",
   "import.pin.hint": "Les personnes qui ont déjà un code PIN le gardent.",
   "import.pins": { one: "{n} code PIN en préparation.", other: "{n} codes PIN en préparation." },
+  "doctor.import-interrupted": "Un import s'est arrêté avant la fin de sa liste ({when}).",
+  "doctor.import-interrupted.remedy":
+    "Réimportez la même liste pour le terminer, ou annulez-le. Si le disque est plein, libérez d'abord de la place.",
+  "admin.fix.import": "Voir l'import",
   "doctor.pins-refused": {
     one: "Le code PIN qu'une liste donnait à {name} n'a pas pu être enregistré.",
     other: "{n} codes PIN d'une liste n'ont pas pu être enregistrés, dont celui de {name}.",

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { actResult, actUsers, maxActBodyBytes } from "#http/schemas/bulk-actions.ts";
 import { consequencesView } from "#http/schemas/consequences.ts";
 import { amount, groupNames, text } from "#http/schemas/shapes.ts";
 import { suspensionTerms } from "./person-fields.ts";
@@ -39,7 +39,7 @@ const userAct = z.discriminatedUnion("act", [
 export type UserAct = z.output<typeof userAct>;
 
 const body = z.strictObject({
-  users: z.array(z.string().min(1).max(64)).min(1).max(maxActTargets),
+  users: actUsers,
   what: userAct,
 });
 
@@ -67,6 +67,7 @@ export const userActRoutes = defineRoutes("people", {
     reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
+    maxBodyBytes: maxActBodyBytes,
     body,
     answer: actResult,
   },
@@ -78,6 +79,7 @@ export const userActRoutes = defineRoutes("people", {
     permission: "money.add",
     orPermission: "people.change",
     ...usualSafeguards,
+    maxBodyBytes: maxActBodyBytes,
     body,
     answer: actPreview,
   },

@@ -139,6 +139,14 @@ export type UserView = z.output<typeof userView>;
 const { email, department, groups, ...otherFields } = fieldInputs(personFieldNames);
 const endsAt = time.min(0).exactOptional().describe("When the account expires; 0 for never.");
 
+const matchedUser = z.object({
+  id: z.string(),
+  login: z.string(),
+  name: z.string(),
+  debt: moneyOut.exactOptional(),
+});
+export type MatchedUser = z.output<typeof matchedUser>;
+
 const params = z.object({ login: typedLogin });
 
 export const userRoutes = defineRoutes("people", {
@@ -183,10 +191,13 @@ export const userRoutes = defineRoutes("people", {
         .exactOptional()
         .describe("Only people with several activities who are not asked which one pays."),
       standing: queryBoolean.exactOptional().describe("Adds each person's `standing`."),
+      all: queryBoolean
+        .exactOptional()
+        .describe("Adds `all`: everybody who matches, on all pages, for an action on many people."),
       // Only the members of one site, group, department or activity. At most one of these may be given.
       ...unitFilter,
     }),
-    answer: z.object({ users: z.array(userView), ...pageView }),
+    answer: z.object({ users: z.array(userView), all: z.array(matchedUser).exactOptional(), ...pageView }),
   },
   "GET /api/v1/users/{login}": {
     summary: {

@@ -64,6 +64,15 @@ export const userActs = {
   "acts.users.join": "Add to the group",
   "acts.users.leave": "Remove from the group",
   "acts.users.groups.hint": "Their other groups stay.",
+  "acts.progress": "{done} of {total} done",
+  "acts.progress.preview": "Preview: {done} of {total}",
+  "detail.amount-or-balance": "send it without `amount`",
+  "doctor.action-interrupted": "An action on many people was interrupted ({when}).",
+  "doctor.action-interrupted.remedy": "Don't repeat it. The box finishes it as soon as it can save again.",
+  "doctor.action-unfinished": "An interrupted action on many people did not reach them all ({when}).",
+  "doctor.action-unfinished.remedy":
+    "Check in the audit log or the ledger who was left out. Repeat it only for them.",
+  "admin.fix.people": "See the people",
   "acts.preview.anyway": "Change anyway",
   "acts.preview.unchanged": {
     one: "Nothing changes for {n} person.",

@@ -75,6 +75,16 @@ export const userActs: Translation<typeof english> = {
   "acts.users.join": "Ajouter au groupe",
   "acts.users.leave": "Retirer du groupe",
   "acts.users.groups.hint": "Leurs autres groupes sont conservés.",
+  "acts.progress": "{done} sur {total}",
+  "acts.progress.preview": "Aperçu : {done} sur {total}",
+  "detail.amount-or-balance": "envoyez-le sans `amount`",
+  "doctor.action-interrupted": "Une action sur plusieurs personnes a été interrompue ({when}).",
+  "doctor.action-interrupted.remedy": "Ne la refaites pas. Le boîtier la termine dès qu'il peut enregistrer.",
+  "doctor.action-unfinished":
+    "Une action interrompue n'a pas atteint toutes les personnes choisies ({when}).",
+  "doctor.action-unfinished.remedy":
+    "Cherchez qui manque dans l'audit ou les comptes. Refaites-la pour ces personnes seulement.",
+  "admin.fix.people": "Voir les personnes",
   "acts.preview.anyway": "Changer quand même",
   "acts.preview.unchanged": {
     one: "Rien ne change pour {n} personne.",

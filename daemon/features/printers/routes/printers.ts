@@ -1,33 +1,32 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 
 import { z } from "zod";
-import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
 import { type CalibrationAnswers, calibrationQuestions } from "#domain/printers/calibration-record.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
-import { type LifeCount, snmpAuthentications } from "#domain/printers/printing.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
 import { type WayRound, waysRound } from "#domain/printers/ways-round.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { actResult } from "#http/schemas/bulk-actions.ts";
 import { hours } from "#http/schemas/hours.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   count,
   done,
+  maxSettingsBodyBytes,
   moneyOut,
   optionalFlag,
   optionName,
-  priceName,
   printerName,
   time,
   version,
 } from "#http/schemas/shapes.ts";
 import type { PrinterSwitch } from "#state/fields/printer-settings.ts";
 import { loadedTray } from "./print-options.ts";
-
-const maxGroupsOfPrinter = 20;
+import { authentication, printerPatch, printerSettings, printersChange } from "./printer-settings.ts";
 
 export type { CalibrationAnswers, PrinterSwitch, WayRound };
 
@@ -65,17 +64,8 @@ export type CurrentAlertView = z.output<typeof currentAlert>;
 const recordedAlert = z.object({ ...alertFacts, since: time, until: time.exactOptional() });
 export type RecordedAlertView = z.output<typeof recordedAlert>;
 
-const authentication = z.enum(snmpAuthentications);
-
 /** The display name. If it is empty, the name used in addresses is shown. */
 export const title = z.string().describe("Display name.");
-export const titleIn = z
-  .string()
-  .trim()
-  .max(64)
-  .exactOptional()
-  .describe("Display name; empty: the name in its URL.");
-
 const calibration = z
   .object({
     at: time,
@@ -196,7 +186,11 @@ export const printerView = z
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
 
-const snmpPassword = z.union([z.literal(""), z.string().min(8).max(64)]).default("");
+const savedPrinter = z.object({
+  printer: printerView,
+  reached: z.boolean().describe("Whether the printer answered."),
+  sentence: z.string().exactOptional(),
+});
 
 const printer = z.object({ printer: printerName });
 const removalResponse = done
@@ -225,85 +219,31 @@ export const printerRoutes = defineRoutes("printers", {
     permission: "printers.change",
     ...usualSafeguards,
     params: printer,
-    body: z.strictObject({
-      uri: z.string().trim().min(1).max(1000),
-      keepsDevice: z.boolean().exactOptional().describe("true: accepts no other device at the same address."),
-      price: priceName.exactOptional().describe("The name of the price profile."),
-      title: titleIn,
-      place: z.string().trim().max(64).exactOptional().describe("Where the printer stands."),
-      comment: z.string().trim().max(200).exactOptional(),
-      site: z.string().trim().max(200).exactOptional().describe("The printer's site; empty: none."),
-      hours: z
-        .array(hours)
-        .max(maxGroupsOfPrinter)
-        .exactOptional()
-        .describe("Opening hours; empty: always open."),
-      cleared: z.boolean().exactOptional().describe("May print confidential documents."),
-      groups: z
-        .array(z.string().trim().min(1).max(64))
-        .max(maxGroupsOfPrinter)
-        .exactOptional()
-        .describe("Groups of printers that it is in, to which access rights apply."),
-      outOfService: z.boolean().exactOptional().describe("Nothing is printed or copied here."),
-      pinNeeded: z
-        .boolean()
-        .exactOptional()
-        .describe("A card prints nothing here without its owner's PIN or password."),
-      accounting: z
-        .strictObject({
-          make: z.enum([...codeMakes, "none"]),
-          payers: z.boolean().exactOptional(),
-          code: z.string().trim().max(32).exactOptional(),
-          account: z
-            .string()
-            .trim()
-            .regex(/^[\w .@-]{0,32}$/)
-            .exactOptional(),
-        })
-        .exactOptional()
-        .describe(
-          "Accounting code sent with each job; with `payers`, jobs carry their user's copier code. Codes are never returned.",
-        ),
-      snmp: z
-        .strictObject({
-          user: z.string().trim().max(32),
-          authentication: authentication.default("sha256"),
-          password: snmpPassword,
-          encryption: snmpPassword.describe("The password for encryption."),
-        })
-        .exactOptional()
-        .describe(
-          "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned.",
-        ),
-      format: z
-        .enum([...producibleFormats, ""])
-        .exactOptional()
-        .describe("The format to send, even if the printer does not list it; empty: the box chooses."),
-      login: z
-        .strictObject({
-          user: z
-            .string()
-            .trim()
-            .max(64)
-            .regex(/^[^:\p{Cc}]*$/u),
-          password: z.string().max(128).default(""),
-        })
-        .exactOptional()
-        .describe(
-          "What an IPP printer demands of whoever prints; an empty user removes it. The password is never returned.",
-        ),
-      kept: z
-        .string()
-        .max(10_000)
-        .exactOptional()
-        .describe("The `kept` of a removed printer, which restores its calibration and credentials."),
-      version: version.exactOptional(),
-    }),
-    answer: z.object({
-      printer: printerView,
-      reached: z.boolean().describe("Whether the printer answered."),
-      sentence: z.string().exactOptional(),
-    }),
+    body: printerSettings,
+    answer: savedPrinter,
+  },
+  "PATCH /api/v1/printers/{printer}": {
+    summary: {
+      en: "Change some fields of a printer. The others stay as they are",
+      fr: "Modifier certains champs d'une imprimante. Les autres restent tels quels",
+    },
+    permission: "printers.change",
+    ...usualSafeguards,
+    params: printer,
+    body: printerPatch,
+    answer: savedPrinter,
+  },
+  "POST /api/v1/printers/acts": {
+    summary: {
+      en: "Give several printers the same change, or the settings of another printer",
+      fr: "Appliquer à plusieurs imprimantes une même modification, ou les réglages d'une autre",
+    },
+    permission: "printers.change",
+    ...usualSafeguards,
+    rehearsable: true,
+    maxBodyBytes: maxSettingsBodyBytes,
+    body: printersChange,
+    answer: actResult,
   },
   "GET /api/v1/printer-states": {
     summary: {

@@ -16,7 +16,8 @@ import {
 } from "#http/schemas/shapes.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { queueDefaults } from "./print-options.ts";
-import { title, titleIn } from "./printers.ts";
+import { titleIn } from "./printer-settings.ts";
+import { title } from "./printers.ts";
 
 const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).refine(isOneSite);
 

@@ -6,6 +6,7 @@ export const auditActs = {
   "audit.act.user added": "{by} added {subject}.",
   "audit.act.user changed": "{by} changed the account of {subject}.",
   "audit.act.users joined": "{by} joined the account of {subject} to that of {other}.",
+  "audit.act.jobs passed on": "{by} moved waiting jobs of {subject} to {other}, to join their accounts.",
   "audit.act.user closed": "{by} closed the account of {subject}.",
   "audit.act.entry confirmed": "{by} gave the account {subject} to its new directory entry.",
   "audit.act.user left": "{by} recorded that {subject} has left.",

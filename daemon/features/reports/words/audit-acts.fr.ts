@@ -6,6 +6,8 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.user added": "{by} a ajouté {subject}.",
   "audit.act.user changed": "{by} a modifié le compte de {subject}.",
   "audit.act.users joined": "{by} a fusionné le compte de {subject} avec celui de {other}.",
+  "audit.act.jobs passed on":
+    "{by} a transféré des impressions de {subject} à {other}, pour fusionner leurs comptes.",
   "audit.act.user closed": "{by} a fermé le compte de {subject}.",
   "audit.act.entry confirmed": "{by} a rattaché le compte {subject} à sa nouvelle fiche d'annuaire.",
   "audit.act.user left": "{by} a noté le départ de {subject}.",

@@ -1,7 +1,7 @@
-// The route that undoes an operator's request.
+// The routes that undo an operator's request, and say how far a long one has got.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done } from "#http/schemas/shapes.ts";
+import { done, optionalFlag } from "#http/schemas/shapes.ts";
 
 export const undoRoutes = defineRoutes("settings", {
   "POST /api/v1/undo": {
@@ -19,5 +19,18 @@ export const undoRoutes = defineRoutes("settings", {
         .describe("The header Quoin-Undo of the change's answer. By default, your last change at this box."),
     }),
     answer: done,
+  },
+  "GET /api/v1/progress": {
+    summary: {
+      en: "How far your action on many people, its preview or its undo has got at this box",
+      fr: "Où en est, sur ce boîtier, votre action sur de nombreuses personnes, son aperçu ou son annulation",
+    },
+    permission: "console.open",
+    answer: z.object({
+      running: z
+        .object({ done: z.int(), total: z.int(), isPreview: optionalFlag })
+        .exactOptional()
+        .describe("Absent if none runs."),
+    }),
   },
 });

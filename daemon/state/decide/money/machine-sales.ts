@@ -20,7 +20,11 @@ export function isMachineSale(command: Command, view: View): boolean {
   const machine = command.soldAt && findOwnMachine(view, command.soldAt);
   if (!machine) return false;
   if (command.name === "adjust")
-    return command.own === true && (command.amount < 0 || isRefundOfOwnSale(command, view));
+    return (
+      command.own === true &&
+      command.toBalance === undefined &&
+      (command.amount < 0 || isRefundOfOwnSale(command, view))
+    );
   // A repeat changes nothing.
   if (view.get(keys.card(command.index))?.user === command.user && !view.get(keys.user(command.user))?.visit)
     return true;

@@ -55,10 +55,10 @@ export interface CreditCommands {
   /**
    * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is
    * left alone. That is used, for example, for a purchase at a machine. An observer names its machine's till in
-   * `soldAt`.
+   * `soldAt`. With `toBalance`, `amount` is 0, and the correction is whatever leads to that balance.
    */
   adjust: {
-    input: { user: UserId; amount: Money; reason: string; own?: true; soldAt?: TillName };
+    input: { user: UserId; amount: Money; reason: string; own?: true; soldAt?: TillName; toBalance?: Money };
     answer: { balance: Money };
   };
   /**
@@ -110,11 +110,14 @@ export const creditCommands: CommandTable<CreditCommands> = {
     repeat: (command, row) => isSameMovement(command, row, "top-up", command.amount),
   },
   adjust: {
-    decide: (command, view) => bookCorrection(command, view),
+    decide: adjust,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
-    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+    repeat: (command, row) =>
+      command.toBalance === undefined
+        ? isSameMovement(command, row, "adjustment", command.amount)
+        : isSameMovement(command, row, "adjustment") && row.legs[0]?.balance === command.toBalance,
   },
   "take-back-top-up": {
     decide: takeBackTopUp,
@@ -233,6 +236,13 @@ function carryOver(command: Command<"carry-over">, view: View): { balance: Money
   if (command.amount === 0) return badInput("amount", "not-zero");
   const names = markCarriedOver(view, command.user, command.amount);
   return moveCredit(command, view, { movement: "carry-over", names });
+}
+
+function adjust(command: Command<"adjust">, view: View): { balance: Money } | Refusal {
+  const { user, toBalance } = command;
+  if (toBalance === undefined) return bookCorrection(command, view);
+  const amount = money(toBalance - (computeCurrentCredit(view, user, view.today)?.account.balance ?? 0));
+  return amount === 0 ? { balance: toBalance } : bookCorrection({ ...command, amount }, view);
 }
 
 /** `corrects` is the row of a correction that this one takes back. */

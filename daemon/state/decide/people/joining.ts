@@ -7,7 +7,7 @@ import { intersectRights } from "#domain/access/credential-trust.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
-import { isHeld, isOwnerOnly, type Job } from "#domain/jobs/job.ts";
+import { isHeld, isOwnerOnly, type Job, maxJobsPerJoining } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
 import { patronOf } from "#domain/people/patron.ts";
@@ -48,6 +48,8 @@ export interface JoiningCommands {
 interface Joining {
   readonly from: UserId;
   readonly into: UserId;
+  /** Passes on only some of the waiting documents, which are too many for the joining's own transaction. */
+  readonly onlyJobs?: true;
 }
 
 export const joiningCommands: CommandTable<JoiningCommands> = {
@@ -68,6 +70,7 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
     checkNotOwnAccount(view, command, into) ??
     checkJoinable(view, from, into);
   if (refused) return refused;
+  if (command.onlyJobs) return passSomeJobsOn(view, command, from, into);
   const { code: _code, revoked: _revoked, ...ended } = { ...from, cards: [], joinedTo: into.id };
   view.put(keys.user(from.id), ended);
   for (const id of from.joinedFrom ?? []) {
@@ -88,6 +91,15 @@ export function joinUsers(command: Joining & Pick<CommandHeader, "by">, view: Vi
   view.put(keys.user(into.id), joined);
   appendAuditRow(view, command, "users joined", from.login, `to ${into.login}`);
   return joined;
+}
+
+function passSomeJobsOn(view: View, command: Pick<CommandHeader, "by">, from: User, into: User): User {
+  for (const { id } of listJobsOf(view, from.id).slice(0, maxJobsPerJoining)) {
+    const job = view.get(keys.job(id)) as Job;
+    view.put(keys.job(id), { ...job, sender: { ...job.sender, user: into.id } });
+  }
+  appendAuditRow(view, command, "jobs passed on", from.login, `to ${into.login}`);
+  return into;
 }
 
 /** A joining moves money and documents, and lets one person's cards open the other's account. */

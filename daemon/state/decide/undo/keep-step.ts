@@ -2,16 +2,15 @@
 // by the command's writes, so whatever went with a removal is kept too.
 import { defined } from "#domain/defined.ts";
 import type { Row } from "#domain/money/ledger.ts";
-import type { ActMark, KeptAct, KeptRecord, KeptStep } from "#domain/undo.ts";
+import { type ActMark, isLargeAct, type KeptAct, type KeptRecord, type KeptStep } from "#domain/undo.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { transactionLimits } from "../store-limits.ts";
 import { isCredential, isRestorable, isTrace } from "./restorable-records.ts";
 import { maxWrites } from "./undo-portions.ts";
 
-/** An action on many people has up to 500 steps. One decision tries the whole undo, while terminals wait. */
-const maxSteps = 600;
-const maxLength = 2_000_000;
+/** What is kept of one large act at most. That is enough for 100,000 people. */
+const maxLength = 150_000_000;
 
 export function keepStep(view: View, command: object, mark: ActMark): void {
   if (view.writes.size === 0) return;
@@ -21,7 +20,8 @@ export function keepStep(view: View, command: object, mark: ActMark): void {
   const step = describeStep(view, command);
   const stepLength = step ? JSON.stringify(step).length : 0;
   const length = act.length + stepLength;
-  if (!step || stepLength > transactionLimits.valueLength || act.steps >= maxSteps || length > maxLength) {
+  const isTooLarge = mark.mayBeLarge ? length > maxLength : isLargeAct({ steps: act.steps + 1, length });
+  if (!step || stepLength > transactionLimits.valueLength || isTooLarge) {
     view.put(key, { ...act, state: "partial" });
     return;
   }

@@ -1,7 +1,7 @@
 // Divides the undo of a large act into portions that each fit into one transaction, and tries them all before the
 // first is stored.
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
-import type { KeptAct, KeptStep } from "#domain/undo.ts";
+import { isLargeAct, type KeptAct, type KeptStep } from "#domain/undo.ts";
 import { type Key, keys } from "#state/storage/keys.ts";
 import { View } from "#state/storage/transaction-view.ts";
 import { transactionLimits } from "../store-limits.ts";
@@ -10,6 +10,8 @@ import { transactionLimits } from "../store-limits.ts";
 export const maxWrites = transactionLimits.operations - 20;
 /** A UTF-16 unit takes three bytes at most, and an undo writes only the earlier half of what is kept. */
 const maxLength = transactionLimits.valueBytes / 2;
+/** The portions of a large act follow each other for a while, so each must let terminals through soon. */
+const maxStepsOfLargeAct = 50;
 
 export const countStepsLeft = ({ steps, undoneSteps = 0 }: KeptAct): number => steps - undoneSteps;
 
@@ -17,7 +19,8 @@ export const countStepsLeft = ({ steps, undoneSteps = 0 }: KeptAct): number => s
 export function listPortion(view: View, id: string, act: KeptAct): (KeptStep | undefined)[] {
   const portion: (KeptStep | undefined)[] = [];
   let [writes, length] = [0, 0];
-  for (let n = countStepsLeft(act) - 1; n >= 0; n--) {
+  const oldest = isLargeAct(act) ? Math.max(0, countStepsLeft(act) - maxStepsOfLargeAct) : 0;
+  for (let n = countStepsLeft(act) - 1; n >= oldest; n--) {
     const step = view.peek(keys.keptStep(id, n));
     writes += step ? step.records.length + step.audited.length : 0;
     length += step ? JSON.stringify(step).length : 0;
@@ -27,11 +30,22 @@ export function listPortion(view: View, id: string, act: KeptAct): (KeptStep | u
   return portion;
 }
 
-/** Lists the keys that the earlier portions have restored. */
+/** Lists the keys that the earlier portions have restored. The steps of a large act need none of each other's. */
 export const listRestoredKeys = (view: View, id: string, act: KeptAct): string[] =>
-  Array.from({ length: act.undoneSteps ?? 0 }, (_, n) => view.peek(keys.keptStep(id, act.steps - 1 - n)))
+  Array.from({ length: isLargeAct(act) ? 0 : (act.undoneSteps ?? 0) }, (_, n) =>
+    view.peek(keys.keptStep(id, act.steps - 1 - n)),
+  )
     .flatMap((step) => step?.records ?? [])
     .map(({ key }) => key);
+
+/** Returns a view whose writes are never stored. It reads `written` first. */
+export function openTrial(view: View, written: ReadonlyMap<string, unknown> = new Map()): View {
+  const read = (key: string) => ({
+    value: written.has(key) ? written.get(key) : view.peek(key as Key),
+    revision: 0,
+  });
+  return new View(read, view.stamp, view.past);
+}
 
 /** Before the first of several portions, returns the refusal that any of them would get. It stores nothing. */
 export function checkEveryPortion(
@@ -43,12 +57,8 @@ export function checkEveryPortion(
   if (act?.state !== "kept" || act.undoneSteps || listPortion(view, id, act).length === act.steps)
     return undefined;
   const written = new Map<string, unknown>();
-  const read = (key: string) => ({
-    value: written.has(key) ? written.get(key) : view.peek(key as Key),
-    revision: 0,
-  });
   for (;;) {
-    const trial = new View(read, view.stamp, view.past);
+    const trial = openTrial(view, written);
     const outcome = decidePortion(trial);
     if (isRefusal(outcome)) return outcome;
     if (trial.get(keys.keptAct(id))?.state === "undone") return undefined;

@@ -2,10 +2,10 @@
 // the rights that their author has now, and nothing of that is stored.
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { Command, Outcome } from "#state/commands.ts";
-import { type Key, keys } from "#state/storage/keys.ts";
-import { View } from "#state/storage/transaction-view.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findOperator } from "../access/limited-operators.ts";
-import { listPortion } from "./undo-portions.ts";
+import { listPortion, openTrial } from "./undo-portions.ts";
 
 /** Call it after the undo has written to `view`. `decide` must check the permission and reach of a command. */
 export function checkMayStillAct(
@@ -17,15 +17,11 @@ export function checkMayStillAct(
   const kept = view.getStored(keys.keptAct(act));
   if (!kept || view.writes.size === 0 || findOperator(earlier, by) === "unlimited") return undefined;
   const written = new Map<string, unknown>();
-  const read = (key: string) => ({
-    value: written.has(key) ? written.get(key) : view.peek(key as Key),
-    revision: 0,
-  });
   for (const step of listPortion(view, act, kept)
     .filter((each) => each !== undefined)
     .reverse()) {
     const { version: _seen, ...command } = step.command as Command & { readonly version?: number };
-    const trial = new View(read, view.stamp, view.past);
+    const trial = openTrial(view, written);
     const outcome = decide({ ...command, by } as Command, trial);
     if (isRefusal(outcome)) return outcome;
     for (const [key, value] of trial.writes) written.set(key, value);

@@ -13,6 +13,7 @@ import { ImportedPins } from "#features/lists/imported-pins.ts";
 import { PeopleImporter } from "#features/lists/importer.ts";
 import { ImportRecords } from "#features/lists/undo-records.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom as random } from "#runtime/random.ts";
 import { ann, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
@@ -79,7 +80,7 @@ async function setUp(t: TestContext) {
       ...booked,
     });
   };
-  return { accounting, importer, pins };
+  return { accounting, importer, pins, data };
 }
 
 const choices = { from: "list", reason: "Opening credit" };
@@ -215,6 +216,25 @@ test("a past import counts as many changed people as the import did, also if it 
   assert.ok("id" in done, JSON.stringify(done));
   assert.ok(accounting.query({ name: "user", id: ann })?.listKeys);
   assert.deepEqual([done.changed, (await one.past())[0]?.changed], [0, 0]);
+});
+
+test("an import that a full disk cuts says so, lists what exists, and is a task until it is repeated", async (t) => {
+  const { accounting, importer, data } = await setUp(t);
+  const records = new ImportRecords(join(data, "imports"));
+  let room = 12;
+  const execute = (command: never): Promise<never> =>
+    room-- > 0
+      ? (accounting.execute(command) as Promise<never>)
+      : Promise.reject(new Fault("store-unavailable", "no space", { retry: "later" }));
+  const pupils = ["login", ...Array.from({ length: 30 }, (_, n) => `pupil${n}`)].join("\n");
+  await assert.rejects(importer({ execute }).run(list(pupils), by, choices), { code: "interrupted" });
+  // The commands that were sent before this one are stored by then.
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
+  const [cut] = await importer().past();
+  assert.deepEqual([cut?.added, cut?.partial, await records.findInterrupted()], [12, true, cut?.at]);
+  await clock.sleep(2);
+  assert.partialDeepStrictEqual(await importer().run(list(pupils), by, choices), { added: 18 });
+  assert.equal(await records.findInterrupted(), undefined);
 });
 
 test("an import interrupted by a crash is listed after the restart and can be undone", async (t) => {

@@ -7,7 +7,6 @@ import type { Terminal } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { finishUndoWithinMs, undoWithinMs } from "#domain/undo.ts";
-import { maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
   type ApiAnswer,
@@ -103,9 +102,8 @@ test("an act on many people is undone whole, or not at all if one of them was ch
   assert.deepEqual(await listDepartments(), ["letters", "letters"]);
 });
 
-/** Adds the most people that one action takes. */
 const addCrowd = ({ box }: ServedBox): UserId[] =>
-  Array.from({ length: maxActTargets }, (_, n) => {
+  Array.from({ length: 500 }, (_, n) => {
     const user = `p${n}` as UserId;
     box.world.must({ name: "add-user", by, user, login: user, displayName: `Pupil ${n}`, limited: true });
     return user;

@@ -191,6 +191,11 @@ const printerTrials: Trials = {
     ...ofSpare(side),
     body: { uri: `ipp://192.0.2.9/${side.site}`, site: side.site },
   }),
+  "PATCH /printers/{printer}": (side) => ({ ...ofSpare(side), body: { place: "Stairs" } }),
+  "POST /printers/acts": ({ printer }) => ({
+    only: "sites",
+    body: { printers: [`${printer}-2`], change: { place: "Attic" } },
+  }),
   "GET /printers/{printer}/rerouting": () => ({ status: 409 }),
   "DELETE /printers/{printer}": ofSpare,
   ...all(["POST /printers/{printer}/test-page", "POST /printers/{printer}/calibration"], ofPrinter),

@@ -115,6 +115,7 @@ export const moneyRecipes: Recipes = {
     });
     return { body: { key, users } };
   },
+  "POST /users/{login}/adjustments": () => ({ body: { amount: 100 } }),
   "POST /debts/settlements": async (campus) => {
     const { login, id } = await addPerson(campus);
     await campus.owner.call("PATCH /users/{login}", { params: { login }, body: { limited: false } });

@@ -21,7 +21,6 @@ import {
   addPerson,
   addSource,
   beginVisit,
-  listUserIds,
   newCard,
   newDigits,
   newName,
@@ -47,12 +46,12 @@ const allAccounts: Recipe = ({ size }) => ({
     ...countTo(size.activities).map((n) => `${activityOf(n)};100;${loginOf(n % size.people)}`),
   ].join("\n"),
 });
-const joinGroup: Recipe = async (campus) => ({
-  body: {
-    users: await listUserIds(campus, 500),
-    what: { act: "join", kind: "group", unit: newName(campus) },
-  },
-});
+/** Puts everybody into a new group. */
+const joinGroup = async (campus: Campus): Promise<RecipeInput> => {
+  const { all } = await campus.owner.call("GET /users", { query: { all: true, limit: 1 } });
+  const users = all.map(({ id }: { id: string }) => id);
+  return { body: { users, what: { act: "join", kind: "group", unit: newName(campus) } } };
+};
 /** Requests slips for one person in a hundred at once. */
 const slips: Recipe = ({ size }) => ({
   body: { logins: countTo(Math.ceil(size.people / 100)).map((n) => loginOf(n + 10)), again: true },
@@ -129,7 +128,14 @@ export const peopleRecipes: Recipes = {
   }),
   ...putAndDelete("/users/{login}/delegations/{to}", delegation),
   ...putAndDelete("/me/delegations/{to}", delegation),
-  "POST /users/acts": joinGroup,
+  "POST /users/acts": async (campus) => ({
+    ...(await joinGroup(campus)),
+    undo: () => campus.owner.call("POST /undo", {}),
+  }),
+  "POST /undo": async (campus) => {
+    await campus.owner.call("POST /users/acts", await joinGroup(campus));
+    return {};
+  },
   "POST /users/acts/preview": joinGroup,
   "POST /slips": slips,
   "POST /slips/preview": slips,

@@ -19,6 +19,10 @@ const addPrinter = (campus: Campus) => {
 
 export const setupRecipes: Recipes = {
   ...putAndDelete("/printers/{printer}", addPrinter),
+  "PATCH /printers/{printer}": (campus) => ({ body: { comment: newName(campus) } }),
+  "POST /printers/acts": (campus) => ({
+    body: { printers: countTo(campus.size.printers).map(printerOf), change: { comment: newName(campus) } },
+  }),
   ...putAndDelete("/prices/{price}", (campus) => ({
     params: { price: newName(campus) },
     body: { mono: 400, color: 900 },

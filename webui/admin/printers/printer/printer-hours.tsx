@@ -5,7 +5,7 @@ import { WeekdaysField } from "#admin/parts/inputs/weekdays-field.tsx";
 import type { PrinterSwitch, PrinterView } from "#features/printers/routes/printers.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { bindParts } from "#shared/forms/fields.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 
 /** A button at the head of the page sets `outOfService`. */
@@ -56,13 +56,25 @@ export function HoursAndClearance({
   change,
   ...rules
 }: UsageRules & { readonly change: (rules: UsageRules) => void }) {
-  const { hours } = rules;
   const words = useWords();
-  const { say } = words;
+  const bind = bindParts(rules, change);
+  return (
+    <Stack gap="xs">
+      <HoursFields {...bind("hours")} />
+      {switches.map((name) => (
+        <SwitchField key={name} {...switchLabels[name](words)} {...bind(name)} />
+      ))}
+    </Stack>
+  );
+}
+
+/** Fields for the first range of opening hours. */
+export function HoursFields({ value: hours, change }: Bound<UsageRules["hours"]>) {
+  const { say } = useWords();
   const [first] = hours;
   const updateHours = (part: Partial<UsageRules["hours"][number]>): void => {
     const next = { from: "07:00", to: "19:00", ...first, ...part };
-    change({ ...rules, hours: next.from === "" || next.to === "" ? [] : [next, ...hours.slice(1)] });
+    change(next.from === "" || next.to === "" ? [] : [next, ...hours.slice(1)]);
   };
   const renderTime = (label: string, field: "from" | "to") => (
     <TextField
@@ -72,17 +84,13 @@ export function HoursAndClearance({
       change={(text) => updateHours({ [field]: text })}
     />
   );
-  const bind = bindParts(rules, change);
   return (
-    <Stack gap="xs">
+    <>
       <Group align="flex-end">
         {renderTime(say("printer.open.from"), "from")}
         {renderTime(say("printer.open.to"), "to")}
       </Group>
       {first && <WeekdaysField value={first.days} change={(days) => updateHours({ days })} />}
-      {switches.map((name) => (
-        <SwitchField key={name} {...switchLabels[name](words)} {...bind(name)} />
-      ))}
-    </Stack>
+    </>
   );
 }
