@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { parseArgs } from "node:util";
 import { isRefusal } from "#domain/refusal.ts";
-import { openOfficeFile } from "#printing/documents/convert/office/printable-file.ts";
+import { openOfficeFile } from "#printing/documents/convert/office/office-file.ts";
 import { readStatedPages } from "#printing/documents/convert/office/stated-pages.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
