@@ -1,7 +1,9 @@
 // Prepares the requests that would seldom succeed from their schema alone. A recipe takes the steps that a person
 // would take first, and returns a part of the request. The walker draws the rest.
+
 import { dayMs } from "#domain/time-units.ts";
 import { dateOf, systemClock } from "#runtime/clock.ts";
+import { writeMoneyFile } from "#test/fixtures/money-file.ts";
 import type { Chance } from "#test/sim/random.ts";
 import { password } from "./callers.ts";
 import type { Life } from "./life.ts";
@@ -480,6 +482,8 @@ export const recipes: Readonly<Record<string, Recipe>> = {
     return imports[0] ? { params: { import: imports[0].id } } : {};
   },
   ...forRoutes("POST /imports/accounts, POST /imports/accounts/preview", listAccounts),
+  "POST /imports/recognition": listAccounts,
+  ...forRoutes("POST /imports/money, POST /imports/money/preview", () => ({ document: writeMoneyFile() })),
   ...forRoutes("POST /sources/{source}/token, POST /sources/{source}/sample", pushedSource),
   "DELETE /sources/{source}/token": after("POST /sources/{source}/token"),
   "PUT /sources/{source}": ({ chance }) => ({

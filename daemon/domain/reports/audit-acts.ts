@@ -186,6 +186,7 @@ export const auditActs = {
   "request remembered": { thing: "data" },
   "diagnostics downloaded": { thing: "data" },
   "backup asked": { thing: "data" },
+  "site exported": { thing: "data" },
   "backup restored": { thing: "data" },
   "nightly backup set": { thing: "data", detail: "text" },
   "nightly backup removed": { thing: "data" },

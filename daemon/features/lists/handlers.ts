@@ -15,7 +15,7 @@ import { describeConsequences, type Importing, markIfHeld, rehearse } from "#htt
 import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
-import { say } from "#words/index.ts";
+import { type Language, say } from "#words/index.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
 import {
   buildImportPreview,
@@ -26,6 +26,9 @@ import {
 import { rememberList, requireColumns } from "./importer.ts";
 import { commonShare } from "./kept-groups.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
+import { importMoneyFile, type MoneyImportResult } from "./moving/money-import.ts";
+import { recognizeFile } from "./moving/recognition.ts";
+import { exportSite } from "./moving/site-export.ts";
 import type { routes } from "./routes.ts";
 import type { ListsContext } from "./service.ts";
 import { toImportChoices, toYearChoices } from "./year/year-choices.ts";
@@ -157,6 +160,34 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     },
   },
 
+  // A site moves in, or leaves.
+
+  "POST /api/v1/imports/recognition": (context, { document }) => recognizeFile(context, document),
+
+  "POST /api/v1/imports/money/preview": async (context, { document, by, language }) => {
+    const tried = rehearse(context);
+    const result = await importMoneyFile(tried, document, by, language);
+    if (isRefusal(result)) return result;
+    return {
+      ...describeMoneyImport(context, result, language),
+      consequences: await describeConsequences(tried, language),
+      ...markIfHeld(context, result.size),
+    };
+  },
+
+  "POST /api/v1/imports/money": {
+    measure: async (context, { document, by, language }) => {
+      const result = await importMoneyFile(rehearse(context), document, by, language);
+      return isRefusal(result) ? undefined : result.size;
+    },
+    handle: async (context, { document, by, language }) => {
+      const result = await importMoneyFile(context, document, by, language);
+      return isRefusal(result) ? result : describeMoneyImport(context, result, language);
+    },
+  },
+
+  "POST /api/v1/site-export": (context, { language }) => exportSite(context, language),
+
   // Proposes a new person's login and groups, and finds the groups that somebody lacks beside their
   // classmates.
 
@@ -243,6 +274,15 @@ async function importAccounts(
     counts: { ...counts, refused, ...describeUnused(language, unused) },
   };
 }
+
+const describeMoneyImport = (
+  core: Core,
+  { refused, size: _size, ...counts }: MoneyImportResult,
+  language: Language,
+) => ({
+  ...counts,
+  leftOut: describeRefusedRows(language, "import.account", refused, core).map(({ why }) => why),
+});
 
 /** In a larger department, only this many people are compared. */
 const maxCompared = 100;

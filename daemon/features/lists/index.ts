@@ -6,7 +6,7 @@ import type { CommandId } from "#domain/ids.ts";
 import { boxOrigin, type NetworkService } from "#features/network/index.ts";
 import type { ClusterAccess } from "#membership/engine.ts";
 import { AccountImporter } from "./accounts/account-importer.ts";
-import { type BookedCredit, toBooking } from "./credit/booked-lists.ts";
+import { toBooking } from "./credit/booked-lists.ts";
 import { ImportedPins } from "./imported-pins.ts";
 import { PeopleImporter } from "./importer.ts";
 import { connectImportCounts } from "./imports-elsewhere.ts";
@@ -18,6 +18,7 @@ export type { AccountRemark } from "./accounts/shared-accounts.ts";
 export { forEachConcurrently } from "./concurrency.ts";
 export type { BookedCredit } from "./credit/booked-lists.ts";
 export { canBook, creditTermsOf } from "./credit/credit-choice.ts";
+export { isRunningTotal } from "./credit/credit-sums.ts";
 export { measureGifts, type TermsChange } from "./credit/listed-gifts.ts";
 export { handlers } from "./handlers.ts";
 export type { ImportedPins } from "./imported-pins.ts";
@@ -32,7 +33,7 @@ export type { ListsService } from "./service.ts";
 export { type RefusedRow, type RowProblem, validateRowShape } from "./user-import-plan.ts";
 export { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
 
-export interface StartedLists extends ListsService, Pick<BookedCredit, "findBooking"> {
+export interface StartedLists extends ListsService {
   readonly pins: ImportedPins;
 }
 

@@ -1,5 +1,6 @@
 // All routes of imported lists.
 import { importRoutes } from "./routes/imports.ts";
+import { movingRoutes } from "./routes/moving.ts";
 import { newcomerRoutes } from "./routes/newcomers.ts";
 import { schoolYearRoutes } from "./routes/school-year.ts";
 
@@ -7,4 +8,4 @@ export { importFields } from "./reading/import-fields.ts";
 export { creditAs, importQuery } from "./routes/imports.ts";
 export { readingQuery } from "./routes/list-reading.ts";
 
-export const routes = { ...importRoutes, ...newcomerRoutes, ...schoolYearRoutes };
+export const routes = { ...importRoutes, ...movingRoutes, ...newcomerRoutes, ...schoolYearRoutes };

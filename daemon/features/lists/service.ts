@@ -1,12 +1,13 @@
 // What the handlers of imported lists need in addition to `Core`.
 import type { Core } from "#core.ts";
 import type { AccountImporter } from "./accounts/account-importer.ts";
+import type { BookedCredit } from "./credit/booked-lists.ts";
 import type { ImportedPins } from "./imported-pins.ts";
 import type { PeopleImporter } from "./importer.ts";
 import type { CountImportsElsewhere } from "./imports-elsewhere.ts";
 import type { SchoolYear } from "./year/school-year.ts";
 
-export interface ListsService {
+export interface ListsService extends Pick<BookedCredit, "findBooking"> {
   readonly importer: Pick<PeopleImporter, "within">;
   readonly schoolYear: Pick<SchoolYear, "within">;
   readonly accountImporter: Pick<AccountImporter, "within">;

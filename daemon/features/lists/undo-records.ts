@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { isSubScope } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type UserId, uuidTimeOf } from "#domain/ids.ts";
-import type { Refill } from "#domain/limits/budget.ts";
+import type { Budget } from "#domain/limits/budget.ts";
 import type { Quota } from "#domain/limits/quota.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
@@ -89,7 +89,9 @@ export interface UnitStep {
   readonly isNew: boolean;
   readonly change?: { readonly before: UnitPart; readonly after: UnitPart };
   /** The budget that was opened, with its first balance. */
-  readonly budget?: { readonly amount: Money; readonly unlimited?: true; readonly refill?: Refill };
+  readonly budget?: { readonly amount: Money } & Pick<Budget, "unlimited" | "refill" | "groups" | "code">;
+  /** The people who were added to its budget. */
+  readonly joined?: readonly UserId[];
   /** The quota that an older version set instead. `before` is absent if there was none. */
   readonly quota?: { readonly before?: Quota; readonly after: Quota };
 }

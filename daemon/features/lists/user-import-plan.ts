@@ -155,6 +155,14 @@ export interface KnownPeople {
 }
 
 const maxCellLength = 200;
+const maxLongCellLength = 4_000;
+/** These have a limit of their own, or hold many names. */
+const longFields: ReadonlySet<ImportField | undefined> = new Set([
+  ...textFields,
+  "groups",
+  "activities",
+  "logins",
+] as const);
 
 export async function planImport(
   list: ImportedList,
@@ -229,7 +237,9 @@ function parsePersonRow(
   const texts = mapFields(textFields, firstCell);
   // Exports have long cells in columns that are not read, such as a person's licences.
   const isRead = (i: number): boolean => list.columns[i]?.field !== undefined || hasField(list, "login");
-  const long = cells.find((cell, i) => cell.length > maxCellLength && isRead(i)) ?? findTooLong(texts);
+  const isLong = (cell: string, i: number): boolean =>
+    cell.length > (longFields.has(list.columns[i]?.field) ? maxLongCellLength : maxCellLength);
+  const long = cells.find((cell, i) => isLong(cell, i) && isRead(i)) ?? findTooLong(texts);
   if (long !== undefined) return refuseRow("too-long", truncateCell(long));
   const { email } = texts;
   if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return refuseRow("bad-email", email);

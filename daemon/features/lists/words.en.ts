@@ -2,5 +2,6 @@
 import { imports } from "./words/imports.en.ts";
 import { listReading } from "./words/list-reading.en.ts";
 import { listedCredit } from "./words/listed-credit.en.ts";
+import { moving } from "./words/moving.en.ts";
 
-export const words = { ...imports, ...listReading, ...listedCredit };
+export const words = { ...imports, ...listReading, ...listedCredit, ...moving };

@@ -38,6 +38,7 @@ import {
   parseTableRows,
   type RefusedCell,
 } from "#runtime/sheets/table.ts";
+import { defaultPriceName } from "#words/money/price-names.ts";
 import { type ListedPriceView, priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 
@@ -267,9 +268,13 @@ function parseVatPermille(cell: string, currency: string): number | undefined {
   return Number.isInteger(permille) && permille >= 0 && permille < 1_000 ? permille : undefined;
 }
 
+/** What lists and the console call the prices of every printer that has no others. */
+const standardName = /^(?:(?:tarifs?|prix)-)?(?:standard|general|default|(?:par-)?defaut)(?:-prices?)?$/;
+
 /** A title without Latin letters is transliterated, unless a profile is known by its digits alone. */
 function chooseProfileName(typed: string, { storedOf, transliterate }: PriceContext): string {
   const name = toProfileName(typed);
+  if (standardName.test(name) && !storedOf(name)) return defaultPriceName;
   return /[a-z]/.test(name) || (name !== "" && storedOf(name)) ? name : toProfileName(transliterate(typed));
 }
 

@@ -5,6 +5,7 @@ import type { VouchersService } from "./service.ts";
 export { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "./code-derivation.ts";
 export { handlers } from "./handlers.ts";
 export type { VouchersService } from "./service.ts";
+export { readVoucherList } from "./voucher-list.ts";
 
 export const start = (
   core: AttemptParts,

@@ -2,6 +2,7 @@
 import { defined } from "#domain/defined.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { Refusal } from "#domain/refusal.ts";
+import { restoreFormula } from "./csv-cell.ts";
 import { type Damage, findDamage, isUnroundedLongNumber, unwrapDateLike, type ValueKind } from "./damage.ts";
 import type { SheetRow } from "./sheet.ts";
 
@@ -151,7 +152,10 @@ export const cellsOfField = <Field extends string>(
   { columns }: Pick<ImportTable<Field>, "columns">,
   { cells }: SheetRow,
   field: Field,
-): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field).map(unwrapDateLike);
+): string[] =>
+  cells
+    .filter((cell, i) => cell !== "" && columns[i]?.field === field)
+    .map((cell) => unwrapDateLike(restoreFormula(cell)));
 
 /** Makes an item of each row, or refuses the row. Of several items with one name, the first is taken. */
 export function* parseTableRows<Field extends string, Item extends object, Why extends string>(

@@ -62,6 +62,7 @@ test("an old browser session cannot grant large amounts or access without re-aut
     ["PUT /sign-in-services/mine", { kind: "cas", address: "https://cas.example/cas" }],
     ["PATCH /settings", { values: { "people.secondFactorForHeads": "false" } }],
     ["POST /backup", { passphrase: chosenPassword }],
+    ["POST /site-export", {}],
     ["POST /restore", "a backup"],
     ["PATCH /settings", { values: { "people.secondFactor": "false" } }],
     ["PATCH /settings", { values: { "people.recoveryByStick": "true" } }],

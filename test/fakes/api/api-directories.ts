@@ -32,7 +32,14 @@ interface DirectoryParts {
 
 type DirectoryServices = Pick<
   BoxParts,
-  "importer" | "schoolYear" | "accountImporter" | "pins" | "sources" | "pushes" | "pushedSources"
+  | "importer"
+  | "schoolYear"
+  | "accountImporter"
+  | "findBooking"
+  | "pins"
+  | "sources"
+  | "pushes"
+  | "pushedSources"
 >;
 
 export function createDirectoryServices({
@@ -63,6 +70,7 @@ export function createDirectoryServices({
   const importer = new PeopleImporter({ ...imports, ...ledger, currency: "EUR", zone: "UTC" });
   return {
     importer,
+    findBooking: ledger.findBooking,
     schoolYear: new SchoolYear({
       accounting,
       importer,

@@ -38,6 +38,9 @@ export function SourcesPage() {
             <LinkButton href={topicUrls["new-year"]}>{say("admin.page.school-year")}</LinkButton>
           </Allowed>
         )}
+        <Allowed to="settings.change">
+          <LinkButton href="/admin/move">{say("admin.page.move")}</LinkButton>
+        </Allowed>
         <UserImportButton />
         <AddButton onClick={aside.add}>{say("source.add")}</AddButton>
       </PageHead>

@@ -31,6 +31,8 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/sources": "annuaire, ldap, active directory, entra, scim, synchroniser, directory, sync",
   "/admin/school-year":
     "année scolaire, rentrée, passage de classe, fin d'année, school year, new year, back to school",
+  "/admin/move":
+    "papercut, gespage, migration, migrer, réversibilité, tout exporter, switch, export everything",
   "/admin/sign-in":
     "connexion, mot de passe des annuaires, school password, sso, ent, saml, cas, openid, authentification, sign in, login",
   [settingGroupUrl("library")]:

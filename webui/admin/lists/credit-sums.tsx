@@ -10,13 +10,23 @@ interface Props {
   readonly texts?: "import.credit" | "import.accounts.credit";
 }
 
+const listedParts = ["credits", "debts", "runningTotals"] as const;
+
 export function CreditSums({ answer, isDone, texts = "import.credit" }: Props) {
   const { say, money, date } = useWords();
   const { credit, bookedAlready = [], creditedNewcomers, corrected = [] } = answer;
   if (!credit) return null;
+  const { parts } = credit;
   return (
     <Stack gap={4}>
-      <Sum label={say("import.credit.listed")} amount={credit.listed} />
+      {parts ? (
+        listedParts.map(
+          (part) =>
+            parts[part] !== 0 && <Sum key={part} label={say(`import.credit.${part}`)} amount={parts[part]} />,
+        )
+      ) : (
+        <Sum label={say("import.credit.listed")} amount={credit.listed} />
+      )}
       {credit.already !== 0 && <Sum label={say("import.credit.already")} amount={credit.already} />}
       {credit.refused !== 0 && <Sum label={say("import.credit.refused")} amount={credit.refused} />}
       <Sum label={say(isDone ? "import.credit.booked" : "import.credit.due")} amount={credit.booked} isMain />
@@ -47,7 +57,7 @@ export function CreditSums({ answer, isDone, texts = "import.credit" }: Props) {
   );
 }
 
-const Lines = ({ color, lines }: { readonly color: string; readonly lines: readonly string[] }) =>
+export const Lines = ({ color, lines }: { readonly color: string; readonly lines: readonly string[] }) =>
   lines.length > 0 && (
     <Alert color={color}>
       <Text size="sm" mah={160} style={{ whiteSpace: "pre-line", overflowY: "auto" }} tabIndex={0}>
@@ -56,7 +66,7 @@ const Lines = ({ color, lines }: { readonly color: string; readonly lines: reado
     </Alert>
   );
 
-function Sum({
+export function Sum({
   label,
   amount,
   isMain,

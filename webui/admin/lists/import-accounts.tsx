@@ -12,7 +12,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { spans } from "#words/choices.ts";
 import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequences.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
-import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { ListUpload, uploadList, useGivenList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { CreditSums } from "./credit-sums.tsx";
@@ -30,6 +30,7 @@ const fields = [
   "users",
   "groups",
   "comment",
+  "budgetCode",
 ] as const satisfies readonly AccountFieldName[];
 
 type Fields = readonly (AccountFieldName | undefined)[];
@@ -62,7 +63,7 @@ const toQuery = (
   columns: mapping?.join(","),
 });
 
-export function SharedAccountsImport({ kind, close }: ImportProps) {
+export function SharedAccountsImport({ kind, close, given }: ImportProps & { readonly given?: Blob }) {
   const { say, optionsOf } = useWords();
   const [choices, setChoices] = useState<ListChoices>();
   const { mutate, data, error } = useAction(
@@ -77,28 +78,32 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
     },
     { refetch: false },
   );
+  useGivenList(given, (list) => mutate({ list }));
+  const isAsking = !choices && !given;
   const has = (field: AccountFieldName) => data?.columns.some((column) => column.field === field);
   return (
     <Stack>
-      {!choices && (
+      {isAsking && (
         <Text>{say(kind === "activity" ? "import.activities.hint" : "import.accounts.hint")}</Text>
       )}
       <AtMainBox act="approval" />
-      {!choices && <ListUpload bring={(list) => mutate({ list })} />}
+      {isAsking && <ListUpload bring={(list) => mutate({ list })} />}
       <ProblemNotice error={error} />
-      {!choices && (
+      {isAsking && (
         <Allowed to="people.change">
           <PastImports ofUnits />
         </Allowed>
       )}
       {choices && data && (
         <>
-          <Group justify="space-between" gap="xs">
-            <Text size="sm" fw={550} className="wraps">
-              {choices.list instanceof File && choices.list.name}
-            </Text>
-            <TextButton onClick={() => setChoices(undefined)}>{say("import.activities.other")}</TextButton>
-          </Group>
+          {!given && (
+            <Group justify="space-between" gap="xs">
+              <Text size="sm" fw={550} className="wraps">
+                {choices.list instanceof File && choices.list.name}
+              </Text>
+              <TextButton onClick={() => setChoices(undefined)}>{say("import.activities.other")}</TextButton>
+            </Group>
+          )}
           <AccountColumns preview={data} asked={choices} ask={mutate} kind={kind} />
           {has("credit") && (
             <SelectField

@@ -24,14 +24,26 @@ import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { useImportUndo } from "./import-undo.tsx";
 import { ListConsequences } from "./list-consequences.tsx";
-import { type ImportResult, type ListImporting, ListReview, useListImport } from "./list-import.tsx";
+import {
+  type ImportResult,
+  type ListImporting,
+  ListReview,
+  type Product,
+  useListImport,
+} from "./list-import.tsx";
 import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 
 /** Ends an import. With `logins`, their slips come next. A result that differs from its preview stays on show. */
 type Finish = (logins: readonly string[] | undefined, differing: ImportResult | undefined) => void;
 
-function UserImport({ close }: { readonly close: () => void }) {
-  const [list, setList] = useState<Blob>();
+interface ImportProps {
+  readonly close: () => void;
+  /** Another product's export that the page has got already. */
+  readonly given?: { readonly list: Blob; readonly from: Product };
+}
+
+export function UserImport({ close, given }: ImportProps) {
+  const [list, setList] = useState(given?.list);
   const [slipsFor, setSlipsFor] = useState<readonly string[]>();
   const [result, setResult] = useState<ImportResult>();
   const finish: Finish = (logins, differing) => {
@@ -39,16 +51,17 @@ function UserImport({ close }: { readonly close: () => void }) {
     setResult(differing);
     if (!logins && !differing) close();
   };
-  if (result)
+  if (result ?? slipsFor)
     return (
       <Stack>
-        <CreditSums answer={result} isDone />
-        <RefusedRows rows={result.refused} />
+        {result && <CreditSums answer={result} isDone />}
+        {result && <RefusedRows rows={result.refused} />}
         {slipsFor && <SlipsForm logins={slipsFor} />}
+        {given && <NextFileButton onClick={close} />}
       </Stack>
     );
-  if (slipsFor) return <SlipsForm logins={slipsFor} />;
-  if (list) return <ListImport list={list} back={() => setList(undefined)} finish={finish} />;
+  if (list)
+    return <ListImport list={list} from={given?.from} back={() => setList(undefined)} finish={finish} />;
   return (
     <Stack>
       <AtMainBox act="approval" />
@@ -59,15 +72,29 @@ function UserImport({ close }: { readonly close: () => void }) {
   );
 }
 
-function ListImport(props: { readonly list: Blob; readonly back: () => void; readonly finish: Finish }) {
-  const { list, back, finish } = props;
+export function NextFileButton({ onClick }: { readonly onClick: () => void }) {
+  const { say } = useWords();
+  return (
+    <Group>
+      <Button onClick={onClick}>{say("move.next")}</Button>
+    </Group>
+  );
+}
+
+function ListImport(props: {
+  readonly list: Blob;
+  readonly from: Product | undefined;
+  readonly back: () => void;
+  readonly finish: Finish;
+}) {
+  const { list, from, back, finish } = props;
   const { labelled } = useWords();
   const form = useFields({ group: "" });
-  const importing = useListImport(list, form.values.group);
+  const importing = useListImport(list, form.values.group, from);
   const { preview, error } = importing;
   return (
     <Stack>
-      <ChosenList list={list} isReading={!preview && !error} back={back} />
+      {!from && <ChosenList list={list} isReading={!preview && !error} back={back} />}
       <ListReview importing={importing}>
         <GroupInput {...labelled("import.group")} {...form.bind("group")} />
       </ListReview>

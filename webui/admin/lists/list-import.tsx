@@ -12,20 +12,20 @@ import { ListReading, ModelListLink, type ReadingQuery } from "./list-reading.ts
 import { type CreditChoice, isComplete, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { ListedPeople } from "./listed-people.tsx";
 
-const products = ["gespage", "papercut", "list"] as const;
-type Product = (typeof products)[number];
+const products = ["gespage", "papercut", "quoin", "list"] as const;
+export type Product = (typeof products)[number];
 
 export type ImportResult = Answer<"POST /api/v1/imports">;
 
 /**
  * Previews a list with the operator's choices. The returned `run` imports the list as it was last previewed,
- * and puts its people into `group` unless that is empty.
+ * and puts its people into `group` unless that is empty. The balances in the export of a `product` are carried over.
  */
-export function useListImport(list: Blob, group: string) {
+export function useListImport(list: Blob, group: string, product?: Product) {
   const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
     reading: {},
-    from: "list",
-    credit: {},
+    from: product ?? "list",
+    credit: product ? { creditAs: "carried-over" } : {},
   });
   const { reading, from, credit } = form.values;
   const choices = {
@@ -71,7 +71,7 @@ export function ListReview({
       {shown && !preview.needsColumns && (
         <>
           {children}
-          {(preview.credit ?? credit.creditAs) && (
+          {(preview.credit ?? (credit.creditAs !== "carried-over" && credit.creditAs)) && (
             <ListedCreditInput
               choice={credit}
               isRepeat={preview.overlap !== undefined}

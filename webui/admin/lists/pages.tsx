@@ -1,4 +1,4 @@
-// The console page for starting a school year.
+// The console pages for starting a school year, and for moving in or out.
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import type { ConsolePage } from "../parts/frame/console-page.ts";
 
@@ -9,5 +9,12 @@ export const listPages: readonly ConsolePage[] = [
     permissions: ["local.change"],
     help: "directories#school-year",
     Page: lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage)),
+  },
+  {
+    at: "/admin/move",
+    title: "admin.page.move",
+    permissions: ["settings.change"],
+    help: "directories#switch",
+    Page: lazySection(() => import("./move.tsx").then((file) => file.MovePage)),
   },
 ];

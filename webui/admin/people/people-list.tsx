@@ -306,5 +306,30 @@ function buildColumns(
       head: say("admin.account.role"),
       text: ({ roles }) => roles.map((role) => say(`roles.${role}`)).join(", "),
     },
+    { key: "email", unsorted: true, head: say("import.field.email"), seldom: true },
+    {
+      key: "own",
+      unsorted: true,
+      head: say("people.own-money"),
+      amount: ({ own, debt = 0 }) => own - debt,
+      ifCharging: true,
+      seldom: true,
+    },
+    {
+      key: "free",
+      unsorted: true,
+      head: say("grant.title"),
+      amount: ({ balance, own, debt = 0 }) => balance - own + debt,
+      ifCharging: true,
+      seldom: true,
+    },
+    {
+      key: "limited",
+      unsorted: true,
+      head: say("import.field.limited"),
+      text: ({ limited }) => say(limited ? "fact.yes" : "fact.no"),
+      ifCharging: true,
+      seldom: true,
+    },
   ];
 }

@@ -12,7 +12,7 @@ import { localeOf } from "#words/languages.ts";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
-import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { ListUpload, uploadList, useGivenList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
@@ -36,7 +36,7 @@ const toQuery = ({ columns, dates, creditAs }: ListChoices) => ({
   dates: dates === "list" ? undefined : dates,
 });
 
-export function VoucherImport() {
+export function VoucherImport({ given, onDone }: { readonly given?: Blob; readonly onDone?: () => void }) {
   const { say, optionsOf } = useWords();
   const [upload, setUpload] = useState<Upload>();
   const form = useFields({ creditAs: undefined as CreditOrigin | undefined });
@@ -49,16 +49,18 @@ export function VoucherImport() {
       }),
     { refetch: false },
   );
-  const bringIn = useAction((choices: ListChoices) =>
-    uploadList("POST /api/v1/vouchers/file", choices.file, toQuery(choices)),
+  const bringIn = useAction(
+    (choices: ListChoices) => uploadList("POST /api/v1/vouchers/file", choices.file, toQuery(choices)),
+    { onSuccess: () => onDone?.() },
   );
+  useGivenList(given, (file) => read.mutate({ file, dates: "list" }));
   if (bringIn.data)
     return <SuccessAlert>{say("voucher.brought", { n: bringIn.data.batch.count })}</SuccessAlert>;
   if (!upload)
     return (
       <Stack>
         <AtMainBox act="approval" />
-        <ListUpload bring={(file) => read.mutate({ file, dates: "list" })} />
+        {!given && <ListUpload bring={(file) => read.mutate({ file, dates: "list" })} />}
         <ProblemNotice error={read.error} />
       </Stack>
     );

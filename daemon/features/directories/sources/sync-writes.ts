@@ -15,6 +15,7 @@ import {
   type BookedCredit,
   canBook,
   type ImportedPins,
+  isRunningTotal,
   lacksRight,
   type RowProblem,
   rowProblemOf,
@@ -161,7 +162,8 @@ async function giveSecretsAndCredit(
     // The id is built from the source and the user, so the balance is booked once, whatever the list says later.
     const id = creditId(source, user);
     const reason = say(language(), "import.opening.list");
-    if (deps.findBooking(id)) return refusals;
+    const limited = accounting.query({ name: "user", id: user })?.limited ?? true;
+    if (deps.findBooking(id) || isRunningTotal(credit, limited)) return refusals;
     if (!canBook(terms, credit)) {
       report({ row, why: "debt-not-carried", what: login });
       return refusals;

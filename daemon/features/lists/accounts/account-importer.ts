@@ -12,7 +12,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { labelActivity } from "#domain/people/activity.ts";
 import type { Unit } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
-import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
 import type { Importing } from "#http/previews.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
@@ -127,16 +127,13 @@ export class AccountImporter {
     const records = choices.isSource ? this.#deps.records.toReadOnly() : this.#deps.records;
     const id = uuidv7(clock.now(), random);
     const steps = plan.units.filter(({ fields, budget }) => fields ?? budget);
-    const units = steps.map(({ kind, name, isNew, budget, change }) => ({
-      kind,
-      name,
-      isNew,
-      ...defined({ budget, change }),
-    }));
+    const units = plan.units.flatMap(({ kind, name, isNew, fields, budget, change, joined }) =>
+      (fields ?? budget ?? joined) ? { kind, name, isNew, ...defined({ budget, change, joined }) } : [],
+    );
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
     const done: AccountStep[] = [];
-    let members = 0;
+    const members = new Set<UserId>();
     await records.during(id, { added: [], changed, cards: [], units }, async () => {
       await forEachConcurrently(steps, async (step) => {
         const refusal = await this.#applyStep(step, by, `import.${id}.${step.row}` as CommandId);
@@ -146,8 +143,9 @@ export class AccountImporter {
       await forEachConcurrently(plan.members, async ({ row, login, user, after }) => {
         const refusal = await accounting.execute({ name: "change-user", by, user, change: after });
         if (isRefusal(refusal)) refused.push({ row, why: "not-now", what: login, refusal });
-        else members++;
+        else members.add(user);
       });
+      for (const step of plan.units) await this.#addToBudget(step, by, members, refused);
     });
     const nameAll = (isNew: boolean): string[] =>
       done.flatMap((step) => (step.isNew === isNew ? step.name : []));
@@ -161,19 +159,26 @@ export class AccountImporter {
       added,
       changed: done.length - added,
       unchanged: plan.units.length - steps.length,
-      members,
+      members: members.size,
       unlimited: plan.unlimited,
       missing: nameActivities(plan.missing),
       returning: nameActivities(plan.returning),
       refused: refused.toSorted((a, b) => a.row - b.row),
       credit: completeSums({ ...plan.credit, booked: sumMoney(done.map((step) => step.added)) }),
-      size: { kind: "import", people: members, ...giftsOf(done, accounting.query({ name: "calendar" })) },
+      size: {
+        kind: "import",
+        people: members.size,
+        ...giftsOf(done, accounting.query({ name: "calendar" })),
+      },
     };
   }
 
   async #applyStep(step: AccountStep, by: Actor, id: CommandId): Promise<unknown> {
     const { accounting, language } = this.#deps;
     const { kind, name, budget, fields } = step;
+    // A box of the previous release would open the budget to the whole department.
+    if ((budget?.groups ?? budget?.code) && !accounting.query({ name: "every-box-updated" }))
+      return refuse("upgrade-under-way");
     const set =
       fields && (await accounting.execute({ name: "set-unit", by, unit: { kind, name, ...fields } }));
     if (isRefusal(set)) return set;
@@ -191,6 +196,29 @@ export class AccountImporter {
     );
   }
 
+  async #addToBudget(
+    { row, kind, name, joined = [] }: AccountStep,
+    by: Actor,
+    members: Set<UserId>,
+    refused: AccountRemark[],
+  ): Promise<void> {
+    const { accounting } = this.#deps;
+    const owner = { kind, name } as BudgetOwner;
+    if (joined.length === 0 || !accounting.query({ name: "budget", owner })) return;
+    await forEachConcurrently(joined, async (member) => {
+      const refusal = await accounting.execute({
+        name: "set-budget-member",
+        by,
+        owner,
+        member,
+        isMember: true,
+      });
+      const what = accounting.query({ name: "user", id: member })?.login ?? name;
+      if (isRefusal(refusal)) refused.push({ row, why: "not-now", what, refusal });
+      else members.add(member);
+    });
+  }
+
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, choices: AccountChoices) {
     const { fields, kind, span, closeMissing, reopenReturning, isSource } = choices;
     const sheet = await openList(file, this.#deps.clock);
@@ -198,7 +226,7 @@ export class AccountImporter {
     const { accounting, zone, currency } = this.#deps;
     const unread: readonly AccountField[] = [
       ...(kind === "activity" ? [] : (["code", "client"] as const)),
-      ...(isSource ? (["credit", "limited", "users", "groups"] as const) : []),
+      ...(isSource ? (["credit", "limited", "users", "groups", "budgetCode"] as const) : []),
     ];
     const parse = (chosen: AccountChoices["fields"]) =>
       finishInTurns(parseAccountList(sheet.rows, currency, chosen, unread, isSource));
@@ -220,7 +248,9 @@ export class AccountImporter {
       units: accounting.query({ name: "units", kind }),
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),
       groupsOf: (member) => accounting.query({ name: "groups-of", member }),
-      everybody: list.accounts.some(({ groups, isForAll }) => isForAll || groups.length > 0)
+      offeredGroups: accounting.query({ name: "establishment" })?.activityGroups ?? [],
+      membersOf: (name, among) => accounting.query({ name: "budget-members", owner: { kind, name }, among }),
+      everybody: list.accounts.some(({ audience }) => audience !== "unsaid")
         ? await this.#listOpenUsers()
         : [],
     });

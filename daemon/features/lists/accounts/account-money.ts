@@ -5,6 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { BudgetStanding } from "#domain/limits/budget.ts";
 import type { Quota } from "#domain/limits/quota.ts";
 import { money } from "#domain/money/money.ts";
+import { isRunningTotal } from "../credit/credit-sums.ts";
 import type { UnitStep } from "../undo-records.ts";
 import type { AccountProblem, AccountUnit, SharedAccount } from "./shared-accounts.ts";
 
@@ -26,26 +27,38 @@ export interface MoneyPlan extends Pick<UnitStep, "budget"> {
   readonly remark?: AccountProblem;
 }
 
-/** An existing budget or quota of money stays, so that a file can be imported twice. */
-export function planMoney(account: SharedAccount, name: string, existing: ExistingMoney): MoneyPlan {
-  const { credit, limited, hasMoney } = account;
-  const { span, zone, quotas, budgetOf } = existing;
+/**
+ * An existing budget or quota of money stays, so that a file can be imported twice. A department's new budget pays
+ * only for the groups that the list names. An activity's cannot be narrowed, so it is not opened if it `hasStrangers`.
+ */
+export function planMoney(
+  account: SharedAccount,
+  name: string,
+  existing: ExistingMoney,
+  hasStrangers: boolean,
+): MoneyPlan {
+  const { credit, limited, hasMoney, audience, budgetCode: code } = account;
+  const { kind, span, zone, quotas, budgetOf } = existing;
   const balance = budgetOf(name)?.balance;
   const capped = quotas.get(name)?.limits.amount;
   const kept = { already: 0, before: balance ?? capped ?? 0, added: 0 };
   const amount = money(Math.max(0, credit));
   if (!hasMoney) return kept;
-  if (balance === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
+  if (balance === amount) return { ...kept, already: amount, ...remarkOnDebt(account) };
   if (balance !== undefined) return { ...kept, remark: "kept-budget" };
   if (capped !== undefined) return { ...kept, remark: "kept-quota" };
+  if (hasStrangers) return { ...kept, remark: "open-to-others" };
+  const isNarrowed = kind === "department" && (audience === "listed" || audience === "choosers");
+  const groups = isNarrowed ? account.groups : undefined;
   const refill =
     span && limited && amount > 0 ? ({ way: "fill-up", amount, span, zone } as const) : undefined;
   return {
     ...kept,
     added: amount,
-    budget: { amount, ...defined({ refill }), ...(limited ? {} : { unlimited: true }) },
-    ...remarkOnDebt(credit),
+    budget: { amount, ...defined({ refill, groups, code }), ...(limited ? {} : { unlimited: true }) },
+    ...remarkOnDebt(account),
   };
 }
 
-const remarkOnDebt = (credit: number): Pick<MoneyPlan, "remark"> => (credit < 0 ? { remark: "debt" } : {});
+const remarkOnDebt = ({ credit, limited }: SharedAccount): Pick<MoneyPlan, "remark"> =>
+  credit < 0 && !isRunningTotal(credit, limited) ? { remark: "debt" } : {};

@@ -42,6 +42,7 @@ export const accountFields = [
   "users",
   "groups",
   "comment",
+  "budgetCode",
 ] as const;
 export type AccountField = (typeof accountFields)[number];
 
@@ -63,21 +64,19 @@ const accountHeaders = {
 
 /** The further headings of a firm's list of projects. */
 const projectHeaders = {
-  code: "code codes codeprojet codeduprojet codeactivite codedactivite codedelactivite codeaffaire codeanalytique nprojet noprojet ndeprojet nduprojet numeroprojet numerodeprojet numeroduprojet naffaire ndaffaire numerodaffaire projectcode projectno projectnumber projectid projectref activitycode costcode jobcode jobno jobnumber matterno matternumber",
+  code: "code codes accountpincode accountcode pincode codeprojet codeduprojet codeactivite codedactivite codedelactivite codeaffaire codeanalytique nprojet noprojet ndeprojet nduprojet numeroprojet numerodeprojet numeroduprojet naffaire ndaffaire numerodaffaire projectcode projectno projectnumber projectid projectref activitycode costcode jobcode jobno jobnumber matterno matternumber",
   client:
     "client clients nomduclient maitredouvrage maitrisedouvrage donneurdordre customer clientname customername",
   name: "costcentre nomduprojet nomdelactivite nomdelaffaire affaire intitule libelle designation titre projectname activityname jobname matter title",
   enabled: "statut etat ouvert ouverte status state projectstatus open",
 };
 
-/**
- * The columns of PaperCut's format, which has no headers. The account's code and invoice options are skipped.
- */
+/** The columns of PaperCut's format, which has no headers. The options for invoices and comments are skipped. */
 const papercutColumns: readonly (AccountField | undefined)[] = [
   "name",
   "part",
   "enabled",
-  undefined,
+  "code",
   "credit",
   "limited",
   "users",
@@ -114,9 +113,14 @@ export interface SharedAccount {
   /** False if the row says nothing of money. Such an account only sorts prints, and pays for none. */
   readonly hasMoney: boolean;
   readonly logins: readonly string[];
-  /** The member groups' names, normalised for comparison. */
   readonly groups: readonly string[];
-  readonly isForAll: boolean;
+  /**
+   * Whom the account is for, besides its logins and groups. `choosers` is PaperCut's `[All Users]`: there, only the
+   * people with a setting that no export has can choose an account. `unsaid`: the list has no column of members.
+   */
+  readonly audience: "listed" | "everybody" | "choosers" | "unsaid";
+  /** The code of its budget. */
+  readonly budgetCode?: string;
 }
 
 /** The reasons for skipping a row or part of it. Each has a translated message. */
@@ -127,6 +131,9 @@ export type AccountProblem =
   | "code-twice"
   | "bad-status"
   | "unknown-people"
+  | "unknown-groups"
+  | "for-choosers"
+  | "open-to-others"
   | "other-department"
   | "too-many"
   | "kept-budget"
@@ -142,6 +149,8 @@ export interface AccountList {
   readonly table: ImportTable<AccountField>;
   readonly accounts: readonly SharedAccount[];
   readonly refused: readonly AccountRemark[];
+  /** True for PaperCut's format, which is exported once and not kept up to date. */
+  readonly isExport: boolean;
   /** The codes of all rows, also of the refused ones. Absent if the list has no codes. */
   readonly codes?: readonly string[];
   /** The balance in each row, also in the refused ones. It is undefined where it cannot be read. */
@@ -160,10 +169,20 @@ export function* parseAccountList(
   isSource = false,
 ): LongWork<AccountList> {
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  const { headAt, heads, former } = readHeadings(rows, currency, !unread.includes("code"), isSource);
-  const fields = (chosen ?? heads ?? papercutColumns).map((field) =>
-    field && !unread.includes(field) ? field : undefined,
-  );
+  const {
+    headAt,
+    heads,
+    former: formerHeads,
+  } = readHeadings(rows, currency, !unread.includes("code"), isSource);
+  const isExport = !heads && !isSource;
+  const hasCodes = isExport && cellsInColumn(rows, papercutColumns.indexOf("code")).length > 0;
+  const byOrder = papercutColumns.map((field) => (field === "code" && !hasCodes ? undefined : field));
+  const fields = (chosen ?? heads ?? byOrder)
+    // A department has no code, but its budget has.
+    .map((field) => (field === "code" && unread.includes("code") ? "budgetCode" : field))
+    .map((field) => (field && !unread.includes(field) ? field : undefined));
+  const former =
+    isExport && !chosen ? byOrder.map((field) => (field === "code" ? undefined : field)) : formerHeads;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     !unread.includes("credit") &&
@@ -174,6 +193,7 @@ export function* parseAccountList(
   const codeField = unread.includes("code") ? undefined : findCodeField(table);
   const naming: Naming = {
     codeField,
+    namesMembers: fields.includes("users") || fields.includes("groups"),
     needsCode: codeField === "code" && !former,
     isKeyCode: codeField === "code" && (!former || former[fields.indexOf("code")] === "name"),
   };
@@ -191,7 +211,7 @@ export function* parseAccountList(
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
   );
-  return { table, accounts, refused, amounts, ...defined({ codes }) };
+  return { table, accounts, refused, isExport, amounts, ...defined({ codes }) };
 }
 
 type Fields = readonly (AccountField | undefined)[];
@@ -212,8 +232,9 @@ function readHeadings(
   const formerAt = findHeaderRow(rows, ofAccounts, isAmount);
   const former = rows[formerAt]?.cells.map(ofAccounts);
   if (!isSource && former?.includes("name")) {
-    if (!takesCodes) return { headAt: formerAt, heads: former, former };
     const added = rows[formerAt]?.cells.map(ofProjects) ?? [];
+    const withCodes = former.map((field, i) => field ?? (added[i] === "code" ? "code" : undefined));
+    if (!takesCodes) return { headAt: formerAt, heads: withCodes, former };
     const heads = former.map(
       (field, i) => field ?? (former.some((each) => each === added[i] && each) ? undefined : added[i]),
     );
@@ -250,6 +271,7 @@ function* withoutUnusableCells(
     const field = table.columns[i]?.field;
     if (field === undefined || former[i] !== undefined) return true;
     if (findDamage(cell, rules.identifying[field] ?? "other", table.unrounded.has(i))) return false;
+    if (field === "budgetCode") return cell.length <= maxNameLength;
     if (field === "code") return cell.length <= maxNameLength && (byCode.get(toCode(cell))?.length ?? 0) < 2;
     return field === "client" ? cell.length <= maxTitleLength : parseStatusCell(cell) !== undefined;
   };
@@ -301,6 +323,7 @@ function parseStatusCell(cell: string): boolean | undefined {
 
 interface Naming {
   readonly codeField: "code" | "name" | undefined;
+  readonly namesMembers: boolean;
   readonly needsCode: boolean;
   /** Otherwise a new account's short name is its name. */
   readonly isKeyCode: boolean;
@@ -374,8 +397,10 @@ function parseAccountRow(
   const typed = cell("credit");
   const credit = typed === "" ? money(0) : parseAmountCell(typed, currency);
   if (credit === undefined) return { row, why: "bad-credit", what: typed };
-  const groups = splitCell("groups").map(foldForSearch);
-  const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/.test(group);
+  const groups = splitCell("groups");
+  const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/i.test(group);
+  const all = groups.find(isAll);
+  const ofAll = all?.startsWith("[") ? "choosers" : "everybody";
   return {
     row,
     ...names,
@@ -383,12 +408,13 @@ function parseAccountRow(
     isPaused,
     ...defined({
       closed: isOpen === undefined ? undefined : !isOpen,
+      budgetCode: unwrapCode(cell("budgetCode")).slice(0, maxNameLength) || undefined,
       comment: cell("comment").slice(0, maxCommentLength) || undefined,
     }),
     limited: parseYesNoCell(limited) ?? typed !== "",
     hasMoney: typed !== "" || limited !== "",
     logins: splitCell("users").map(normalizeLogin),
     groups: groups.filter((group) => !isAll(group)),
-    isForAll: groups.some(isAll),
+    audience: all ? ofAll : naming.namesMembers ? "listed" : "unsaid",
   };
 }

@@ -9,6 +9,8 @@ export const listedCreditOptions = {
   again: text("cli.option.credit-again"),
 };
 
+const listedParts = ["credits", "debts", "runningTotals"] as const;
+
 export function formatListedCredit(
   { say, money, date }: Context,
   { credit, bookedAlready = [], corrected = [], creditedNewcomers, overlap }: CreditView,
@@ -18,7 +20,9 @@ export function formatListedCredit(
   }: { dryRun: boolean; texts?: "import.credit" | "import.accounts.credit" },
 ): Lines {
   if (!credit) return [];
+  const { parts } = credit;
   const sums = [
+    ...(parts ? listedParts.map((part) => [`import.credit.${part}`, parts[part]] as const) : []),
     ["import.credit.listed", credit.listed],
     [dryRun ? "import.credit.due" : "import.credit.booked", credit.booked],
     ["import.credit.already", credit.already],

@@ -7,7 +7,7 @@ import type { CommandId, UserId } from "#domain/ids.ts";
 import { maxMovementAmount } from "#domain/money/movement.ts";
 import { listOwnIds, type User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
-import { sumBy, totalAmount } from "#domain/sum.ts";
+import { totalAmount } from "#domain/sum.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { flatMapInTurns, inTurns } from "#runtime/event-loop.ts";
@@ -25,7 +25,7 @@ import {
   findCurrentBooking,
 } from "./booked-lists.ts";
 import { type CreditChoice, canBook, isBookedPerList } from "./credit-choice.ts";
-import { type CreditSums, completeSums } from "./credit-sums.ts";
+import { type CreditSums, completeSums, isRunningTotal, sumListed } from "./credit-sums.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 import { readNamedList, toListPrefix } from "./named-lists.ts";
 import { findSimilarList } from "./similar-lists.ts";
@@ -101,8 +101,10 @@ export async function planCredit(
   );
   const logins = [...rows, ...due].map(({ login }) => login);
   const sums = completeSums({
-    listed: sumBy(amounts, ({ amount = 0 }) => amount),
-    unreadable: amounts.filter(({ amount }) => amount === undefined).length,
+    ...sumListed(
+      amounts.map(({ amount }) => amount),
+      sorted.runningTotals,
+    ),
     booked: totalAmount(due),
     already: booked,
     before: await sumBalances(deps, logins),
@@ -311,12 +313,19 @@ async function sortAmounts(
   plan: ImportPlan,
   amounts: readonly ListedAmount[],
   source: CreditSource,
-): Promise<{ readonly rows: readonly CreditRow[]; readonly refused: RefusedRow[] }> {
+): Promise<{
+  readonly rows: readonly CreditRow[];
+  readonly refused: RefusedRow[];
+  readonly runningTotals: number;
+}> {
   const accepted = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same];
   const people = new Map(accepted.map((person) => [person.row, person]));
   const refused = new Map(plan.refused.map((problem) => [problem.row, problem]));
   const isPerList = isBookedPerList(source);
   const rows = new Map<string, CreditRow>();
+  // Quoin's own export brings each balance as it stood.
+  const skipsTotals = !isPerList && source.from !== "quoin";
+  let runningTotals = 0;
   for await (const { row, amount, cells, repeats = row } of inTurns(amounts)) {
     const person = people.get(isPerList ? repeats : row);
     if (!person) continue;
@@ -324,18 +333,21 @@ async function sortAmounts(
     const refuseRow = (why: RowProblem, what = login): void => void refused.set(row, { row, why, what });
     if (isOff) refuseRow("credit-of-leaver");
     if (isOff || amount === undefined) continue;
-    const user = accounting.query({ name: "user-by-login", login })?.id;
+    const account = accounting.query({ name: "user-by-login", login });
+    const user = account?.id;
+    const limited = person.limited ?? account?.limited ?? true;
     const key = entryKeyOf(user ?? login, isPerList ? amount : 0) + (source.name ? cells.join() : "");
     const twin = rows.get(key);
     if (twin) refuseRow(isPerList ? "same-amount" : "same-person", String(twin.row));
     else if (!canBook({ origin: source.creditAs }, amount)) refuseRow("debt-not-carried");
+    else if (skipsTotals && isRunningTotal(amount, limited)) runningTotals += amount;
     else if (Math.abs(amount) > maxMovementAmount) refuseRow("credit-too-large");
     else {
       if (repeats !== row) refused.delete(row);
       rows.set(key, { row, login, amount, user });
     }
   }
-  return { rows: [...rows.values()], refused: [...refused.values()] };
+  return { rows: [...rows.values()], refused: [...refused.values()], runningTotals };
 }
 
 /** An account beyond the reach of a site's administrator counts as open, although they cannot see it. */

@@ -1,11 +1,25 @@
 // Reads the amounts in a list, also those of refused rows, and adds up what became of them.
+import { sumBy } from "#domain/sum.ts";
 import { parseAmountCell } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField, type ImportTable } from "#runtime/sheets/table.ts";
 
-/** In ten-thousandths of the currency unit. `listed = booked + already + refused`, and `after = before + booked`. */
+/** The parts of a list's sum. The last two are negative. */
+export interface ListedParts {
+  readonly credits: number;
+  readonly debts: number;
+  /** What accounts without a limit have printed. Nobody owes it, so it is not booked. */
+  readonly runningTotals: number;
+}
+
+/**
+ * In ten-thousandths of the currency unit. `listed = booked + already + refused + parts.runningTotals`, and
+ * `after = before + booked`.
+ */
 export interface CreditSums {
   readonly listed: number;
+  /** Absent if no amount is negative. */
+  readonly parts?: ListedParts;
   readonly booked: number;
   /** What an earlier import has booked. */
   readonly already: number;
@@ -18,9 +32,26 @@ export interface CreditSums {
 
 export const completeSums = (sums: Omit<CreditSums, "refused" | "after">): CreditSums => ({
   ...sums,
-  refused: sums.listed - sums.booked - sums.already,
+  refused: sums.listed - sums.booked - sums.already - (sums.parts?.runningTotals ?? 0),
   after: sums.before + sums.booked,
 });
+
+/** An account without a limit needs no credit, so its balance only counts its prints, downwards from zero. */
+export const isRunningTotal = (amount: number, limited: boolean): boolean => amount < 0 && !limited;
+
+/** Adds up a list's amounts, of which the unreadable ones are undefined. `runningTotals` is a part of them. */
+export function sumListed(
+  amounts: readonly (number | undefined)[],
+  runningTotals: number,
+): Pick<CreditSums, "listed" | "parts" | "unreadable"> {
+  const listed = sumBy(amounts, (amount = 0) => amount);
+  const credits = sumBy(amounts, (amount = 0) => Math.max(0, amount));
+  return {
+    listed,
+    unreadable: amounts.filter((amount) => amount === undefined).length,
+    ...(credits > listed && { parts: { credits, debts: listed - credits - runningTotals, runningTotals } }),
+  };
+}
 
 /**
  * Returns the amount of a row, or undefined if it cannot be read. `problem` says why the row was refused, if it

@@ -25,6 +25,7 @@ import {
   findExportField,
   isIgnoredIn,
   nationalNumberHeads,
+  ownHeads,
   toBareHead,
 } from "./export-layouts.ts";
 import { guessFields, mailAddress } from "./headless-columns.ts";
@@ -233,6 +234,7 @@ function mapLoginHeads(
   // These show that a login has passed to another person.
   const findKey = (cell: string, i: number): ImportField | undefined => {
     if (isSynced) return undefined;
+    if (cell === ownHeads.lastDay) return "lastDay";
     if (nationalNumberHeads.includes(normalizeHeader(cell))) return "id";
     return i < relativesAt && findExportField(cell) === "birthDate" ? "birthDate" : undefined;
   };

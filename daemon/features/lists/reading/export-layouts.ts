@@ -12,6 +12,9 @@ export const exportLayouts = [
 ] as const;
 export type ExportLayout = (typeof exportLayouts)[number];
 
+/** The headers that only Quoin's own export has. */
+export const ownHeads = { id: "Quoin id", lastDay: "Last day of the account" } as const;
+
 /** The headers of France's national pupil number, which no two people share. */
 export const nationalNumberHeads =
   "ine idnational identifiantnational identifiantnationaleleve numeronational nnational nonational numnational numeroine nine noine numine codeine".split(

@@ -37,4 +37,4 @@ export const loginOrigins = ["name", "email"] as const;
 export type LoginOrigin = (typeof loginOrigins)[number];
 
 /** The products that opening balances come from. `list` stands for any other. */
-export const creditProducts = ["list", "gespage", "papercut"] as const;
+export const creditProducts = ["list", "gespage", "papercut", "quoin"] as const;

@@ -3,11 +3,21 @@
 import { z } from "zod";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { moneyOut, time } from "#http/schemas/shapes.ts";
-import type { CreditSums } from "../credit/credit-sums.ts";
+import type { CreditSums, ListedParts } from "../credit/credit-sums.ts";
 
 export const creditSums = z
   .object({
     listed: moneyOut,
+    parts: z
+      .object({
+        credits: moneyOut,
+        debts: moneyOut,
+        runningTotals: moneyOut.describe(
+          "The negative balances of accounts without a limit. They are not booked.",
+        ),
+      } satisfies ShapeOf<ListedParts>)
+      .exactOptional()
+      .describe("The parts of `listed`, if an amount is negative."),
     booked: moneyOut,
     already: moneyOut.describe("Booked by an earlier import."),
     refused: moneyOut,
@@ -16,7 +26,7 @@ export const creditSums = z
     after: moneyOut,
   } satisfies ShapeOf<CreditSums>)
   .describe(
-    "The money in the list and on its accounts: listed = booked + already + refused, and before + booked = after.",
+    "The money in the list and on its accounts: listed = booked + already + refused + runningTotals, and before + booked = after.",
   );
 
 export const creditAnswer = {

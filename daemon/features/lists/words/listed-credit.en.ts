@@ -6,6 +6,9 @@ export const listedCredit = {
   "import.credit.booked": "Booked now",
   "import.credit.already": "Booked already",
   "import.credit.refused": "Refused",
+  "import.credit.credits": "Credits in the list",
+  "import.credit.debts": "Debts in the list",
+  "import.credit.runningTotals": "Spent by unlimited accounts, not carried over",
   "import.credit.unreadable": {
     one: "{n} amount can't be read, and is in no sum.",
     other: "{n} amounts can't be read, and are in no sum.",

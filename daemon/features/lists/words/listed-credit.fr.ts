@@ -9,6 +9,9 @@ export const listedCredit: Translation<typeof english> = {
   "import.credit.booked": "Enregistré à l'instant",
   "import.credit.already": "Déjà enregistré",
   "import.credit.refused": "Refusé",
+  "import.credit.credits": "Crédits dans la liste",
+  "import.credit.debts": "Dettes dans la liste",
+  "import.credit.runningTotals": "Consommation des comptes non limités, non reprise",
   "import.credit.unreadable": {
     one: "{n} montant illisible ne figure dans aucune somme.",
     other: "{n} montants illisibles ne figurent dans aucune somme.",

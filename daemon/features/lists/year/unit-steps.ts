@@ -24,6 +24,7 @@ export async function undoUnitStep(
   const results = [
     await restoreFields(accounting, step, by),
     await removeAdded(accounting, step, by, importId),
+    await removeJoined(accounting, step, by),
   ];
   return results.includes(false) ? false : results.find((result) => result !== undefined);
 }
@@ -44,6 +45,25 @@ async function restoreFields(
   return !isRefusal(
     await accounting.execute({ name: "set-unit", by, unit: { kind, name, ...change.before } }),
   );
+}
+
+/** Removes people from a budget that was there before. One that the import opened goes or stays with its people. */
+async function removeJoined(
+  accounting: StateAccess,
+  { kind, name, budget, joined }: UnitStep,
+  by: Actor,
+): Promise<boolean | undefined> {
+  if (budget || !joined) return undefined;
+  const removal = {
+    name: "set-budget-member",
+    by,
+    owner: { kind, name } as BudgetOwner,
+    isMember: false,
+  } as const;
+  let isUndone = true;
+  for (const member of joined)
+    if (isRefusal(await accounting.execute({ ...removal, member }))) isUndone = false;
+  return isUndone;
 }
 
 async function removeAdded(

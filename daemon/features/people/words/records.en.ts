@@ -59,6 +59,7 @@ export const records = {
   "person.missing": "{name} is in no group. Offered pages and rights depend on groups.",
   "person.missing.join": "Add to {groups}",
   "people.pages-left": "Pages left",
+  "people.own-money": "Own money",
   "people.selected": { one: "{n} person: {names}", other: "{n} people: {names}" },
   "people.others": { one: "{n} other", other: "{n} others" },
   "timeline.filter": "Filter",

@@ -62,6 +62,7 @@ export const records: Translation<typeof english> = {
   "person.missing": "{name} n'est dans aucun groupe. Ses pages offertes et ses droits en dépendent.",
   "person.missing.join": "Ajouter à {groups}",
   "people.pages-left": "Pages restantes",
+  "people.own-money": "Argent personnel",
   "people.selected": { one: "{n} personne : {names}", other: "{n} personnes : {names}" },
   "people.others": { one: "{n} autre", other: "{n} autres" },
   "timeline.filter": "Filtrer",

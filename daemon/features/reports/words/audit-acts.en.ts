@@ -152,6 +152,7 @@ export const auditActs = {
   "audit.act.request remembered": "{by} noted an earlier request, so that it is never carried out twice.",
   "audit.act.diagnostics downloaded": "{by} downloaded the diagnostics.",
   "audit.act.backup asked": "{by} asked for a backup.",
+  "audit.act.site exported": "{by} asked for an export of all data.",
   "audit.act.backup restored": "{by} restored the backup of {subject}.",
   "audit.act.nightly backup set": "{by} set the nightly backup to {subject}.",
   "audit.act.nightly backup removed": "{by} stopped the nightly backup to {subject}.",

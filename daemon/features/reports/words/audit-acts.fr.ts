@@ -154,6 +154,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.request remembered": "{by} a noté une ancienne demande, pour ne jamais l'exécuter deux fois.",
   "audit.act.diagnostics downloaded": "{by} a téléchargé le diagnostic.",
   "audit.act.backup asked": "{by} a demandé une sauvegarde.",
+  "audit.act.site exported": "{by} a demandé l'export de toutes les données.",
   "audit.act.backup restored": "{by} a restauré la sauvegarde du {subject}.",
   "audit.act.nightly backup set": "{by} a réglé la sauvegarde de nuit vers {subject}.",
   "audit.act.nightly backup removed": "{by} a arrêté la sauvegarde de nuit vers {subject}.",

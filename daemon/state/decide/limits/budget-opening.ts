@@ -3,7 +3,7 @@
 
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
-import type { Budget, Refill } from "#domain/limits/budget.ts";
+import type { Budget } from "#domain/limits/budget.ts";
 import { type BudgetOwner, budgetAccount } from "#domain/limits/purse.ts";
 import { type Quota, spanAt } from "#domain/limits/quota.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -30,7 +30,10 @@ export interface BudgetOpeningCommands {
   "open-budgets": { input: { budgets: readonly NewBudget[] }; answer: Done };
   /** Opens a budget that pays. Refused if there is one, so that no balance is allocated twice. */
   "open-budget": {
-    input: { owner: BudgetOwner; amount: Money; reason: string; unlimited?: true; refill?: Refill };
+    input: { amount: Money; reason: string } & Pick<
+      Budget,
+      "owner" | "unlimited" | "refill" | "groups" | "code"
+    >;
     answer: Budget;
   };
   /**
@@ -61,9 +64,9 @@ function openBudgets({ budgets, ...header }: Command<"open-budgets">, view: View
 }
 
 function openBudget(command: Command<"open-budget">, view: View): Budget | Refusal {
-  const { owner, amount, unlimited, refill } = command;
+  const { owner, amount, unlimited, refill, groups, code } = command;
   if (budgetOf(view, owner)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
-  const change = { pays: true, ...defined({ unlimited }) };
+  const change = { pays: true, ...defined({ unlimited, groups, code }) };
   const opened = setBudget({ ...command, name: "set-budget", change }, view);
   if (isRefusal(opened)) return opened;
   const allocated = amount > 0 ? allocateBudget({ ...command, name: "allocate-budget" }, view) : undefined;

@@ -235,7 +235,9 @@ function takeBackSettlement(command: Command<"take-back-top-up">, view: View): {
 function carryOver(command: Command<"carry-over">, view: View): { balance: Money } | Refusal {
   if (command.amount === 0) return badInput("amount", "not-zero");
   const names = markCarriedOver(view, command.user, command.amount);
-  return moveCredit(command, view, { movement: "carry-over", names });
+  // A debt was run up in the other product, so no limit of this one applies. An undo takes only what is there.
+  const isDebt = !command.id?.endsWith(undoIdOf("")) && !view.get(keys.user(command.user))?.closed;
+  return moveCredit(command, view, { movement: "carry-over", names, ...(isDebt && { limit: "none" }) });
 }
 
 function adjust(command: Command<"adjust">, view: View): { balance: Money } | Refusal {

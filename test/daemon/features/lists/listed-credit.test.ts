@@ -41,7 +41,7 @@ test("a balance imported from a previous system is paid out to a user who leaves
   assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
 });
 
-test("a user import accepts a negative balance if carried over from a previous system, but not as free credit", async () => {
+test("a negative balance is booked neither as free credit, nor for an account without a limit", async () => {
   await using it = await startTestApi();
   const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
   const offered = await must(it.web, "POST /imports/preview?creditAs=offered&same=3=", debts);
@@ -50,7 +50,7 @@ test("a user import accepts a negative balance if carried over from a previous s
   for (const query of ["creditAs=taken&creditUntil=2099-01-01", "creditAs=offered&creditUntil=2001-01-01"])
     assert.equal((await ask(it.web, `POST /imports?${query}`, debts)).json.code, "bad-input");
   const carried = await must(it.web, "POST /imports?creditAs=carried-over", debts);
-  assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
+  assert.deepEqual([carried.added, carried.credit.after], [2, 30_000]);
 });
 
 test("a synced user list remembers whether its credit is paid or free when a later upload does not say", async () => {

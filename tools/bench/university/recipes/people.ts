@@ -1,7 +1,9 @@
 // Recipes for the routes that change people, their cards and units, and for imports.
+
 import { dayMs } from "#domain/time-units.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { until } from "#test/e2e/support/box-process.ts";
+import { writeMoneyFile } from "#test/fixtures/money-file.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf, listPeople } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
@@ -191,6 +193,9 @@ export const peopleRecipes: Recipes = {
   },
   "POST /imports/accounts/preview": allAccounts,
   "POST /imports/accounts": allAccounts,
+  "POST /imports/recognition": everybody,
+  "POST /imports/money/preview": () => ({ document: writeMoneyFile() }),
+  "POST /imports/money": () => ({ document: writeMoneyFile() }),
   "POST /school-year/preview": newYear,
   "POST /school-year": newYear,
   ...putAndDelete("/sources/{source}", () => ({ params: { source: "other" }, body: { scim: {} } })),

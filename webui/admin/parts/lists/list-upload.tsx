@@ -1,6 +1,6 @@
 // Input for a list to import: a dropped or chosen file, or rows pasted from a spreadsheet.
 import { Button, Card, Group, Stack, Text } from "@mantine/core";
-import { useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import type { RouteName } from "#contract.ts";
 import { type Answer, apiUrl, type RequestParts } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -19,18 +19,36 @@ export const uploadList = <N extends RouteName>(
     "content-type": "application/octet-stream",
   }) as Promise<Answer<N>>;
 
+/** Reads a file that the page has got already, in place of an upload. */
+export function useGivenList(list: Blob | undefined, read: (list: Blob) => void): void {
+  const start = useEffectEvent(read);
+  useEffect(() => {
+    if (list) start(list);
+  }, [list]);
+}
+
 interface Props {
   readonly bring: (list: Blob) => void;
   /** File types that the file picker offers. */
   readonly accept?: string;
   /** Custom hint for the drop area, for files that are not spreadsheets. Setting it hides the paste field. */
   readonly drop?: string;
+  /** The label of the button, if several files can be brought at once. `bring` is called for each. */
+  readonly chooseMany?: string;
 }
 
 /** Area that accepts the data to import: a dropped or chosen file, or rows pasted from a spreadsheet. */
-export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,.ods,text/csv", drop }: Props) {
+export function ListUpload({
+  bring,
+  accept = ".csv,.txt,.tsv,.xlsx,.ods,text/csv",
+  drop,
+  chooseMany,
+}: Props) {
   const { say } = useWords();
   const [isDraggingOver, setDraggingOver] = useState(false);
+  const bringAll = (files: readonly File[]): void => {
+    for (const file of chooseMany ? files : files.slice(0, 1)) bring(file);
+  };
   return (
     <>
       <Card
@@ -45,13 +63,16 @@ export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,.ods,text/csv
         onDrop={(event) => {
           event.preventDefault();
           setDraggingOver(false);
-          const [file] = event.dataTransfer.files;
-          if (file) bring(file);
+          bringAll([...event.dataTransfer.files]);
         }}
       >
         <Stack align="center" gap="xs">
-          <UploadButton onChange={(file) => file && bring(file)} accept={accept}>
-            {say("import.choose")}
+          <UploadButton<boolean>
+            multiple={chooseMany !== undefined}
+            onChange={(files) => bringAll([files ?? []].flat())}
+            accept={accept}
+          >
+            {chooseMany ?? say("import.choose")}
           </UploadButton>
           <Text c="dimmed">{drop ?? say("import.drop")}</Text>
         </Stack>

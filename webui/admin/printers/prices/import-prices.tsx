@@ -3,7 +3,7 @@ import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import { Consequences } from "#admin/parts/consequences.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
-import { ListUpload, uploadList } from "#admin/parts/lists/list-upload.tsx";
+import { ListUpload, uploadList, useGivenList } from "#admin/parts/lists/list-upload.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
 import type { ChangeLineView } from "#http/schemas/consequences.ts";
@@ -42,7 +42,7 @@ const fields = [
 
 type Fields = readonly (PriceFieldName | undefined)[];
 
-export function PriceImport({ close }: { readonly close: () => void }) {
+export function PriceImport({ close, given }: { readonly close: () => void; readonly given?: Blob }) {
   const { say } = useWords();
   const [list, setList] = useState<Blob>();
   const { mutate, data, error } = useAction(
@@ -54,9 +54,10 @@ export function PriceImport({ close }: { readonly close: () => void }) {
     },
     { refetch: false },
   );
+  useGivenList(given, (file) => mutate({ file }));
   return (
     <Stack>
-      {!data && <ListUpload bring={(file) => mutate({ file })} />}
+      {!data && !given && <ListUpload bring={(file) => mutate({ file })} />}
       <ProblemNotice error={error} />
       {data && list && (
         <>

@@ -1,0 +1,201 @@
+// Reads back the `money.json` of a site's export, after its people. Only prices replace what is here, so the file
+// can be sent again, for example after a power cut.
+import type { Core } from "#core.ts";
+import { addDays } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { listTariffKeys, pricedSizes } from "#domain/jobs/charges/size-price.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { savePrice } from "#features/printers/index.ts";
+import type { ActSize } from "#http/approvals/request-size.ts";
+import { findJsonExcess } from "#runtime/formats/json-limits.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
+import type { RefusedCell } from "#runtime/sheets/table.ts";
+import { type Language, say } from "#words/index.ts";
+import { forEachConcurrently } from "../concurrency.ts";
+import type { BookedCredit } from "../credit/booked-lists.ts";
+import { type MoneyFile, moneyFile } from "./money-file.ts";
+
+type Context = Core & Pick<BookedCredit, "findBooking">;
+
+export interface MoneyImportResult {
+  /** How many price lists are set, and how many units and budgets are added. */
+  readonly prices: number;
+  readonly units: number;
+  readonly budgets: number;
+  /** The sums that are booked. */
+  readonly budgetMoney: number;
+  readonly freeCredit: number;
+  readonly refused: readonly RefusedCell<"unknown-people" | "kept-budget" | "debt" | "not-now">[];
+  readonly size: ActSize;
+}
+
+/** Enough for 100,000 people who each have a few gifts. */
+const maxValues = 2_000_000;
+
+async function readMoneyFile(file: AsyncIterable<Uint8Array>): Promise<MoneyFile | Refusal> {
+  const bytes = await readUploadBytes(file);
+  if (bytes === "too-large") return badInput("file", "list-too-large");
+  const text = new TextDecoder().decode(bytes);
+  if (findJsonExcess(text, maxValues)) return badInput("file", "not-money-file");
+  try {
+    return moneyFile.parse(JSON.parse(text));
+  } catch {
+    return badInput("file", "not-money-file");
+  }
+}
+
+export async function importMoneyFile(
+  context: Context,
+  file: AsyncIterable<Uint8Array>,
+  by: Actor,
+  language: Language,
+): Promise<MoneyImportResult | Refusal> {
+  const { accounting, currency } = context;
+  // A box of the previous release would open a budget to its whole department.
+  if (!accounting.query({ name: "every-box-updated" })) return refuse("upgrade-under-way");
+  const read = await readMoneyFile(file);
+  if (isRefusal(read)) return read;
+  if (read.currency !== currency) return badInput("file", "other-currency", { name: read.currency });
+  return new MoneyImport(context, by, say(language, "import.opening.quoin")).run(read);
+}
+
+class MoneyImport {
+  readonly #context: Context;
+  readonly #by: Actor;
+  readonly #reason: string;
+  readonly #done = { prices: 0, units: 0, budgets: 0, budgetMoney: 0, freeCredit: 0 };
+  readonly #refused: MoneyImportResult["refused"][number][] = [];
+
+  constructor(context: Context, by: Actor, reason: string) {
+    this.#context = context;
+    this.#by = by;
+    this.#reason = reason;
+  }
+
+  async run({ prices, units, budgets, people }: MoneyFile): Promise<MoneyImportResult> {
+    // Groups that are inside each other are linked one after the other.
+    await forEachConcurrently(units, (unit) => this.#addUnit(unit), 1);
+    await forEachConcurrently(prices, (price) => this.#setPrice(price), 1);
+    await forEachConcurrently(budgets, (budget) => this.#openBudget(budget), 1);
+    await forEachConcurrently(people, (person) => this.#giveCredit(person));
+    const { budgetMoney, freeCredit } = this.#done;
+    const promised = sumBy(budgets, ({ refill }) => Math.max(0, refill?.amount ?? 0));
+    const overdrafts = sumBy(people, ({ overdraft = 0 }) => Math.max(0, overdraft));
+    const size: ActSize = {
+      kind: "import",
+      people: people.length,
+      amount: money(budgetMoney + freeCredit + promised + overdrafts),
+      ...(budgets.some(({ unlimited }) => unlimited) && { unlimited: true }),
+    };
+    return { ...this.#done, refused: this.#refused, size };
+  }
+
+  /** Notes a refusal, and says whether there was none. */
+  #accept(what: string, outcome: unknown): boolean {
+    if (isRefusal(outcome)) this.#refused.push({ row: 0, why: "not-now", what, refusal: outcome });
+    return !isRefusal(outcome);
+  }
+
+  #findUser(login: string): UserId | undefined {
+    const user = this.#context.accounting.query({ name: "user-by-login", login });
+    if (!user) this.#refused.push({ row: 0, why: "unknown-people", what: login });
+    return user?.id;
+  }
+
+  async #addUnit({ manager, ...fields }: MoneyFile["units"][number]): Promise<void> {
+    const { accounting } = this.#context;
+    const { kind, name } = fields;
+    if (accounting.query({ name: "unit", kind, unit: name })?.unit.version !== undefined) return;
+    const unit = {
+      ...fields,
+      ...defined({ manager: manager === undefined ? manager : this.#findUser(manager) }),
+    };
+    if (this.#accept(name, await accounting.execute({ name: "set-unit", by: this.#by, unit })))
+      this.#done.units++;
+  }
+
+  async #setPrice({
+    name,
+    sizes,
+    tariff,
+    largeFormat = null,
+    from = "never",
+    ...rest
+  }: MoneyFile["prices"][number]): Promise<void> {
+    const removing = (keys: readonly string[]) => Object.fromEntries(keys.map((key) => [key, null]));
+    const prices = {
+      ...rest,
+      from,
+      largeFormat,
+      sizes: { ...removing(pricedSizes), ...sizes },
+      tariff: { ...removing(pricedSizes.flatMap(listTariffKeys)), ...tariff },
+    };
+    const isSaved = this.#accept(name, await savePrice(this.#context, name, prices, this.#by));
+    if (isSaved && from === "never") this.#done.prices++;
+  }
+
+  async #openBudget(listed: MoneyFile["budgets"][number]): Promise<void> {
+    const { kind, name, balance, unlimited, groups, code, refill, share, added, removed, ...terms } = listed;
+    const { accounting, clock, random, zone } = this.#context;
+    const header = { by: this.#by, owner: { kind, name } };
+    if (accounting.query({ name: "budget", owner: header.owner }))
+      return void this.#refused.push({ row: 0, why: "kept-budget", what: name });
+    const amount = money(Math.max(0, balance));
+    const opened = await accounting.execute({
+      name: "open-budget",
+      id: `import.${uuidv7(clock.now(), random)}` as CommandId,
+      ...header,
+      amount,
+      reason: this.#reason,
+      ...defined({ unlimited, groups, code, refill: refill && { ...refill, zone } }),
+    });
+    if (!this.#accept(name, opened)) return;
+    this.#done.budgets++;
+    this.#done.budgetMoney += amount;
+    if (balance < 0) this.#refused.push({ row: 0, why: "debt", what: name });
+    const change = { ...terms, ...defined({ share: share && { ...share, zone } }) };
+    this.#accept(name, await accounting.execute({ name: "set-budget", ...header, change }));
+    for (const [logins, isMember] of [
+      [removed, false],
+      [added, true],
+    ] as const)
+      await forEachConcurrently(logins, async (login) => {
+        const member = this.#findUser(login);
+        if (member)
+          this.#accept(
+            login,
+            await accounting.execute({ name: "set-budget-member", ...header, member, isMember }),
+          );
+      });
+  }
+
+  async #giveCredit({ login, overdraft, freeCredit }: MoneyFile["people"][number]): Promise<void> {
+    const { accounting, findBooking, zone } = this.#context;
+    const user = this.#findUser(login);
+    if (!user) return;
+    const header = { by: this.#by, user };
+    if (overdraft && accounting.query({ name: "user", id: user })?.overdraft === undefined)
+      this.#accept(
+        login,
+        await accounting.execute({ name: "change-user", ...header, change: { overdraft } }),
+      );
+    for (const [lastDay, gifts] of Map.groupBy(freeCredit, (gift) => gift.lastDay)) {
+      const id = `opening.quoin-free.${user}.${lastDay}` as CommandId;
+      if (findBooking(id)) continue;
+      const gift = { amount: money(sumBy(gifts, ({ amount }) => amount)), next: addDays(lastDay, 1), zone };
+      const outcome = await accounting.execute({
+        name: "grant-credit",
+        id,
+        ...header,
+        ...gift,
+        reason: this.#reason,
+      });
+      if (this.#accept(login, outcome)) this.#done.freeCredit += gift.amount;
+    }
+  }
+}

@@ -1,0 +1,123 @@
+// Tests a site's export, and that an empty box reads its people, money and prices back.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { type ServedBox, startFurnishedApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+
+const manyGroups = Array.from({ length: 12 }, (_, n) => `A directory's long group ${n}`);
+const logins = ["ann", "tom", "zelda", "uma", "max"];
+const budgets = ["department/Art", "activity/Choir"];
+
+async function startSite(): Promise<ServedBox> {
+  const it = await startFurnishedApi();
+  const people = [
+    "Login;Name;Email;Department;Groups;Activities;Limited;Balance;Card;Alias",
+    "tom;Tom Éloi;tom@school.example;Art;art-staff;Choir;no;-280.00;04A1B2C3;t.eloi",
+    'zelda;"=Zelda ""Z"", 1";;Art;Students;Choir;yes;-2.50;;',
+    "uma;Uma Roy;;Art;art-staff;;yes;1.1250;;",
+    "max;Max Roy;;[2026-09-01];;;yes;;;",
+    "gone;Gone Roy;;;;;yes;3.00;;",
+  ];
+  const requests: [string, (object | string)?][] = [
+    ["POST /imports?from=quoin&creditAs=carried-over", people.join("\n")],
+    ["POST /imports?creditAs=offered&creditUntil=2098-06-30", "Login;Amount\numa;5\nzelda;1"],
+    ["POST /imports?creditAs=offered&creditUntil=2099-06-30&again=next", "Login;Amount\numa;5"],
+    ["PATCH /users/uma", { overdraft: 30_000 }],
+    ["PATCH /users/max", { groups: manyGroups, comment: "two\nlines", release: "manual" }],
+    ["DELETE /users/gone"],
+    ["PUT /groups/art-staff", { title: "Art teachers", parents: ["Staff"] }],
+    ["PUT /activities/Choir", { code: "2421", manager: "tom" }],
+    [
+      "PATCH /budgets/department/Art",
+      { pays: true, groups: ["Staff"], code: "C410", share: { amount: 50_000, span: "month" } },
+    ],
+    [
+      "PATCH /budgets/activity/Choir",
+      { refill: { way: "add", amount: 70_000, span: "month" }, lastDay: "2099-01-01" },
+    ],
+    ["POST /budgets/department/Art/allocations", { amount: 4_000_000, reason: "year" }],
+    ["PUT /budgets/department/Art/members/max"],
+    ["DELETE /budgets/department/Art/members/uma"],
+    ["PUT /budgets/activity/Choir/members/ann"],
+    [
+      "PUT /prices/default",
+      { duplex: 900, groups: { Staff: 500 }, copier: { scan: 100 }, tariff: { "a3.color": 3_333 }, vat: 55 },
+    ],
+    ["PUT /prices/default", { mono: 600, from: "2099-01-01" }],
+    ["PUT /prices/standard", { mono: 1, color: 2, largeFormat: { by: "area", mono: 30_000, color: 90_000 } }],
+  ];
+  for (const [request, body] of requests) await must(it.socket, request, body);
+  return it;
+}
+
+async function exportFiles({ api, token }: ServedBox): Promise<Record<string, string>> {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  const url = new URL("/api/v1/site-export", api.addresses.http);
+  const answer = await fetch(url, { method: "POST", headers, body: "{}" });
+  assert.equal(answer.status, 200);
+  const files = Object.entries(unzipSync(await answer.bytes()));
+  return Object.fromEntries(files.map(([name, bytes]) => [name, strFromU8(bytes)]));
+}
+
+/** Reads what the API shows of the people, budgets and prices, but for ids, versions and cards. */
+async function describeSite({ socket }: ServedBox): Promise<unknown> {
+  const requests = [
+    ...logins.flatMap((login) => [`GET /users/${login}`, `GET /users/${login}/purses`]),
+    ...budgets.map((budget) => `GET /budgets/${budget}`),
+    "GET /activities/Choir",
+    "GET /groups/art-staff",
+    "GET /prices",
+  ];
+  const answers = await Promise.all(requests.map((request) => must(socket, request)));
+  const isOwn = (key: string): boolean => ["id", "version", "cards", "standing"].includes(key);
+  return JSON.parse(JSON.stringify(answers, (key, value) => (isOwn(key) ? undefined : value)));
+}
+
+test("an empty box reads the people, money and prices of an export back, also twice", async () => {
+  await using site = await startSite();
+  await using empty = await startTestApi();
+  const { "people.csv": people = "", "money.json": money = "" } = await exportFiles(site);
+  assert.deepEqual(await must(empty.socket, "POST /imports/recognition", people), {
+    holds: "people",
+    from: "quoin",
+  });
+  assert.equal((await must(empty.socket, "POST /imports/recognition", money)).holds, "money");
+  const preview = await must(empty.socket, "POST /imports/money/preview", money);
+  assert.match(preview.leftOut.join(), /No account here: uma/);
+  assert.deepEqual((await must(empty.socket, "GET /budgets")).budgets, []);
+  for (const freeCredit of [110_000, 0]) {
+    const imported = await must(empty.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
+    assert.deepEqual(imported.refused, []);
+    assert.equal((await must(empty.socket, "POST /imports/money", money)).freeCredit, freeCredit);
+    assert.deepEqual(await describeSite(empty), await describeSite(site));
+  }
+});
+
+test("an export describes each of its files, names leavers with their money, and holds no card", async () => {
+  await using site = await startSite();
+  const { "README.txt": readme = "", ...files } = await exportFiles(site);
+  for (const name of Object.keys(files)) assert.ok(readme.includes(`\n${name}\r\n`), name);
+  assert.match(files["other-people.csv"] ?? "", /\r\ngone,Gone Roy,,left,3\.00,0\.00,/);
+  assert.match(files["people.csv"] ?? "", /\r\nzelda,"'=Zelda ""Z"", 1",/);
+  assert.match(files["prices.csv"] ?? "", /\r\ndefault,0\.05,0\.20,0\.0450,0\.18,0\.10,0\.3333,/);
+  const rows = (files["ledger-1.jsonl"] ?? "").trim().split("\n");
+  assert.equal(JSON.parse(rows.at(-1) ?? "").act, "site exported");
+  assert.equal(rows.length, site.box.world.rows.length);
+  const { cards = [] } = site.box.deps.accounting.query({ name: "user-by-login", login: "tom" }) ?? {};
+  assert.equal(cards.length, 1);
+  for (const secret of ["04A1B2C3", ...cards])
+    assert.ok(!Object.values(files).join().includes(secret), secret);
+});
+
+test("a money file that is cut short, or in another currency, is refused whole", async () => {
+  await using site = await startSite();
+  await using empty = await startTestApi();
+  const { "money.json": money = "" } = await exportFiles(site);
+  for (const [file, sentence] of [
+    [money.slice(0, -20), /damaged/],
+    [money.replace('"EUR"', '"CHF"'), /amounts are in CHF/],
+  ] as const)
+    assert.match((await ask(empty.socket, "POST /imports/money", file)).text, sentence);
+  assert.deepEqual((await must(empty.socket, "GET /budgets")).budgets, []);
+});
