@@ -156,10 +156,9 @@ export interface KnownPeople {
 
 const maxCellLength = 200;
 const maxLongCellLength = 4_000;
-/** These have a limit of their own, or hold many names. */
+/** These have a limit of their own, or hold several names. Groups are limited only by their number. */
 const longFields: ReadonlySet<ImportField | undefined> = new Set([
   ...textFields,
-  "groups",
   "activities",
   "logins",
 ] as const);
@@ -238,7 +237,7 @@ function parsePersonRow(
   // Exports have long cells in columns that are not read, such as a person's licences.
   const isRead = (i: number): boolean => list.columns[i]?.field !== undefined || hasField(list, "login");
   const isLong = (cell: string, i: number): boolean =>
-    cell.length > (longFields.has(list.columns[i]?.field) ? maxLongCellLength : maxCellLength);
+    list.columns[i]?.field !== "groups" && cell.length > (longFields.has(list.columns[i]?.field) ? maxLongCellLength : maxCellLength);
   const long = cells.find((cell, i) => isLong(cell, i) && isRead(i)) ?? findTooLong(texts);
   if (long !== undefined) return refuseRow("too-long", truncateCell(long));
   const { email } = texts;

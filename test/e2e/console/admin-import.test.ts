@@ -323,3 +323,36 @@ test("a class gets 2.00 each after a preview, and neither gifts nor carried-over
   await picture("verbs-person");
   await box.quoin("ledger", "verify");
 });
+
+test("one page imports PaperCut's exports in any order, exports the site, and reads that file", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/move");
+  const files = {
+    "accounts.txt": "Poterie\t\tY\tC410\t400.00\tY\tpaul",
+    "users.txt": "paul\t-280.00\tN\tPaul Roy\nrose\t12.50\tY\tRose Roy\nsami\t-2.00\tY\tSami Roy",
+  };
+  const upload = page.locator("input[type=file]");
+  await upload.setInputFiles(
+    Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })),
+  );
+  await page.getByText("Dettes dans la liste").waitFor();
+  await picture("admin-move");
+  await accessible();
+  await page.getByRole("button", { name: "Importer 3 personnes" }).click();
+  await page.getByRole("button", { name: "Importer 1 compte" }).click();
+  await page.getByText("Importé", { exact: true }).nth(1).waitFor();
+  assert.deepEqual((await box.quoin("user", "show", "paul"))["activities"], ["Poterie"]);
+
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Tout exporter" }).click(),
+  ]);
+  await upload.setInputFiles(await download.path());
+  await page.getByLabel("Contenu de people.csv").first().click();
+  await page.getByRole("option", { name: "Ne pas importer" }).click();
+  await page.getByText("« Poterie » garde le budget qu'il a ici.").waitFor();
+  await picture("admin-move-back");
+});
