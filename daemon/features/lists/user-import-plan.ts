@@ -237,7 +237,8 @@ function parsePersonRow(
   // Exports have long cells in columns that are not read, such as a person's licences.
   const isRead = (i: number): boolean => list.columns[i]?.field !== undefined || hasField(list, "login");
   const isLong = (cell: string, i: number): boolean =>
-    list.columns[i]?.field !== "groups" && cell.length > (longFields.has(list.columns[i]?.field) ? maxLongCellLength : maxCellLength);
+    list.columns[i]?.field !== "groups" &&
+    cell.length > (longFields.has(list.columns[i]?.field) ? maxLongCellLength : maxCellLength);
   const long = cells.find((cell, i) => isLong(cell, i) && isRead(i)) ?? findTooLong(texts);
   if (long !== undefined) return refuseRow("too-long", truncateCell(long));
   const { email } = texts;

@@ -336,7 +336,11 @@ test("one page imports PaperCut's exports in any order, exports the site, and re
   };
   const upload = page.locator("input[type=file]");
   await upload.setInputFiles(
-    Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })),
+    Object.entries(files).map(([name, text]) => ({
+      name,
+      mimeType: "text/plain",
+      buffer: Buffer.from(text),
+    })),
   );
   await page.getByText("Dettes dans la liste").waitFor();
   await picture("admin-move");

@@ -149,7 +149,7 @@ export interface AccountList {
   readonly table: ImportTable<AccountField>;
   readonly accounts: readonly SharedAccount[];
   readonly refused: readonly AccountRemark[];
-  /** True for PaperCut's format, which is exported once and not kept up to date. */
+  /** True for PaperCut's shared accounts, which are exported once. A firm's projects are kept up to date. */
   readonly isExport: boolean;
   /** The codes of all rows, also of the refused ones. Absent if the list has no codes. */
   readonly codes?: readonly string[];
@@ -174,7 +174,8 @@ export function* parseAccountList(
     heads,
     former: formerHeads,
   } = readHeadings(rows, currency, !unread.includes("code"), isSource);
-  const isExport = !heads && !isSource;
+  const isInOrder = chosen?.every((field, i) => !field || field === papercutColumns[i] || field === "budgetCode");
+  const isExport = !heads && !isSource && isInOrder !== false;
   const hasCodes = isExport && cellsInColumn(rows, papercutColumns.indexOf("code")).length > 0;
   const byOrder = papercutColumns.map((field) => (field === "code" && !hasCodes ? undefined : field));
   const fields = (chosen ?? heads ?? byOrder)
@@ -182,7 +183,7 @@ export function* parseAccountList(
     .map((field) => (field === "code" && unread.includes("code") ? "budgetCode" : field))
     .map((field) => (field && !unread.includes(field) ? field : undefined));
   const former =
-    isExport && !chosen ? byOrder.map((field) => (field === "code" ? undefined : field)) : formerHeads;
+    isExport ? byOrder.map((field) => (field === "code" ? undefined : field)) : formerHeads;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     !unread.includes("credit") &&
@@ -200,7 +201,7 @@ export function* parseAccountList(
   const { items: accounts, refused: found } = yield* parseTableRows(
     table,
     (row) => parseAccountRow(table, row, currency, naming),
-    ({ code, name }: SharedAccount) => foldForSearch(code ?? name),
+    ({ code, name }: SharedAccount) => foldForSearch(isExport ? name : (code ?? name)),
   );
   const refused = found.map(
     (each): AccountRemark =>
@@ -211,7 +212,7 @@ export function* parseAccountList(
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
   );
-  return { table, accounts, refused, isExport, amounts, ...defined({ codes }) };
+  return { table, accounts, refused, isExport: isExport && codeField !== "name", amounts, ...defined({ codes }) };
 }
 
 type Fields = readonly (AccountField | undefined)[];

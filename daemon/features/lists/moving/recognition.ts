@@ -51,7 +51,7 @@ export async function recognizeRows(
   }
   if (parsePriceList(rows, currency).prices.length > 0) return { holds: "prices", from: "list" };
   const accounts = finishAtOnce(parseAccountList(rows, currency));
-  if (!accounts.isExport && accounts.accounts.some(({ name }) => name !== ""))
+  if (accounts.table.heads.length > 0 && accounts.accounts.some(({ name }) => name !== ""))
     return { holds: "accounts", from: "list" };
   const { cards } = await readVoucherList(rows, { currency, today, isFrench: false, dates: "day-first" });
   return { ...(cards.length > 0 && { holds: "vouchers" }), from: "list" };

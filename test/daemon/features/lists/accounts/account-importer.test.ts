@@ -134,20 +134,21 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
     [added, members, unlimited, credit],
     [
       4,
-      3,
+      2,
       1,
       {
         listed: 1_455_000,
+        parts: { credits: 1_575_000, debts: 0, runningTotals: -120_000 },
         booked: 1_555_000,
         already: 0,
-        refused: -100_000,
+        refused: 20_000,
         unreadable: 1,
         before: 0,
         after: 1_555_000,
       },
     ],
   );
-  assert.deepEqual(looked.size, { kind: "import", people: 3, amount: 1_555_000, unlimited: true });
+  assert.deepEqual(looked.size, { kind: "import", people: 2, amount: 1_555_000, unlimited: true });
   assert.deepEqual(budgets(), [], "looking changes nothing");
 
   const done = await accounts.run(list(exported), by, choices);
@@ -156,7 +157,7 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
     done.refused.map(({ row, why, what }) => [row, why, what]),
     [
       [2, "unknown-people", "ghost"],
-      [3, "debt", "Library"],
+      [3, "for-choosers", "Library"],
       [5, "unnamed", ""],
       [6, "bad-credit", "much"],
       [7, "name-twice", "1"],
@@ -164,7 +165,7 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
   );
   assert.deepEqual(
     ["ann", "bob", "eve"].map((login) => of(login)?.activities),
-    [["Library"], ["Physics", "Physics / Lab 2", "Library"], ["Physics", "Library"]],
+    [undefined, ["Physics", "Physics / Lab 2"], ["Physics"]],
   );
   assert.deepEqual(budgets(), [
     ["Library", 0, true, true],
@@ -193,14 +194,14 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
     (await people.past()).map(({ id, units: n }) => [id, n]),
     [[done.id, 4]],
   );
-  assert.deepEqual(await people.undo(done.id, by), { undone: 7, kept: 0 });
+  assert.deepEqual(await people.undo(done.id, by), { undone: 6, kept: 0 });
   assert.deepEqual(
     [budgets(), accounting.query({ name: "units", kind: "activity" }), of("bob")?.activities],
     [[], [], undefined],
   );
 });
 
-test("importing shared accounts as departments overwrites neither an existing quota nor a user's department, and reports both", async (t) => {
+test("importing shared accounts as departments overwrites neither an existing quota nor a user's department", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
   const owner = { kind: "department", name: "Letters" } as const;
   await accounting.execute({
@@ -219,10 +220,7 @@ test("importing shared accounts as departments overwrites neither an existing qu
   assert.ok(!isRefusal(done));
   assert.deepEqual(
     done.refused.map(({ row, why, what }) => [row, why, what]),
-    [
-      [2, "kept-quota", "Letters"],
-      [3, "other-department", "eve"],
-    ],
+    [[2, "kept-quota", "Letters"]],
   );
   assert.deepEqual([of("bob")?.department, of("eve")?.department], ["Sciences", "Letters"]);
   assert.deepEqual(budgets(), [["Sciences", 100_000, true, "month"]]);

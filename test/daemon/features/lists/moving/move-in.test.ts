@@ -109,7 +109,7 @@ test("an activity keeps its account's name and code, and gets no budget that oth
   assert.match(sentencesOf(await must(it.web, "POST /imports/accounts", list)), /^“Choir” gets no budget/);
   assert.equal((await must(it.web, "GET /activities/Pottery")).code, "C410");
   assert.equal((await ask(it.web, "GET /budgets/activity/Choir")).status, 404);
-  await must(it.web, "PATCH /establishment", { activityGroups: ["Students"] });
+  await must(it.web, "PUT /establishment", { activityGroups: ["Students"] });
   const offered = await must(it.web, "POST /imports/accounts", toAccount("Drama", "", "tom", ""));
   assert.match(sentencesOf(offered), /^“Drama” gets no budget/);
 });
