@@ -189,7 +189,8 @@ export function* parseAccountList(
     !unread.includes("credit") &&
     /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
     cells.some(isAmount);
-  const whole = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const read = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const whole = isExport ? withoutTitles(read) : read;
   const table = former && !chosen ? yield* withoutUnusableCells(whole, former) : whole;
   const codeField = unread.includes("code") ? undefined : findCodeField(table);
   const naming: Naming = {
@@ -259,6 +260,14 @@ function readHeadings(
   );
   if (!heads || (!former && !heads.includes("name") && !heads.includes("code"))) return { headAt: -1 };
   return { headAt, heads: takesCodes ? withCodeOfTwoNames(heads, below) : heads };
+}
+
+/** Above the first row that says whether its account is enabled, a single cell is a title or a date. */
+function withoutTitles(table: ImportTable<AccountField>): ImportTable<AccountField> {
+  const at = table.rows.findIndex(({ cells }) => cells.slice(1).some(Boolean));
+  const first = table.rows[at];
+  if (!first || cellsOfField(table, first, "enabled").length === 0) return table;
+  return { ...table, titles: table.rows.slice(0, at), rows: table.rows.slice(at) };
 }
 
 /** No row of shared accounts is refused for its code, client or status. A code that several rows share is none. */

@@ -46,7 +46,7 @@ export async function recognizeRows(
     ({ field }, i) => field === "login" && (heads[i] ?? "compte") !== "compte",
   );
   if (hasLogins || (heads.length > 0 && hasField(people, "firstName", "email", "address"))) {
-    const isOwn = people.heads.includes(ownHeads.id);
+    const isOwn = heads.includes(normalizeHeader(ownHeads.id));
     return { holds: "people", from: isOwn ? "quoin" : heads.includes("nomaffiche") ? "gespage" : "list" };
   }
   if (parsePriceList(rows, currency).prices.length > 0) return { holds: "prices", from: "list" };

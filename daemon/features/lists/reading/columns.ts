@@ -234,7 +234,7 @@ function mapLoginHeads(
   // These show that a login has passed to another person.
   const findKey = (cell: string, i: number): ImportField | undefined => {
     if (isSynced) return undefined;
-    if (cell === ownHeads.lastDay) return "lastDay";
+    if (normalizeHeader(cell) === normalizeHeader(ownHeads.lastDay)) return "lastDay";
     if (nationalNumberHeads.includes(normalizeHeader(cell))) return "id";
     return i < relativesAt && findExportField(cell) === "birthDate" ? "birthDate" : undefined;
   };

@@ -28,7 +28,7 @@ export const moving = {
   "site-export.readme":
     "Export of {day}, made by Quoin {version}. All files are UTF-8 text. Tables have commas between cells, and | between several names in a cell. Their amounts are in {currency}, with a decimal point. JSON files count money in ten-thousandths, and time in milliseconds since 1970. An apostrophe before =, +, - or @ is no part of the text.",
   "site-export.file.people.csv":
-    "One row for each current person. “Balance” is their own money, without “Free credit”. If negative, it is a debt where “Limited” says yes. Elsewhere it only counts their prints. “Quoin id” is how the JSON files name them.",
+    "One row for each current person. “Balance” is their own money, without “Free credit”. If negative, it is a debt where “Limited” says yes. Elsewhere it only counts their prints. “Quoin id” is how rules.json and the ledger name them.",
   "site-export.file.money.json":
     "Complete price lists, sites, groups, departments, activities and budgets. Also each person's overdraft and free credit, with its last day. Factors and VAT are in thousandths.",
   "site-export.file.other-people.csv":

@@ -325,7 +325,7 @@ test("PaperCut's user export has no headers and is read by column order", async 
     preview.columns.map(({ field }) => field),
     ["login", "credit", "limited", "name", "email", "department"],
   );
-  assert.equal(preview.credit?.sums.after, 35_000);
+  assert.equal(preview.credit?.sums.after, 45_000, "an unrestricted user owes nothing");
 });
 
 test("Gespage's export is read by its headers, including aliases and release mode", async (t) => {

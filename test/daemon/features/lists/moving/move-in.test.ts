@@ -114,6 +114,14 @@ test("an activity keeps its account's name and code, and gets no budget that oth
   assert.match(sentencesOf(offered), /^“Drama” gets no budget/);
 });
 
+test("a title above PaperCut's shared accounts is no account", async () => {
+  await using it = await startCollege();
+  const list = `# Exported: 2027-01-09\n${toAccount("Pottery", "", "tom", "")}`;
+  const { added, unused } = await must(it.web, "POST /imports/accounts", list);
+  assert.equal(added, 1);
+  assert.match(unused.join(), /1 row not used: row 1/);
+});
+
 test("the price row “Standard” sets the prices that printers follow", async () => {
   await using it = await startFurnishedApi();
   for (const name of ["Standard", "Standard prices", "Tarif général", "Par défaut"]) {

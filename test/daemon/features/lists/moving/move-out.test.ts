@@ -25,6 +25,7 @@ async function startSite(): Promise<ServedBox> {
     ["POST /imports?creditAs=offered&creditUntil=2099-06-30&again=next", "Login;Amount\numa;5"],
     ["PATCH /users/uma", { overdraft: 30_000 }],
     ["PATCH /users/max", { groups: manyGroups, comment: "two\nlines", release: "manual" }],
+    ["PATCH /users/zelda", { endsAt: Date.UTC(2098, 6, 1) }],
     ["DELETE /users/gone"],
     ["PUT /groups/art-staff", { title: "Art teachers", parents: ["Staff"] }],
     ["PUT /activities/Choir", { code: "2421", manager: "tom" }],
