@@ -41,7 +41,7 @@ export const moving = {
   "site-export.file.rules.json":
     "Who pays, quotas, regular free credit, rights and print rules, as Quoin stores them.",
   "site-export.file.ledger-1.jsonl":
-    "Every print, payment and change, oldest first, as one JSON object a line. A long ledger goes on in ledger-2.jsonl. The API's reference describes the rows, under GET /api/v1/ledger/rows.",
+    "Every print, payment and change, oldest first, as one JSON object a line. A long ledger goes on in ledger-2.jsonl. The API's reference describes these rows.",
   "site-export.lacks":
     "Not in this export: documents, scans, passwords, PINs, codes and card numbers. Quoin stores card numbers only as hashes, so keep your own list of them.",
   "site-export.back":

@@ -46,7 +46,7 @@ export const moving: Translation<typeof english> = {
   "site-export.file.rules.json":
     "Les payeurs, quotas, crédits offerts réguliers, droits et règles, tels que Quoin les enregistre.",
   "site-export.file.ledger-1.jsonl":
-    "Chaque impression, paiement et modification, dans l'ordre, un objet JSON par ligne. La suite éventuelle est dans ledger-2.jsonl. La référence de l'API décrit ces lignes, sous GET /api/v1/ledger/rows.",
+    "Chaque impression, paiement et modification, dans l'ordre, un objet JSON par ligne. La suite éventuelle est dans ledger-2.jsonl. La référence de l'API décrit ces lignes.",
   "site-export.lacks":
     "Absents de cet export : documents, numérisations, mots de passe, PIN, codes et numéros de carte. Quoin ne garde qu'une empreinte de chaque numéro de carte. Gardez-en votre propre liste.",
   "site-export.back":

@@ -11,6 +11,8 @@ const budgets = ["department/Art", "activity/Choir"];
 
 async function startSite(): Promise<ServedBox> {
   const it = await startFurnishedApi();
+  // The importer of a fake box counts days in UTC.
+  Object.assign(it.box.deps, { zone: "UTC" });
   const people = [
     "Login;Name;Email;Department;Groups;Activities;Limited;Balance;Card;Alias",
     "tom;Tom Éloi;tom@school.example;Art;art-staff;Choir;no;-280.00;04A1B2C3;t.eloi",
