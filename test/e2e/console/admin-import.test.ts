@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { draggedFile } from "#test/e2e/support/browser/in-page.mjs";
 import { workbook } from "#test/fixtures/workbook.ts";
@@ -354,7 +355,8 @@ test("one page imports PaperCut's exports in any order, exports the site, and re
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Tout exporter" }).click(),
   ]);
-  await upload.setInputFiles(await download.path());
+  const zip = await buffer(await download.createReadStream());
+  await upload.setInputFiles({ name: "export.zip", mimeType: "application/zip", buffer: zip });
   await page.getByLabel("Contenu de people.csv").first().click();
   await page.getByRole("option", { name: "Ne pas importer" }).click();
   await page.getByText("« Poterie » garde le budget qu'il a ici.").waitFor();

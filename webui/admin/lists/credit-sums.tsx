@@ -77,7 +77,7 @@ export function Sum({
 }) {
   const { money } = useWords();
   return (
-    <Group justify="space-between" fw={isMain ? 600 : 400}>
+    <Group justify="space-between" wrap="nowrap" fw={isMain ? 600 : 400}>
       <span>{label}</span>
       <span className="figures">{money(amount)}</span>
     </Group>
