@@ -214,7 +214,8 @@ const userUrl = ({ id, login, closed }: UserView): string => accountUrl(closed ?
 function useColumns(seldom: readonly string[]): Column<UserView>[] {
   const titles = { department: useUnitNames("department").titleOf, group: useUnitNames("group").titleOf };
   const isSchool = useSchoolGroups()?.pupils !== undefined;
-  return buildColumns(useWords(), titles, isSchool).map((each) =>
+  const words = useWords();
+  return [...buildColumns(words, titles, isSchool), ...buildExportColumns(words)].map((each) =>
     seldom.includes(each.key) ? { ...each, seldom: true } : each,
   );
 }
@@ -306,6 +307,12 @@ function buildColumns(
       head: say("admin.account.role"),
       text: ({ roles }) => roles.map((role) => say(`roles.${role}`)).join(", "),
     },
+  ];
+}
+
+/** The columns that an export needs, and that the table hides at first. */
+function buildExportColumns({ say }: Words): Column<UserView>[] {
+  return [
     { key: "email", unsorted: true, head: say("import.field.email"), seldom: true },
     {
       key: "own",

@@ -33,7 +33,7 @@ export function* writeCsv<Row>(columns: Columns<Row>, rows: readonly Row[]): Gen
   for (const row of rows) yield `${readers.map((read) => formatCell(read(row))).join(",")}\r\n`;
 }
 
-/** Brackets tell the importer that a name such as 2026-09-01 is no spreadsheet's mistake. */
+/** Brackets tell the importer that a name such as `2026-09-01` is no spreadsheet's mistake. */
 const toName = (name = ""): string => (findDamage(name, "name") === "made-date" ? `[${name}]` : name);
 
 export const buildPeopleColumns = (zone: string): Columns<ExportedPerson> => ({
