@@ -174,7 +174,9 @@ export function* parseAccountList(
     heads,
     former: formerHeads,
   } = readHeadings(rows, currency, !unread.includes("code"), isSource);
-  const isInOrder = chosen?.every((field, i) => !field || field === papercutColumns[i] || field === "budgetCode");
+  const isInOrder = chosen?.every(
+    (field, i) => !field || field === papercutColumns[i] || field === "budgetCode",
+  );
   const isExport = !heads && !isSource && isInOrder !== false;
   const hasCodes = isExport && cellsInColumn(rows, papercutColumns.indexOf("code")).length > 0;
   const byOrder = papercutColumns.map((field) => (field === "code" && !hasCodes ? undefined : field));
@@ -182,8 +184,7 @@ export function* parseAccountList(
     // A department has no code, but its budget has.
     .map((field) => (field === "code" && unread.includes("code") ? "budgetCode" : field))
     .map((field) => (field && !unread.includes(field) ? field : undefined));
-  const former =
-    isExport ? byOrder.map((field) => (field === "code" ? undefined : field)) : formerHeads;
+  const former = isExport ? byOrder.map((field) => (field === "code" ? undefined : field)) : formerHeads;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     !unread.includes("credit") &&
@@ -213,7 +214,14 @@ export function* parseAccountList(
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
   );
-  return { table, accounts, refused, isExport: isExport && codeField !== "name", amounts, ...defined({ codes }) };
+  return {
+    table,
+    accounts,
+    refused,
+    isExport: isExport && codeField !== "name",
+    amounts,
+    ...defined({ codes }),
+  };
 }
 
 type Fields = readonly (AccountField | undefined)[];
