@@ -11,7 +11,9 @@ import { totalAmount } from "#domain/sum.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { flatMapInTurns, inTurns } from "#runtime/event-loop.ts";
+import { normalizeHeader } from "#runtime/sheets/cells.ts";
 import type { ListPlan } from "../list-plan.ts";
+import { ownHeads } from "../reading/export-layouts.ts";
 import { creditProducts } from "../reading/import-fields.ts";
 import type { ImportPlan, RefusedRow, RowProblem } from "../user-import-plan.ts";
 import {
@@ -84,6 +86,7 @@ export async function planCredit(
 ): Promise<{ readonly plan: ImportPlan; readonly credit: CreditPlan } | Refusal> {
   // A corrected list without a column of amounts would read as 0 for everybody, and take all payments back.
   if (!columns.some(({ field }) => field === "credit")) return badInput("file", "list-no-amounts");
+  if (isOwnExport(deps, columns)) return badInput("file", "list-own-export");
   await deps.caughtUp();
   const sorted = { amounts, ...(await sortAmounts(deps, plan, amounts, source)) };
   const compared = await (source.name ? compareByName : compareByContent)(deps, sorted, source);
@@ -118,6 +121,17 @@ export async function planCredit(
     credit: { sums, due, already, logins, commandIdOf, overlap },
   };
 }
+
+/** Whether a list was exported by this very site, whose people have its balances already. */
+const isOwnExport = ({ accounting }: CreditPlanDeps, columns: ListPlan["columns"]): boolean =>
+  columns.some(
+    ({ head, example }) =>
+      normalizeHeader(head) === normalizeHeader(ownHeads.id) &&
+      isUserId(example) &&
+      accounting.query({ name: "user", id: example }) !== undefined,
+  );
+
+const isUserId = (cell: string): cell is UserId => /^[\w-]{1,64}$/.test(cell);
 
 /**
  * Lists the rows that would open an account for a payment or a gift, since their login or name may be mistyped. A

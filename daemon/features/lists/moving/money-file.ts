@@ -53,6 +53,8 @@ const budget = z.object({
 });
 
 const person = z.object({
+  /** Their id where the file was made. */
+  id: z.string().max(64),
   login,
   overdraft: amount.exactOptional(),
   freeCredit: z.array(z.object({ amount, lastDay: day })).max(1_000),

@@ -174,10 +174,11 @@ class MoneyImport {
       });
   }
 
-  async #giveCredit({ login, overdraft, freeCredit }: MoneyFile["people"][number]): Promise<void> {
+  async #giveCredit({ id: formerId, login, overdraft, freeCredit }: MoneyFile["people"][number]): Promise<void> {
     const { accounting, findBooking, zone } = this.#context;
     const user = this.#findUser(login);
-    if (!user) return;
+    // The site that made the file has this credit already.
+    if (!user || user === formerId) return;
     const header = { by: this.#by, user };
     if (overdraft && accounting.query({ name: "user", id: user })?.overdraft === undefined)
       this.#accept(

@@ -43,8 +43,8 @@ export async function readSiteRecords(site: Site): Promise<SiteRecords> {
     if (!isNameless && user.kind !== "guest" && isUserActive(user, clock.now())) people.push(person);
     else if (!isNameless || balance !== 0) others.push(person);
   }
-  const credits = await flatMapInTurns(people, ({ user: { login, overdraft }, freeCredit }) =>
-    overdraft || freeCredit.length > 0 ? [{ login, ...defined({ overdraft }), freeCredit }] : [],
+  const credits = await flatMapInTurns(people, ({ user: { id, login, overdraft }, freeCredit }) =>
+    overdraft || freeCredit.length > 0 ? [{ id, login, ...defined({ overdraft }), freeCredit }] : [],
   );
   const users = new Map(people.map(({ user }) => [user.id, user]));
   return {

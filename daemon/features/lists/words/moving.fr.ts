@@ -28,6 +28,8 @@ export const moving: Translation<typeof english> = {
     "Un fichier ZIP avec les personnes, l'argent, les prix, les règles et l'historique. Il n'est pas chiffré.",
   "move.out.cards": "Les numéros de carte ne sont pas exportables. Gardez-en votre propre liste.",
   "move.out.go": "Tout exporter",
+  "detail.list-own-export":
+    "il a été exporté ici, et ses soldes compteraient deux fois. Supprimez la colonne « Balance »",
   "detail.not-money-file": "ce n'est pas le fichier money.json d'un export, ou il est endommagé",
   "detail.other-currency": "ses montants sont en {name}. Réglez d'abord cette devise",
   "site-export.readme":

@@ -113,6 +113,16 @@ test("an export describes each of its files, names leavers with their money, and
     assert.ok(!Object.values(files).join().includes(secret), secret);
 });
 
+test("a site that is given its own export books no money twice", async () => {
+  await using site = await startSite();
+  const before = await describeSite(site);
+  const { "people.csv": people = "", "money.json": money = "" } = await exportFiles(site);
+  const refused = await ask(site.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
+  assert.match(refused.text, /would count twice/);
+  await must(site.socket, "POST /imports/money", money);
+  assert.deepEqual(await describeSite(site), before);
+});
+
 test("a money file that is cut short, or in another currency, is refused whole", async () => {
   await using site = await startSite();
   await using empty = await startTestApi();
