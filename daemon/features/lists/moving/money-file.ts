@@ -57,6 +57,7 @@ const person = z.object({
   id: z.string().max(64),
   login,
   overdraft: amount.exactOptional(),
+  suspension: z.object({ reason: text, lastDay: day.exactOptional() }).exactOptional(),
   freeCredit: z.array(z.object({ amount, lastDay: day })).max(1_000),
 });
 

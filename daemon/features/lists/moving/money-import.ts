@@ -82,7 +82,7 @@ class MoneyImport {
     await forEachConcurrently(units, (unit) => this.#addUnit(unit), 1);
     await forEachConcurrently(prices, (price) => this.#setPrice(price), 1);
     await forEachConcurrently(budgets, (budget) => this.#openBudget(budget), 1);
-    await forEachConcurrently(people, (person) => this.#giveCredit(person));
+    await forEachConcurrently(people, (person) => this.#completePerson(person));
     const { budgetMoney, freeCredit } = this.#done;
     const promised = sumBy(budgets, ({ refill }) => Math.max(0, refill?.amount ?? 0));
     const overdrafts = sumBy(people, ({ overdraft = 0 }) => Math.max(0, overdraft));
@@ -174,13 +174,19 @@ class MoneyImport {
       });
   }
 
-  async #giveCredit({ id: formerId, login, overdraft, freeCredit }: MoneyFile["people"][number]): Promise<void> {
+  async #completePerson(listed: MoneyFile["people"][number]): Promise<void> {
+    const { id: formerId, login, overdraft, suspension, freeCredit } = listed;
     const { accounting, findBooking, zone } = this.#context;
     const user = this.#findUser(login);
     // The site that made the file has this credit already.
     if (!user || user === formerId) return;
     const header = { by: this.#by, user };
-    if (overdraft && accounting.query({ name: "user", id: user })?.overdraft === undefined)
+    const before = accounting.query({ name: "user", id: user });
+    if (suspension && !before?.suspension) {
+      const change = { suspension: { ...suspension, zone } };
+      this.#accept(login, await accounting.execute({ name: "change-user", ...header, change }));
+    }
+    if (overdraft && before?.overdraft === undefined)
       this.#accept(
         login,
         await accounting.execute({ name: "change-user", ...header, change: { overdraft } }),

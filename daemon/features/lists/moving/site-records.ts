@@ -10,6 +10,7 @@ import { type Money, money, zero } from "#domain/money/money.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import { everyActivity, unitKinds } from "#domain/people/organisational-unit.ts";
 import { pickFields } from "#domain/people/person-fields.ts";
+import { suspensionOf } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { flatMapInTurns, inTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { type MoneyFile, moneyFileFormat } from "./money-file.ts";
@@ -43,9 +44,13 @@ export async function readSiteRecords(site: Site): Promise<SiteRecords> {
     if (!isNameless && user.kind !== "guest" && isUserActive(user, clock.now())) people.push(person);
     else if (!isNameless || balance !== 0) others.push(person);
   }
-  const credits = await flatMapInTurns(people, ({ user: { id, login, overdraft }, freeCredit }) =>
-    overdraft || freeCredit.length > 0 ? [{ id, login, ...defined({ overdraft }), freeCredit }] : [],
-  );
+  const credits = await flatMapInTurns(people, ({ user, freeCredit }) => {
+    const { id, login, overdraft } = user;
+    const suspended = suspensionOf(user, clock.now());
+    const suspension = suspended && pickFields(suspended, ["reason", "lastDay"]);
+    const isListed = overdraft || suspension || freeCredit.length > 0;
+    return isListed ? [{ id, login, ...defined({ overdraft, suspension }), freeCredit }] : [];
+  });
   const users = new Map(people.map(({ user }) => [user.id, user]));
   return {
     people,

@@ -31,7 +31,7 @@ export const moving = {
   "site-export.file.people.csv":
     "One row for each current person. “Balance” is their own money, without “Free credit”. If negative, it is a debt where “Limited” says yes. Elsewhere it only counts their prints. “Quoin id” is how rules.json and the ledger name them.",
   "site-export.file.money.json":
-    "Complete price lists, sites, groups, departments, activities and budgets. Also each person's overdraft and free credit, with its last day. Factors and VAT are in thousandths.",
+    "Complete price lists, sites, groups, departments, activities and budgets. Also each person's suspension, overdraft and free credit, with its last day. Factors and VAT are in thousandths.",
   "site-export.file.other-people.csv":
     "Guests, leavers and visitors, with the money that they have left or owe.",
   "site-export.file.budgets.csv":

@@ -37,7 +37,7 @@ export const moving: Translation<typeof english> = {
   "site-export.file.people.csv":
     "Une ligne par personne présente. « Balance » est son propre argent, hors crédit offert (« Free credit »). Négatif, c'est une dette si « Limited » vaut yes. Sinon, il ne fait que compter ses impressions. « Quoin id » désigne la personne dans rules.json et dans les comptes.",
   "site-export.file.money.json":
-    "Les tarifs complets, sites, groupes, départements, activités et budgets. Aussi le découvert et le crédit offert de chacun, avec son dernier jour. Les facteurs et la TVA sont en millièmes.",
+    "Les tarifs complets, sites, groupes, départements, activités et budgets. Aussi la suspension, le découvert et le crédit offert de chacun, avec son dernier jour. Les facteurs et la TVA sont en millièmes.",
   "site-export.file.other-people.csv":
     "Les invités, les personnes parties et les visiteurs, avec leur reste ou leur dette.",
   "site-export.file.budgets.csv":

@@ -28,6 +28,7 @@ async function startSite(): Promise<ServedBox> {
     ["PATCH /users/uma", { overdraft: 30_000 }],
     ["PATCH /users/max", { groups: manyGroups, comment: "two\nlines", release: "manual" }],
     ["PATCH /users/zelda", { endsAt: Date.UTC(2098, 6, 1) }],
+    ["PATCH /users/tom", { suspension: { reason: "Unpaid", lastDay: "2098-06-30" } }],
     ["DELETE /users/gone"],
     ["PUT /groups/art-staff", { title: "Art teachers", parents: ["Staff"] }],
     ["PUT /activities/Choir", { code: "2421", manager: "tom" }],
