@@ -23,7 +23,8 @@ export const moving = {
   "move.out.hint": "One ZIP file with your people, money, prices, rules and history. It isn't encrypted.",
   "move.out.cards": "Card numbers can't be exported. Keep your own list of them.",
   "move.out.go": "Export everything",
-  "detail.list-own-export": "it was exported here, so its balances would count twice. Delete the column “Balance”",
+  "detail.list-own-export":
+    "it was exported here, so its balances would count twice. Delete the column “Balance”",
   "detail.not-money-file": "this is not the money.json of an export, or it is damaged",
   "detail.other-currency": "its amounts are in {name}. Set this currency first",
   "site-export.readme":
