@@ -1,5 +1,6 @@
 // The ledger's SQLite file. Only `Keeper` (`ledger-writer.ts`) appends to it; a row is stored once and never
 // removed.
+import { firstPaymentOf, type RowId } from "#domain/ids.ts";
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "#domain/bug.ts";
@@ -119,6 +120,7 @@ export class BooksFile {
         this.database.function("has_words", (words, text, sealed) =>
           Number(this.#hasWords(String(words), String(text), sealed)),
         );
+        this.database.function("first_payment", (id) => firstPaymentOf(String(id) as RowId));
         addFoldedFunction(this.database);
       });
       const prepare = (sql: string): StatementSync => this.guard(() => this.database.prepare(sql));

@@ -159,6 +159,12 @@ export const movedPaymentId = (payment: RowId): CommandId => `moved.${payment}` 
 export const movedFrom = (row: RowId): RowId | undefined =>
   /^moved\.(.+)\/\d+$/.exec(row)?.[1] as RowId | undefined;
 
+/** Returns the row with which a payment's money came in, however often it was moved since. */
+export function firstPaymentOf(row: RowId): RowId {
+  const earlier = movedFrom(row);
+  return earlier ? firstPaymentOf(earlier) : row;
+}
+
 /** Command id for correcting a row's VAT. It is fixed, so that happens only once. */
 export const vatCorrectionCommandId = (row: RowId): CommandId => `correction.${row}` as CommandId;
 

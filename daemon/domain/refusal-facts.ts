@@ -94,6 +94,8 @@ export interface RefusalFacts extends ExtraFacts {
     erased?: Flag;
     old?: Flag;
     partly?: Flag;
+    spent?: Flag;
+    undone?: Flag;
   };
   "changed-meanwhile": Partial<Thing>; // someone else changed the record since the caller read it
   "cloud-access-ended": None; // the user revoked cloud access, or never granted it

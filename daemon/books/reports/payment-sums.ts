@@ -4,6 +4,7 @@ import { movements } from "#domain/money/movement.ts";
 import { payForms } from "#domain/money/till.ts";
 import type { PaymentLine, PaymentsQuery } from "#domain/reports/report.ts";
 import type { BooksFile } from "../ledger-database.ts";
+import { buildUndoneSql } from "../undone-payments.ts";
 import {
   buildRangeSql,
   buildScopeSql,
@@ -17,10 +18,24 @@ const accountsSql = (["top-up", "online-payment", "pay-out"] as const)
   .join();
 
 /**
- * Coins that a hopper did not give are credited again, and so is a pay-out that is taken back. They are no payment,
- * but money that was not returned.
+ * A payment that is taken back lowers what was taken, and a pay-out what was returned. The sign is asked first, so that
+ * hardly any row's JSON is read.
  */
-const lessensReturnedSql = `(row.id GLOB 'coin.*.rest/*' OR account = '${movements["pay-out"].account}')`;
+const isUndoSql = `iif(iif(account = '${movements["pay-out"].account}', amount < 0, kind = 'top-up' AND amount > 0),
+  json ->> 'corrects' IS NOT NULL, 0)`;
+
+/** Coins that a hopper did not give are credited again. They are no payment, but money that was not returned. */
+const isReturnSql = `(row.id GLOB 'coin.*.rest/*' OR account = '${movements["pay-out"].account}'
+  OR (amount > 0 AND NOT isUndo))`;
+
+/** The legs, each with the time at which it counts. An undo counts for the person and department of its payment. */
+const paymentsSql = `SELECT row.seq, row.id, account, amount, ${isUndoSql} AS isUndo,
+    iif(${isUndoSql}, coalesce(${buildUndoneSql("row", "at")}, row.at), row.at) AS at,
+    iif(${isUndoSql}, coalesce((SELECT json FROM row AS paid WHERE paid.id = row.json ->> 'corrects'), json), json) AS json
+  FROM (SELECT * FROM leg WHERE account GLOB 'till.*' UNION ALL SELECT * FROM leg WHERE account IN (${accountsSql})) AS leg
+    CROSS JOIN row ON row.seq = leg.seq
+  WHERE currency = 'money' AND amount <> 0 AND kind IN ('top-up', 'adjustment')
+    AND leg.seq >= (SELECT min(+seq) FROM row WHERE at >= :from AND at < :to)`;
 
 const scopeSql = `(account IN (SELECT value FROM json_each(:tills, '$.own')) OR ${buildScopeSql(
   "iif(account IN (SELECT value FROM json_each(:tills, '$.others')), NULL, row.json ->> 'user')",
@@ -34,16 +49,13 @@ const scopeSql = `(account IN (SELECT value FROM json_each(:tills, '$.own')) OR 
 export function sumPayments(books: BooksFile, query: PaymentsQuery): { lines: PaymentLine[]; upTo: number } {
   const { users, departments, department, tills = {}, after = 0 } = query;
   const select = `SELECT account, (SELECT key FROM json_each(row.json, '$.till.forms') WHERE value <> 0) AS form,
-      sum(amount < 0 AND NOT ${lessensReturnedSql}) AS payments,
-      sum(iif(${lessensReturnedSql}, 0, max(-amount, 0))) AS taken,
-      sum(iif(${lessensReturnedSql}, amount, max(amount, 0))) AS returned
-    FROM (SELECT * FROM leg WHERE account GLOB 'till.*' UNION ALL SELECT * FROM leg WHERE account IN (${accountsSql})) AS leg
-      CROSS JOIN row ON row.seq = leg.seq
-    WHERE currency = 'money' AND amount <> 0 AND kind IN ('top-up', 'adjustment') AND ${buildRangeSql("row", "seq")}
-      AND leg.seq >= (SELECT min(+seq) FROM row WHERE at >= :from AND at < :to)
+      sum(iif(${isReturnSql}, 0, iif(isUndo, -(amount = row.json ->> '$.legs[0].amount'), 1))) AS payments,
+      sum(iif(${isReturnSql}, 0, -amount)) AS taken, sum(iif(${isReturnSql}, amount, 0)) AS returned
+    FROM (${paymentsSql}) AS row
+    WHERE ${buildRangeSql("row", "seq")}
       ${users ? `AND ${scopeSql}` : ""}
       ${department === undefined ? "" : "AND row.json ->> 'department' = :department"}
-    GROUP BY account, form ORDER BY taken DESC, account, form`;
+    GROUP BY account, form HAVING taken <> 0 OR returned <> 0 ORDER BY taken DESC, account, form`;
   return books.guard(() => {
     const range = toRowRange(query);
     const upTo = Math.min(range.upTo, readLastSeq(books));

@@ -11,6 +11,7 @@ import { tillAccount } from "#domain/money/till.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { seqOfRowId } from "../queries.ts";
 import { receiptSql } from "../schema.ts";
+import { buildUndoneSql } from "../undone-payments.ts";
 
 export interface TillRowsQuery {
   /** If true, only cash counts and till closings. */
@@ -49,11 +50,11 @@ export interface TillDifference {
   readonly amount: number;
 }
 
-/** Lists a till's differences. They are read from the account of differences, which has few rows. */
+/** Lists a till's differences, as corrected. They are read from the account of differences, which has few rows. */
 export function listTillDifferences(books: BooksFile, till: TillName): TillDifference[] {
-  const select = `SELECT json_extract(json, '$.till.line') AS line, leg.amount AS amount
+  const select = `SELECT coalesce(json ->> '$.till.corrects', json ->> '$.till.line') AS line, sum(leg.amount) AS amount
     FROM leg JOIN row ON row.seq = leg.seq
-    WHERE account = ? AND currency = 'money' AND json_extract(json, '$.till.name') = ?`;
+    WHERE account = ? AND currency = 'money' AND json_extract(json, '$.till.name') = ? GROUP BY line`;
   return books
     .guard(() => books.database.prepare(select).all(tillDifferencesAccount, till))
     .map(({ line, amount }) => ({ line: Number(line), amount: Number(amount) }));
@@ -63,20 +64,24 @@ export function listTillDifferences(books: BooksFile, till: TillName): TillDiffe
 export interface TillReversal {
   readonly paidLine: number;
   readonly line: number;
+  /** The line from whose takings it is left out: see `buildUndoneSql`. */
+  readonly countsAt: number;
   readonly amount: number;
 }
 
 /** Lists a till's reversals. They are found by their ids, which all begin alike. */
 export function listTillReversals(books: BooksFile, till: TillName): TillReversal[] {
   const select = `SELECT json_extract(paid.json, '$.till.line') AS paidLine,
-      json_extract(back.json, '$.till.line') AS line, json_extract(paid.json, '$.legs[0].amount') AS amount
+      json_extract(back.json, '$.till.line') AS line, json_extract(paid.json, '$.legs[0].amount') AS amount,
+      ${buildUndoneSql("back", "json ->> '$.till.line'")} AS countsAt
     FROM row AS back JOIN row AS paid ON paid.id = json_extract(back.json, '$.corrects')
     WHERE back.id > ?1 AND back.id < ?1 || '~' AND json_extract(back.json, '$.till.name') = ?2`;
   return books
     .guard(() => books.database.prepare(select).all(takeBackCommandId("" as RowId), till))
-    .map(({ paidLine, line, amount }) => ({
+    .map(({ paidLine, line, countsAt, amount }) => ({
       paidLine: Number(paidLine),
       line: Number(line),
+      countsAt: Number(countsAt ?? line),
       amount: Number(amount),
     }));
 }

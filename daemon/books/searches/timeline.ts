@@ -1,7 +1,7 @@
 // Queries a user's timeline from the ledger, newest first: ended jobs, refused or stopped attempts, payments,
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
-import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "#domain/money/ledger.ts";
+import { type AttemptRow, type JobEnd, type JobRow, joiningActPrefix, type MoneyRow, type TimelineState } from "#domain/money/ledger.ts";
 import { buildOwnerCondition, withCurrentActivity } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 
@@ -67,6 +67,9 @@ const moneyKindConditions: Partial<Record<TimelineState, string>> = {
 };
 const allMoneyKindsSql = `(kind IN ('top-up', 'refund', 'adjustment') OR ${isStandaloneChargeSql})`;
 
+/** Money that went from one of a person's joined accounts to another changed nothing for them. */
+const isJoiningSql = `(row.id GLOB '${joiningActPrefix}*' AND ${buildFieldSql("means")} IS 'transfer')`;
+
 /**
  * Reads the ledger rows for a user's history. Each kind of row is read through its own index, and the results
  * are merged.
@@ -123,7 +126,8 @@ function readRowsOfUser(books: BooksFile, query: TimelineQuery): TimelineRow[] {
   if (printer === undefined && (state === undefined || moneyKindConditions[state]))
     collectRows(
       `SELECT DISTINCT leg.seq AS seq, json FROM leg JOIN row ON row.seq = leg.seq
-       WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND ${(state && moneyKindConditions[state]) ?? allMoneyKindsSql}`,
+       WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND ${(state && moneyKindConditions[state]) ?? allMoneyKindsSql}
+         ${query.joined?.length ? `AND NOT ${isJoiningSql}` : ""}`,
       userAccount(user),
       before,
       from,

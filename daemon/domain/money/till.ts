@@ -233,6 +233,8 @@ export interface TillLine {
   readonly late?: true;
   /** Set for change that was booked but did not come out. It lowers `back`, and is not `taken`. */
   readonly undispensed?: true;
+  /** On the correction of a count: the line that it amends, and with which it is summed. From feature level 7. */
+  readonly corrects?: number;
   readonly closing?: TillClosing;
   /**
    * The cashier session that ends with this cash count. The cashier's name is left out here and stored only

@@ -1,11 +1,13 @@
 // Books credit by its origin (taken, offered or carried over), and undoes such a booking. Lists, guests and
 // gifts all go through here, so that none of them books a gift as a payment.
 import type { Accounting } from "#accounting.ts";
+import { listStoredActionIds } from "#books/personal-data/personal-fields.ts";
+import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { dateAt, firstDayOfNextSpan } from "#domain/calendar.ts";
-import { type CommandId, type UserId, undoIdOf } from "#domain/ids.ts";
+import { type CommandId, rowId, type UserId, undoIdOf } from "#domain/ids.ts";
 import { type CreditOrigin, defaultLastDay } from "#domain/money/credit-origin.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { type Money, money, smallestCoin } from "#domain/money/money.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 
@@ -45,6 +47,21 @@ export function chooseGiftTerms({ accounting, clock, zone }: SiteTime, until?: s
         until: until ?? defaultLastDay(now, zone, accounting.query({ name: "calendar" })),
         zone,
       };
+}
+
+/**
+ * Refuses a payment or a gift of less than a coin, which comes from a script that counts in whole units. Prices have
+ * four decimals, so a debt may be that small. A request that was booked passes, so that its repeat gets its answer.
+ */
+export function checkNewCredit(
+  { accounting, books, currency }: Pick<Core, "accounting" | "books" | "currency">,
+  { id, user, amount }: Pick<Booking, "id" | "amount"> & Partial<Pick<Booking, "user">>,
+): Refusal | undefined {
+  const coin = smallestCoin(currency);
+  if (amount <= 0 || amount >= coin) return undefined;
+  const paysDebt = user !== undefined && accounting.query({ name: "user-credit", user })?.debt === amount;
+  const isRepeat = listStoredActionIds(id).some((act) => books.entry(rowId(act, 0)));
+  return paysDebt || isRepeat ? undefined : badInput("amount", "below-coin", { total: coin });
 }
 
 export const expiryOf = ({ until, zone }: Omit<GiftTerms, "origin">): { next: string; zone: string } => ({

@@ -8,7 +8,7 @@ import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { rehearse } from "#http/previews.ts";
 import { type BulkResultView, maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
-import { bookCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
+import { bookCredit, checkNewCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
 import type { Gift, GiftCost, GiftOrder, GiftResult, GiftReversal } from "./routes/gifts.ts";
 
 /** Lists each recipient once. A unit's members are those whom the operator may see. */
@@ -49,6 +49,8 @@ export async function offerGift(
   const terms = chooseGiftTerms(core, order.until);
   if (isRefusal(terms)) return terms;
   if (amount <= 0) return badInput("amount", "positive");
+  const tooSmall = checkNewCredit(core, { id: request.id, amount });
+  if (tooSmall) return tooSmall;
   const users = await listRecipients(core, order);
   if (users.length === 0) return badInput("to", "no-members");
   const isForAll = shown === undefined || shown === amount * users.length;

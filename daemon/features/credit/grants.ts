@@ -14,7 +14,7 @@ import { completeView } from "#http/complete-view.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
-import { bookCredit } from "./credit-booking.ts";
+import { bookCredit, checkNewCredit } from "./credit-booking.ts";
 import type { GrantPlanView, grantRoutes } from "./routes/grants.ts";
 
 type GrantRequest = Call<(typeof grantRoutes)["POST /api/v1/users/{login}/grants"]>["body"];
@@ -34,7 +34,8 @@ export async function grantCredit(
     until: until ?? defaultLastDay(clock.now(), zone, accounting.query({ name: "calendar" })),
     zone,
   } as const;
-  const booked = await bookCredit(accounting, terms, { by, id, user: user.id, amount, reason });
+  const booking = { by, id, user: user.id, amount, reason };
+  const booked = checkNewCredit(core, booking) ?? (await bookCredit(accounting, terms, booking));
   return isRefusal(booked) ? booked : { balance: booked.balance, until: terms.until };
 }
 

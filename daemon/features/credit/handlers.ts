@@ -10,6 +10,7 @@ import { runResumably } from "#http/long-requests/resumable.ts";
 import { amountOfCorrection, toCorrectionFields } from "./balance-setting.ts";
 import { correctMistakes, countCorrectable, sumVat, toMistakeView } from "./book-mistakes.ts";
 import { bookForEach, sumBookings } from "./bulk-booking.ts";
+import { checkNewCredit } from "./credit-booking.ts";
 import { searchEntries } from "./entry-search.ts";
 import { measureGift, offerGift, priceGift, takeBackGift } from "./gifts.ts";
 import { measureGrantRaise } from "./grant-approval-size.ts";
@@ -201,6 +202,7 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
     amount: (_, { body }) => body.amount,
     handle: (core, { params, body, by, id, session }) =>
       withUser(core, params.login, (user) =>
+        checkNewCredit(core, { id, user: user.id, amount: body.amount }) ??
         core.accounting.execute({
           name: "top-up",
           by,
@@ -226,6 +228,8 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
     handle: (core, { params, body, by, id }) => {
       const howMuch = toCorrectionFields(core, body);
       if (isRefusal(howMuch)) return howMuch;
+      if (body.pocket && !core.accounting.query({ name: "every-box-updated" }))
+        return refuse("upgrade-under-way");
       return withActiveOrClosedUser(core, params.login, (user) =>
         core.accounting.execute({
           name: "adjust",
@@ -233,6 +237,7 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
           id,
           user: user.id,
           ...howMuch,
+          ...defined({ pocket: body.pocket }),
           reason: body.reason,
         }),
       );

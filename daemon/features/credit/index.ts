@@ -9,6 +9,7 @@ export { measureMove, moveCharge, tryActivityMove, tryMove } from "./charge-move
 export {
   bookCredit,
   type CreditTerms,
+  checkNewCredit,
   chooseGiftTerms,
   type SiteTime,
   undoCredit,

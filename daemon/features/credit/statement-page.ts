@@ -1,8 +1,10 @@
 // Reads one page of a user's statement, for an operator.
 import type { Core } from "#core.ts";
-import { defined } from "#domain/defined.ts";
 import { type RowId, rowId, takeBackCommandId, userAccount } from "#domain/ids.ts";
-import { isSettlement } from "#domain/money/settlement.ts";
+import { sumOfGrants } from "#domain/money/grant.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { canTakeBack, findUndoneRows, mirrorRow } from "#domain/money/take-back.ts";
 import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { Call } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
@@ -26,22 +28,37 @@ export async function readStatementPage(
   const rows = core.books.statement(account, { limit: limit + 1, joined: user.joinedFrom, ...before });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
-  const newest = after === undefined ? page[0] : undefined;
-  const ownersOfUndoable = new Map<string, string>(
-    page
-      .filter((row) => isSettlement(row, { isLast: row === newest, isClosed: user.closed }))
-      .filter(({ id }) => !core.books.entry(rowId(takeBackCommandId(id), 0)))
-      .map((row) => [row.id, row.user]),
-  );
+  const undos = describeUndos(core, user, page, after === undefined ? page[0] : undefined);
   const displayRows = toStatementRows(core, language, page, ...listOwnAccounts(user)).map((row) => ({
     ...row,
     by: actorName(core, row.by),
     ...jobDetailsOf(core, row),
-    ...defined({ undoFor: ownersOfUndoable.get(row.id) }),
+    ...undos.get(row.id),
   }));
   return {
     login: user.login,
     rows: displayRows,
     ...(rows.length > limit && last ? { next: last.id } : {}),
   };
+}
+
+type UndoFields = Pick<StatementRow, "undone" | "undoFor" | "undo">;
+
+/** Says of each row that an operator booked whether it was taken back, or what taking it back would do. */
+function describeUndos(
+  { accounting, books }: Core,
+  user: User,
+  page: readonly MoneyRow[],
+  newest: MoneyRow | undefined,
+): ReadonlyMap<string, UndoFields> {
+  const undone = findUndoneRows(page);
+  const held = accounting.query({ name: "user-credit", user: user.id }) ?? { own: money(0), grants: [] };
+  const describe = (row: MoneyRow): UndoFields => {
+    if (!canTakeBack(row, { isLast: row === newest, isClosed: user.closed })) return {};
+    if (undone.has(row.id) || books.entry(rowId(takeBackCommandId(row.id), 0))) return { undone: true };
+    const { amount, grants, ...spent } = mirrorRow(row, held);
+    const free = money(Math.sign(amount) * sumOfGrants(grants));
+    return amount === 0 ? {} : { undoFor: row.user, undo: { own: amount - free, free, ...spent } };
+  };
+  return new Map(page.map((row) => [row.id, describe(row)]));
 }

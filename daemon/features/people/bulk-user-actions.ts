@@ -9,7 +9,7 @@ import { type UnitKind, withOptionalActivity } from "#domain/people/organisation
 import { suspensionOf } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { measureGroupJoin } from "#features/credit/index.ts";
+import { checkNewCredit, measureGroupJoin } from "#features/credit/index.ts";
 import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { noSuchUser } from "#http/find-user.ts";
@@ -73,7 +73,9 @@ async function actOnUser(
   if (user.closed) return refuse("account-closed");
   if (action.act === "top-up" || action.act === "adjust") {
     const { act: name, amount, reason } = action;
-    return accounting.execute({ name, by, id, user: user.id, amount, reason });
+    const booking = { by, id, user: user.id, amount, reason };
+    const tooSmall = name === "top-up" ? checkNewCredit(core, booking) : undefined;
+    return tooSmall ?? accounting.execute({ name, ...booking });
   }
   if (action.act === "suspend" || action.act === "lift-suspension")
     return changeSuspension(core, user, action, by, id);

@@ -10,7 +10,7 @@ import { lastDays } from "#runtime/days.ts";
 import { RecentResults } from "#runtime/recent-results.ts";
 import type { DayView, MonthView } from "./routes/overview.ts";
 
-/** How long a past day's sums are cached. They change only when ledger rows for that day arrive late. */
+/** How long a past day's sums are cached. They change only when rows for that day arrive late, or a payment is undone. */
 const pastDayCacheMs = 5 * minuteMs;
 const lastYearCacheMs = hourMs;
 

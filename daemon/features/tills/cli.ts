@@ -151,7 +151,7 @@ function formatLines(
   ]);
 }
 
-function amountOf({ closing, counted, forms }: TillLineView): number {
-  const sums = closing ?? counted;
+function amountOf({ takings, closing, counted, forms }: TillLineView): number {
+  const sums = takings ?? closing ?? counted;
   return sums ? sums.taken - sums.back : payForms.reduce((total, form) => total + (forms?.[form] ?? 0), 0);
 }

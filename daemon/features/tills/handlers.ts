@@ -5,6 +5,7 @@ import { takeBackCommandId } from "#domain/ids.ts";
 import { zero } from "#domain/money/money.ts";
 import { noAmounts } from "#domain/money/till.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { checkNewCredit } from "#features/credit/index.ts";
 import { findVoucher } from "#features/vouchers/index.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
@@ -48,6 +49,8 @@ export const handlers: Handlers<typeof routes, TillsContext> = {
     { params: { till: name }, body: { login, amount, form }, by, id },
   ) =>
     withActiveOrClosedUser(core, login, async (user) => {
+      const tooSmall = checkNewCredit(core, { id, user: user.id, amount });
+      if (tooSmall) return tooSmall;
       const reason = tillTitleOf(core, name);
       const till = { name, form };
       const paid = await core.accounting.execute({

@@ -197,6 +197,7 @@ const line = z
     forms: forms.partial().exactOptional(),
     late: optionalFlag.describe("The line arrived after its day had been closed."),
     undispensed: optionalFlag.describe("Change that was booked but did not come out."),
+    corrects: z.int().exactOptional().describe("In the correction of a count: the line that this one amends."),
     closing: z
       .object({
         span: z.enum(closingSpans),
@@ -217,6 +218,12 @@ const line = z
       .exactOptional()
       .describe(
         "Only with `closings`: the payments among those lines that were taken back among them too. Both `taken` and `back` include this amount.",
+      ),
+    takings: z
+      .object({ taken: moneyOut, back: moneyOut.describe("Pay-outs.") })
+      .exactOptional()
+      .describe(
+        "Only with `closings`: the sums of those lines as in the report of takings, without the payments that were taken back, then or later.",
       ),
     difference: moneyOut
       .exactOptional()
@@ -383,6 +390,12 @@ export const routes = defineRoutes("books", {
       ...amounts,
       left: amount.exactOptional(),
       topped: amount.exactOptional().describe("Change that was put into the machine since its last count."),
+      corrects: payment
+        .exactOptional()
+        .describe(
+          "The `id` of an earlier count, whose right amounts these are. The till is then not closed. Needs `reason` and the permission to correct money.",
+        ),
+      reason: text.exactOptional(),
     }),
     answer: tillView,
   },

@@ -4,6 +4,7 @@ import type { TillName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { addAmounts, noAmounts, sumAmounts } from "#domain/money/till.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import { dayMs } from "#domain/time-units.ts";
 import type { Shortage } from "./routes/shortage.ts";
 
@@ -12,9 +13,13 @@ const shortageWindowMs = 60 * dayMs;
 
 /** Lists the recent shortages that nobody has explained, newest first. */
 export function listOpenShortages({ accounting, books, clock }: Core): Shortage[] {
-  return books.recentDifferenceRows(clock.now() - shortageWindowMs).flatMap(({ id, till, at, user }) => {
-    const { name, line, forms = {} } = till;
-    const missing = -sumAmounts(addAmounts(noAmounts, forms));
+  const rows = books.recentDifferenceRows(clock.now() - shortageWindowMs);
+  const corrections = rows.flatMap(({ till }) => (till.corrects === undefined ? [] : till));
+  return rows.flatMap(({ id, till, at, user }) => {
+    if (till.corrects !== undefined) return [];
+    const { name, line } = till;
+    const lines = [till, ...corrections.filter((each) => each.name === name && each.corrects === line)];
+    const missing = -sumBy(lines, ({ forms = {} }) => sumAmounts(addAmounts(noAmounts, forms)));
     if (missing <= 0 || accounting.query({ name: "explained-till-lines", till: name }).includes(line))
       return [];
     const found = accounting.query({ name: "till", till: name });

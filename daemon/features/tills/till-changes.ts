@@ -5,8 +5,10 @@ import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, TillName } from "#domain/ids.ts";
 import { noAmounts, type Till } from "#domain/money/till.ts";
+import { badInput } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
+import { correctCount } from "./recount.ts";
 import type { routes } from "./routes.ts";
 
 type TillChange = Call<(typeof routes)["PUT /api/v1/tills/{till}"]>["body"];
@@ -25,14 +27,22 @@ export function saveTill(
   return core.accounting.execute({ name: "set-till", by, till, ...defined({ version }) });
 }
 
-/** Closes a till with the amounts that were counted. By default all the counted cash stays in the drawer. */
+/**
+ * Closes a till with the amounts that were counted, or corrects an earlier count. By default all the counted cash stays
+ * in the drawer.
+ */
 export async function closeTill(
-  { accounting }: Core,
+  core: Core,
   till: TillName,
-  { left, topped, ...amounts }: TillCount,
+  { left, topped, corrects, reason, ...amounts }: TillCount,
   { by, id }: { readonly by: Actor; readonly id: CommandId },
 ): Promise<Outcome<"close-till">> {
   const counted = { ...noAmounts, ...amounts };
+  if (corrects !== undefined) {
+    if (topped !== undefined) return badInput("topped", "alone", { name: "corrects" });
+    if (reason === undefined) return badInput("reason", "too-short", { n: 1 });
+    return correctCount(core, till, { corrects, counted, left, reason }, by);
+  }
   const count = { counted, left: left ?? counted.cash, ...defined({ topped }) };
-  return accounting.execute({ name: "close-till", by, id, till, ...count });
+  return core.accounting.execute({ name: "close-till", by, id, till, ...count });
 }

@@ -29,15 +29,22 @@ export function listTillLines(
   };
 }
 
-/** Adds to each count and closing the sums of the differences and of the undone payments in the lines that it covers. */
+/** Adds to each count and closing the differences and the takings of the lines that it covers. */
 function withSums({ books }: Core, till: TillName, lines: readonly TillLineView[]): TillLineView[] {
   const differences = books.tillDifferences(till);
   const reversals = books.tillReversals(till);
   return lines.map((each) => {
     const first = each.closing?.first ?? each.counted?.first ?? each.line;
     const last = each.closing?.last ?? each.line;
-    const covered = differences.filter(({ line }) => line >= first && line <= last);
-    const undone = totalAmount(reversals.filter(({ paidLine, line }) => paidLine >= first && line <= last));
-    return { ...each, difference: totalAmount(covered), ...(undone > 0 && { undone }) };
+    const covers = (line: number): boolean => line >= first && line <= last;
+    const { taken = 0, back = 0 } = each.closing ?? each.counted ?? {};
+    const booked = reversals.filter(({ line }) => covers(line));
+    const undone = totalAmount(booked.filter(({ paidLine }) => covers(paidLine)));
+    const takings = {
+      taken: taken - totalAmount(reversals.filter(({ countsAt }) => covers(countsAt))),
+      back: back - totalAmount(booked),
+    };
+    const difference = totalAmount(differences.filter(({ line }) => covers(line)));
+    return { ...each, difference, takings, ...(undone > 0 && { undone }) };
   });
 }

@@ -98,7 +98,7 @@ export function buildReceiptLine(
 export function toTillLineViews(row: MoneyRow | TillRow): TillLineView[] {
   const { till, id, at, by, reason } = row;
   if (!till) return [];
-  const { line, act, receipt, skipped, forms, late, closing, session } = till;
+  const { line, act, receipt, skipped, forms, late, corrects, closing, session } = till;
   const counted = session && {
     at: session.at,
     first: session.first,
@@ -113,7 +113,7 @@ export function toTillLineViews(row: MoneyRow | TillRow): TillLineView[] {
       line,
       act,
       ...(row.kind === "till" ? {} : { login: row.login }),
-      ...defined({ receipt, skipped, reason, forms, late, closing, counted }),
+      ...defined({ receipt, skipped, reason, forms, late, corrects, closing, counted }),
     },
   ];
 }

@@ -71,6 +71,7 @@ import { type SuspenseCommands, suspenseCommands } from "./money/suspense-cleari
 import { type TillCountCommands, tillCountCommands } from "./money/till-opening-and-closing.ts";
 import { type TillShortageCommands, tillShortageCommands } from "./money/till-shortages.ts";
 import { type TillCommands, tillCommands } from "./money/tills.ts";
+import { type TakeBackCommands, takeBackCommands } from "./money/take-backs.ts";
 import { type CreditCommands, creditCommands } from "./money/top-ups-and-corrections.ts";
 import { type VatCommands, vatCommands } from "./money/vat-setting.ts";
 import { type VoucherCommands, voucherCommands } from "./money/vouchers.ts";
@@ -144,6 +145,7 @@ export interface AllCommands
     RuleCommands,
     PrintApprovalCommands,
     CreditCommands,
+    TakeBackCommands,
     GrantPlanCommands,
     PayOutCommands,
     DebtCommands,
@@ -242,6 +244,7 @@ const commands: CommandTable<AllCommands> = {
   ...ruleCommands,
   ...printApprovalCommands,
   ...creditCommands,
+  ...takeBackCommands,
   ...grantPlanCommands,
   ...payOutCommands,
   ...debtCommands,

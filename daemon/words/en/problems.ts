@@ -271,6 +271,8 @@ export const problems = {
   "refused.cannot-undo.erased":
     "Nothing was undone: somebody whom this change concerns has been erased since.",
   "refused.cannot-undo.old": "This change is too old to be undone.",
+  "refused.cannot-undo.spent": "Nothing was undone: this free credit has been spent or has ended.",
+  "refused.cannot-undo.undone": "This entry has already been undone.",
   "refused.cannot-undo.partly": "Only a part was undone. The audit log shows which part.",
   "refused.changed-meanwhile": "Somebody else just changed this. Check it, then save again.",
   "refused.changed-meanwhile.named":
@@ -397,6 +399,10 @@ export const problems = {
   "detail.positive": "more than 0",
   "detail.not-zero": "anything but 0",
   "detail.most-money": "{total} at most",
+  "detail.below-coin": "{total} at least (the API counts in ten-thousandths)",
+  "detail.takes-only": "only for an amount that is taken away",
+  "detail.no-count": "no count of this till at this box",
+  "detail.handed-over": "that cash has since left the till",
   "detail.new-price": "{name} is new: give a price in black (--mono) and one in colour (--color)",
   "detail.times": "more than 0 and at most 100 times A4",
   "detail.percent": "from 0 to 100 %, with one decimal at most",

@@ -164,6 +164,8 @@ export const refusalRules = {
       erased: ["erased"],
       old: ["old"],
       partly: ["partly"],
+      spent: ["spent"],
+      undone: ["undone"],
     },
   },
   "changed-meanwhile": { ipp: "client-error-not-possible", http: 412, more: { named: ["kind", "name"] } },

@@ -164,6 +164,14 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     counted: { ...noAmounts, cash: money(n) },
     left: money(0),
   }),
+  "correct-till-count": (world, n) => ({
+    by,
+    till: desk.name,
+    count: 1,
+    lines: world.get(keys.tillState(desk.name))?.lines ?? 0,
+    recount: { line: 1, counted: { ...noAmounts, cash: money(n + 1) }, left: money(0) },
+    reason: "Typo",
+  }),
   "explain-till-shortage": (_, n) => ({ by, till: desk.name, line: n + 1, reason: "Wrong change" }),
   "close-till-periods": () => ({ by, till: desk.name }),
   "report-unclaimed": (world, n) => ({

@@ -67,7 +67,7 @@ test("CLI commands stop, delete and refund jobs, and the ledger reflects each im
     await box.client.call("POST /api/v1/users/{login}/top-ups", {
       params: { login: "amelie" },
       once,
-      body: { amount: 5, reason: once },
+      body: { amount: 500, reason: once },
     });
     assert.ok(
       (await box.rows()).some((row) => JSON.stringify(row).includes(once)),

@@ -11,6 +11,7 @@ import { sumPayments } from "#books/reports/payment-sums.ts";
 import type { ReviewedBooks } from "#books/reviews/review.ts";
 import { createChangeFilter } from "#books/searches/change-search.ts";
 import { listSuspendedRows } from "#books/searches/suspense.ts";
+import { listTillDifferences, listTillReversals } from "#books/searches/till-rows.ts";
 import { type CommandId, chargeApprovalId, isReversalIdPrefix, refundCommandId, rowId } from "#domain/ids.ts";
 import { watermarkNumberOf } from "#domain/jobs/watermark.ts";
 import { tryRule } from "#domain/limits/rule-trial.ts";
@@ -22,7 +23,6 @@ import {
   type MoneyRow,
   type Row,
 } from "#domain/money/ledger.ts";
-import { noAmounts, sumAmounts } from "#domain/money/till.ts";
 import { listVat } from "#domain/money/vat.ts";
 import { toExplainedPaper } from "#domain/printers/unexplained-pages.ts";
 import { noSums } from "#domain/reports/report.ts";
@@ -123,19 +123,8 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         )
         .flatMap((row) => ("legs" in row ? row.legs : []))
         .reduce((held, { account, amount }) => (account === `till.${till}` ? held - amount : held), 0),
-    tillReversals: (till) =>
-      world.rows.filter(isMoneyRow).flatMap((back) => {
-        const paid = world.rows.filter(isMoneyRow).find(({ id }) => id === back.corrects);
-        return back.till?.name === till && paid?.till
-          ? [{ paidLine: paid.till.line, line: back.till.line, amount: paid.legs[0]?.amount ?? 0 }]
-          : [];
-      }),
-    tillDifferences: (till) =>
-      world.rows.flatMap((row) =>
-        row.kind === "till" && row.till.name === till && row.till.act === "difference"
-          ? [{ line: row.till.line, amount: sumAmounts({ ...noAmounts, ...row.till.forms }) }]
-          : [],
-      ),
+    tillReversals: (till) => readFromLedger(world, (file) => listTillReversals(file, till)),
+    tillDifferences: (till) => readFromLedger(world, (file) => listTillDifferences(file, till)),
     tillRows: (till, { closings, includesUser, limit }) =>
       world.rows
         .filter(isPosted)

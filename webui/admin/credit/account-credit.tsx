@@ -1,6 +1,6 @@
 // Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
 // recorded in the ledger. A cashier whose till is open takes a payment with the till's own form.
-import { Text } from "@mantine/core";
+import { Radio, Stack, Text } from "@mantine/core";
 import type { UserView } from "#features/people/routes/users.ts";
 import type { TillView } from "#features/tills/routes.ts";
 import { useAction, useToast } from "#shared/actions.ts";
@@ -75,14 +75,22 @@ function TillForm({ user, till, asked, close }: TillFormProps) {
   );
 }
 
+interface CreditFields {
+  readonly amount: number;
+  readonly reason: string;
+  readonly until: string;
+  /** The money that a correction takes, where the person has both kinds. */
+  readonly pocket: "own" | "free" | undefined;
+}
+
 function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => void) {
   const { say, money } = useWords();
   const params = { login: user.closed ? user.id : user.login };
   return useAction(
-    ({ until, ...body }: { amount: number; reason: string; until: string }, key) => {
+    ({ until, pocket, ...body }: CreditFields, key) => {
       if (kind === "top-up") return callApi("POST /api/v1/users/{login}/top-ups", { params, body, key });
       if (kind === "adjustment")
-        return callApi("POST /api/v1/users/{login}/adjustments", { params, body, key });
+        return callApi("POST /api/v1/users/{login}/adjustments", { params, body: { ...body, ...defined({ pocket }) }, key });
       const gift = { ...body, ...(until === "" ? {} : { until }) };
       return callApi("POST /api/v1/users/{login}/grants", { params, body: gift, key });
     },
@@ -103,13 +111,17 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
 function CreditForm({ user, act: { kind, amount: first }, close }: Props & { readonly act: CreditAct }) {
   const { say, money } = useWords();
   const usualReason = { "top-up": say("people.credit.reason"), grant: say("gift.reason"), adjustment: "" };
-  const form = useFields({ amount: first ?? 0, reason: usualReason[kind], until: "" });
+  const form = useFields<CreditFields>({ amount: first ?? 0, reason: usualReason[kind], until: "", pocket: undefined });
   const { amount, reason } = form.values;
+  const takes = kind === "adjustment" && amount < 0;
+  const held = { own: user.own, free: user.grants.reduce((sum, grant) => sum + grant.amount, 0) };
+  const asksPocket = takes && held.free > 0;
+  const pocket = asksPocket ? form.values.pocket : undefined;
   const book = useCreditChange(user, kind, close);
   const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
   const isReady = hasAmount && reason.trim() !== "";
   return (
-    <Form action={book} isReady={isReady} onSubmit={() => book.mutate(form.values)} gap="sm">
+    <Form action={book} isReady={isReady} onSubmit={() => book.mutate({ ...form.values, pocket })} gap="sm">
       {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
       <AtMainBox act="approval" />
       <MoneyInput
@@ -120,6 +132,25 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
         disabled={book.isPending}
         data-autofocus
       />
+      {takes && !asksPocket && <Text>{say("admin.credit.pocket.only-own")}</Text>}
+      {asksPocket && (
+        <Radio.Group
+          label={say("admin.credit.pocket")}
+          value={pocket ?? null}
+          onChange={(chosen) => form.setFieldValue("pocket", chosen as CreditFields["pocket"])}
+        >
+          <Stack gap="xs" mt="xs">
+            {(["free", "own"] as const).map((each) => (
+              <Radio
+                key={each}
+                value={each}
+                label={say(`admin.credit.pocket.${each}`, { amount: money(held[each]) })}
+                required
+              />
+            ))}
+          </Stack>
+        </Radio.Group>
+      )}
       {kind === "grant" && <LastDayInput {...form.bind("until")} disabled={book.isPending} />}
       <ReasonInput {...form.bind("reason")} disabled={book.isPending} />
       {hasAmount && (

@@ -1,5 +1,5 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
-import { Button, Text } from "@mantine/core";
+import { Button, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -32,13 +32,15 @@ export function AccountStatement({ of }: { readonly of: string }) {
     head: say("payouts.undo"),
     act: true,
     show: (row) =>
-      row.undoFor !== undefined && (
+      row.undoFor === undefined ? (
+        row.undone && <Hint>{say("payouts.undone")}</Hint>
+      ) : (
         <Button size="xs" variant="default" onClick={() => setRowToUndo(row)}>
           {say("payouts.undo")}
         </Button>
       ),
   };
-  const offersUndo = may("money.correct") && data?.rows.some(({ undoFor }) => undoFor !== undefined);
+  const offersUndo = may("money.correct") && data?.rows.some(({ undo, undone }) => undo ?? undone);
   return (
     <>
       <DataTable
@@ -56,26 +58,24 @@ export function AccountStatement({ of }: { readonly of: string }) {
   );
 }
 
-function UndoForm({
-  row: { id, amount, undoFor = "" },
-  done,
-}: {
-  readonly row: StatementRow;
-  readonly done: () => void;
-}) {
-  const { say, money } = useWords();
+function UndoForm({ row, done }: { readonly row: StatementRow; readonly done: () => void }) {
+  const { say, money, when } = useWords();
+  const { id, at, amount, undoFor = "", undo: { own = 0, free = 0, spentOwn = 0, spentFree = 0 } = {} } = row;
   const undo = useApiAction(
     "POST /api/v1/top-ups/reversals",
     (reason: string) => ({ body: { row: id, users: [undoFor], reason } }),
     done,
   );
+  const signed = (change: number): string => `${change > 0 ? "+" : ""}${money(change)}`;
   return (
-    <ReasonForm
-      label={say("admin.credit.reason")}
-      description={say("payouts.undo.hint", { amount: `${amount < 0 ? "+" : ""}${money(-amount)}` })}
-      submit={say("payouts.undo")}
-      action={undo}
-    />
+    <Stack gap="xs">
+      <Hint>{[when(at), say(movementLabelOf(row)), signed(amount)].join(" · ")}</Hint>
+      {own !== 0 && <Text>{say("payouts.undo.own", { amount: signed(own) })}</Text>}
+      {free !== 0 && <Text>{say("payouts.undo.free", { amount: signed(free) })}</Text>}
+      {spentOwn > 0 && <Text fw={550}>{say("payouts.undo.spent-own", { amount: money(spentOwn) })}</Text>}
+      {spentFree > 0 && <Text fw={550}>{say("payouts.undo.spent-free", { amount: money(spentFree) })}</Text>}
+      <ReasonForm label={say("admin.credit.reason")} submit={say("payouts.undo")} action={undo} />
+    </Stack>
   );
 }
 

@@ -5,7 +5,7 @@ import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { MatchedUser } from "#features/people/routes/users.ts";
 import { type Toast, useAction } from "#shared/actions.ts";
-import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
@@ -161,16 +161,9 @@ function useUserAction(users: readonly MatchedUser[], done: () => void) {
 function toReversal(words: Words, action: ListAct, users: string[], key: string): Toast["undo"] {
   if (users.length === 0) return undefined;
   const reason = words.say("acts.undone");
-  if (action.act === "top-up")
-    return async () =>
-      assertUndone(words, [
-        await callApi("POST /api/v1/top-ups/reversals", { body: { key, users, reason } }),
-      ]);
-  if (action.act !== "adjust") return undefined;
-  // With a fixed key, a double click or a retry undoes only once.
-  const what = { act: "adjust", amount: -action.amount, reason } as const;
-  const request = { body: { users, what }, key: newIdempotencyKey() };
-  return async () => assertUndone(words, [await callApi("POST /api/v1/users/acts", request)]);
+  if (action.act !== "top-up" && action.act !== "adjust") return undefined;
+  return async () =>
+    assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body: { key, users, reason } })]);
 }
 
 interface ActionFields {
@@ -234,6 +227,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       {form === "top-up" && amount !== undefined && (
         <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
       )}
+      {form === "adjust" && (amount ?? 0) < 0 && <Text>{say("admin.credit.pocket.both")}</Text>}
       {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
       {form === "close" && <Debts chosen={chosen} />}
       <ActionDetail form={form} fields={fields} />

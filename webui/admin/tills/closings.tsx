@@ -3,6 +3,7 @@
 
 import { Box, Button, Menu, Text } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
+import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "#features/tills/routes.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
@@ -11,14 +12,20 @@ import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { nameActor } from "#words/actors.ts";
 import { formatSpan } from "#words/format.ts";
+import { Aside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { useLedgerYears } from "../parts/ledger-years.ts";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { RecountForm } from "./count.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
 
 export function ClosingsPage() {
-  const { say } = useWords();
+  const words = useWords();
+  const { say } = words;
+  const may = usePermissions();
+  const [wrongCount, setWrongCount] = useState<TillLineView>();
+  const close = (): void => setWrongCount(undefined);
   const [search] = useSearchParams();
   const { data: tillList } = useApi("GET /api/v1/tills");
   const till =
@@ -28,6 +35,17 @@ export function ClosingsPage() {
     query: { closings: "true", limit: 1_000 },
     enabled: till !== undefined,
   });
+  const correctColumn: Column<TillLineView> = {
+    key: "correct",
+    head: say("till.recount"),
+    act: true,
+    show: (line) =>
+      line.act === "counted" && (
+        <Button size="xs" variant="default" onClick={() => setWrongCount(line)}>
+          {say("till.recount")}
+        </Button>
+      ),
+  };
   return (
     <>
       <PageHead hint={say("till.closings.hint")}>
@@ -36,13 +54,18 @@ export function ClosingsPage() {
         </Allowed>
       </PageHead>
       <DataTable
-        columns={buildColumns}
+        columns={may("money.correct") ? [...buildColumns(words), correctColumn] : buildColumns}
         rows={tillList && tillList.tills.length === 0 ? [] : data?.lines}
         error={error}
         keyOf={({ id }) => id}
         empty="till.closings.none"
         tools={<TillSelect tills={tillList?.tills ?? []} value={till} />}
       />
+      <Aside title={say("till.recount")} close={close}>
+        {till && wrongCount && (
+          <RecountForm till={till} count={wrongCount.id} name={nameLine(words, wrongCount)} close={close} />
+        )}
+      </Aside>
       {/* Cashiers must not see the expected amounts before they count. */}
       <Allowed to="money.see">
         {tillList && tillList.tills.length > 0 && (
@@ -80,11 +103,12 @@ function ArchiveMenu() {
   );
 }
 
-/** A payment that was undone before the closing counts neither as taken nor as given back. */
-function totalsOf({ closing, counted, undone = 0 }: TillLineView) {
-  const { receipts = 0, taken = 0, back = 0 } = closing ?? counted ?? {};
-  return { receipts, taken: taken - undone, back: back - undone };
-}
+/** A payment that was undone counts neither as taken nor as given back. */
+const totalsOf = ({ closing, counted, takings }: TillLineView) => ({
+  receipts: (closing ?? counted)?.receipts ?? 0,
+  taken: takings?.taken ?? 0,
+  back: takings?.back ?? 0,
+});
 
 const nameLine = ({ say, moment, language }: Words, { closing, at }: TillLineView): string =>
   closing

@@ -1,4 +1,5 @@
-// Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
+// Forms that take money out of a till: a deposit with the accountant, the count at the end of the day, and its
+// correction.
 import { Alert, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "#features/tills/routes.ts";
@@ -9,6 +10,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { payForms } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Amounts = Partial<Record<(typeof payForms)[number], number | undefined>>;
 
@@ -111,6 +113,43 @@ export function CountForm({ till, close }: Props) {
         </Alert>
       )}
       <FormFoot label={say(isConfirming ? "till.count.sure" : `${texts}.count.act`)} />
+    </Form>
+  );
+}
+
+interface RecountProps extends Pick<Props, "close"> {
+  readonly till: string;
+  /** The id of the count's line, and what it is called. */
+  readonly count: string;
+  readonly name: string;
+}
+
+/** Form for the right amounts of a count that was typed wrongly. */
+export function RecountForm({ till, count, name, close }: RecountProps) {
+  const { say, money } = useWords();
+  const form = useFields({ amounts: {} as Amounts, left: undefined as number | undefined, reason: "" });
+  const { amounts, left, reason } = form.values;
+  const counted = payForms.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
+  const correct = useApiAction(
+    "POST /api/v1/tills/{till}/count",
+    { params: { till }, body: { ...defined({ ...amounts, left }), corrects: count, reason } },
+    { onSuccess: close, toast: () => say("till.recount.done", { amount: money(counted) }) },
+  );
+  return (
+    <Form action={correct} isReady={amounts.cash !== undefined && reason.trim() !== ""}>
+      <Text c="dimmed">{name}</Text>
+      <Text>{say("till.recount.hint")}</Text>
+      {payForms.map((kind, i) => (
+        <MoneyInput
+          key={kind}
+          label={say(`till.form.${kind}`)}
+          onAmount={(amount) => form.setValues({ amounts: { ...amounts, [kind]: amount } })}
+          data-autofocus={i === 0 || undefined}
+        />
+      ))}
+      <MoneyInput label={say("till.left")} description={say("till.recount.left.hint")} onAmount={form.set("left")} />
+      <ReasonInput {...form.bind("reason")} />
+      <FormFoot label={say("till.recount")} />
     </Form>
   );
 }

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { paymentMeans } from "#domain/money/movement.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { byName, count, moneyOut, time, typedLogin } from "#http/schemas/shapes.ts";
+import { byName, count, moneyOut, optionalFlag, time, typedLogin } from "#http/schemas/shapes.ts";
 import { creditMarks } from "#http/schemas/timeline.ts";
 
 const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
@@ -41,6 +41,16 @@ export const statementRow = z
       .string()
       .exactOptional()
       .describe("The id of the row's user, if an operator can take the row back."),
+    undo: z
+      .object({
+        own: moneyOut.describe("The change of the user's own money."),
+        free: moneyOut.describe("The change of their free credit."),
+        spentOwn: moneyOut.describe("Own money of the row that is gone, and would become a debt."),
+        spentFree: moneyOut.describe("Free credit of the row that was spent or has ended, and is not taken."),
+      })
+      .exactOptional()
+      .describe("With `undoFor`: what taking the row back would do now."),
+    undone: optionalFlag.describe("An operator has taken the row back."),
   })
   .meta({ id: "StatementRow" });
 export type StatementRow = z.output<typeof statementRow>;

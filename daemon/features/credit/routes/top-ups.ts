@@ -1,5 +1,6 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
 import { z } from "zod";
+import { pockets } from "#domain/money/correction.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, actUsers, maxActBodyBytes } from "#http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
@@ -56,14 +57,20 @@ export const topUpRoutes = defineRoutes("people", {
   },
   "POST /api/v1/top-ups/reversals": {
     summary: {
-      en: "Reverse top-ups that the caller booked without a till, or a pay-out or write-off, with their VAT",
-      fr: "Annuler des encaissements que l'appelant a saisis sans caisse, un reversement ou une perte, avec leur TVA",
+      en: "Take back a payment, gift, correction, pay-out or write-off, with its VAT",
+      fr: "Annuler un encaissement, un crédit offert, une correction, un reversement ou une perte, avec sa TVA",
     },
     permission: "money.correct",
     ...usualSafeguards,
     maxBodyBytes: maxActBodyBytes,
     body: reversal,
-    answer: actResult,
+    answer: actResult.extend({
+      spent: moneyOut
+        .exactOptional()
+        .describe(
+          "With `row`: how much of it was spent. Own money becomes a debt, and free credit is not taken back.",
+        ),
+    }),
   },
   "POST /api/v1/users/{login}/adjustments": {
     summary: {
@@ -81,6 +88,10 @@ export const topUpRoutes = defineRoutes("people", {
         .exactOptional()
         .describe("Instead of `amount`: the balance to reach. The difference is booked, if there is one."),
       reason: text,
+      pocket: z
+        .enum(pockets)
+        .exactOptional()
+        .describe("The money that a negative amount takes. Absent: own money first, then free credit."),
     }),
     answer: z.object({ balance: moneyOut }),
   },

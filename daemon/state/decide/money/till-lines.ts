@@ -82,14 +82,14 @@ export function recordAtTill(view: View, by: Actor, till: TillPlace, movement: T
 }
 
 /** Appends the ledger row for an entry in a till's cash book that changes no user's credit. */
-function appendTillLineRow(view: View, act: string, by: Actor, line: TillLine): void {
+function appendTillLineRow(view: View, act: string, by: Actor, line: TillLine, reason?: string): void {
   const moved = sumAmounts(addAmounts(noAmounts, line.forms ?? {}));
   const contraAccount: AccountId = line.act === "difference" ? tillDifferencesAccount : accountantAccount;
   view.append(act, {
     kind: "till",
     by,
     legs: [contraLeg(tillAccount(line.name), moved), contraLeg(contraAccount, money(0 - moved))],
-    ...defined({ user: by.user ?? findActingUser(view, by)?.id }),
+    ...defined({ user: by.user ?? findActingUser(view, by)?.id, reason }),
     login: by.name,
     till: line,
   });
@@ -100,17 +100,18 @@ export interface TillAction {
   readonly id: string;
   readonly by: Actor;
   readonly till: TillPlace;
+  readonly reason?: string;
 }
 
 /** Adds an entry that changes no user's credit to a till's cash book, and appends its ledger row. */
 export function writeTillLine(
   view: View,
-  { id, by, till }: TillAction,
+  { id, by, till, reason }: TillAction,
   movement: TillMovement,
   details: Partial<TillLine> = {},
 ): TillLine {
   const line = recordAtTill(view, by, till, movement);
-  appendTillLineRow(view, id, by, { ...line, ...details });
+  appendTillLineRow(view, id, by, { ...line, ...details }, reason);
   return line;
 }
 

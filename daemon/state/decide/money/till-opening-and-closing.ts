@@ -15,10 +15,12 @@ import {
   payForms,
   subtractAmounts,
   sumAmounts,
+  type TillAct,
   type TillState,
   type UnclaimedCash,
   withDeposit,
 } from "#domain/money/till.ts";
+import { type Recount, recountActPrefix } from "#domain/money/till-recount.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -49,6 +51,11 @@ export interface TillCountCommands {
     input: { till: TillName; counted: Amounts; left: Money; topped?: Money };
     answer: TillState;
   };
+  /** Corrects the count in the line `count`. `lines` is the till's last line when `recount` was worked out. */
+  "correct-till-count": {
+    input: { till: TillName; count: number; lines: number; recount: Recount; reason: string };
+    answer: TillState;
+  };
   /** Closes days, months and years that are over. */
   "close-till-periods": { input: { till: TillName }; answer: Done };
   /** Records money inserted into an automatic till when the box does not know whose it is. */
@@ -77,6 +84,12 @@ export const tillCountCommands: CommandTable<TillCountCommands> = {
     permission: "money.add",
     offline: "journal",
     repeat: "by-id",
+  },
+  "correct-till-count": {
+    decide: correctCount,
+    isNew: true,
+    ...usualRules.operator("money.correct"),
+    repeat: "idempotent",
   },
   "close-till-periods": { decide: closeTillPeriods, ...usualRules.anyBox("none") },
   "report-unclaimed": {
@@ -219,6 +232,30 @@ function writeCount({ counted, left, topped }: Command<"close-till">, view: View
   view.put(keys.tillState(name), closed);
   const session = open && { at: open.at, first: open.first, float: open.float, totals: open.totals };
   writeTillLine(view, action, { act: "counted" }, defined({ session }));
+}
+
+/** Books what the count's difference and its deposit would have been more, or less. The till may be open or closed. */
+function correctCount(command: Command<"correct-till-count">, view: View): TillState | Refusal {
+  const { till: name, by, count, lines, reason } = command;
+  const { line, counted, left, foundAt } = command.recount;
+  const localTill = findLocalTill(view, name);
+  if (isRefusal(localTill)) return localTill;
+  if (localTill.state.lines !== lines) return refuse("changed-meanwhile", { kind: "till", name });
+  if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
+  if (foundAt === undefined && left < 0 && localTill.state.held.cash + left < 0)
+    return badInput("left", "handed-over");
+  const action = { id: `${recountActPrefix(name, count)}${lines}`, by, till: localTill.till, reason };
+  const amend = (corrects: number, act: TillAct, forms: Amounts): void => {
+    if (!areAmountsZero(forms)) writeTillLine(view, action, { act, forms }, { corrects });
+  };
+  const change = subtractAmounts({ ...noAmounts, cash: left }, counted);
+  const returned = { ...noAmounts };
+  for (const form of payForms) returned[form] = money(Math.max(0, change[form]));
+  amend(line, "returned", returned);
+  amend(line, "difference", counted);
+  amend(line, "deposited", subtractAmounts(change, returned));
+  if (foundAt !== undefined) amend(foundAt, "difference", { ...noAmounts, cash: money(-left) });
+  return tillStateOf(view, name);
 }
 
 /** Needed for a till that goes unused for days. */

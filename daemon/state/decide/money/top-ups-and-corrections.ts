@@ -1,35 +1,23 @@
 // Decides payments, corrections and grants made by an administrator or at a till.
 
 import { defined } from "#domain/defined.ts";
-import {
-  type CommandId,
-  type RowId,
-  rowId,
-  type TillName,
-  takeBackCommandId,
-  type UserId,
-  undoIdOf,
-  userAccount,
-} from "#domain/ids.ts";
+import { type TillName, type UserId, userAccount } from "#domain/ids.ts";
 import type { Account } from "#domain/money/account.ts";
-import { splitCorrection } from "#domain/money/correction.ts";
-import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "#domain/money/grant.ts";
-import { movementOfRow } from "#domain/money/ledger.ts";
+import { type Pocket, noteCorrection, splitCorrection } from "#domain/money/correction.ts";
+import { haveSameExpiry, isGrantExpired, listRemainingGrants, sumOfGrants } from "#domain/money/grant.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import { isSettlement } from "#domain/money/settlement.ts";
 import type { PayForm } from "#domain/money/till.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isSameMovement } from "../repeated-commands.ts";
 import { findHeir } from "../users.ts";
-import { type MovementRequest, moveCredit, moveCreditWithRow } from "./movement.ts";
-import { findMoneyRow, hasRow } from "./rows.ts";
+import { type DebitLimit, type MovementRequest, moveCredit, moveCreditWithRow } from "./movement.ts";
 import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
-import { markCarriedOver, markNewDebt, taxPayment, taxReversal } from "./vat.ts";
-import { takeBackWriteOff } from "./write-offs.ts";
+import { markCarriedOver, markNewDebt, taxPayment } from "./vat.ts";
 
 export interface CreditCommands {
   /**
@@ -55,25 +43,18 @@ export interface CreditCommands {
   /**
    * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is
    * left alone. That is used, for example, for a purchase at a machine. An observer names its machine's till in
-   * `soldAt`. With `toBalance`, `amount` is 0, and the correction is whatever leads to that balance.
+   * `soldAt`. With `toBalance`, `amount` is 0, and the correction is whatever leads to that balance. `pocket` is the
+   * money that an operator wants a negative amount to take.
    */
   adjust: {
-    input: { user: UserId; amount: Money; reason: string; own?: true; soldAt?: TillName; toBalance?: Money };
-    answer: { balance: Money };
-  };
-  /**
-   * Reverses the payment that the command `payment` booked without a till, and its VAT. The command's id is
-   * derived from the payment, so that happens only once. A named list reverses only a `part`, which follows the
-   * amount reversed `before`, and has ids of its own. With `row` instead of `payment`, it reverses the row that
-   * settled an account: see `isSettlement`.
-   */
-  "take-back-top-up": {
     input: {
       user: UserId;
-      payment?: CommandId;
-      row?: RowId;
+      amount: Money;
       reason: string;
-      part?: { before: number; amount: Money };
+      own?: true;
+      soldAt?: TillName;
+      toBalance?: Money;
+      pocket?: Pocket;
     };
     answer: { balance: Money };
   };
@@ -118,13 +99,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
       command.toBalance === undefined
         ? isSameMovement(command, row, "adjustment", command.amount)
         : isSameMovement(command, row, "adjustment") && row.legs[0]?.balance === command.toBalance,
-  },
-  "take-back-top-up": {
-    decide: takeBackTopUp,
-    observer: "administrator",
-    permission: "money.correct",
-    offline: "never",
-    repeat: (command, row) => isSameMovement(command, row, command.row ? row.kind : "top-up"),
   },
   "carry-over": {
     decide: carryOver,
@@ -179,59 +153,6 @@ function topUp(command: Command<"top-up">, view: View): CreditCommands["top-up"]
     : rememberReceipt(view, command, { ...moved, ...rowFields, form: payingTill.form });
 }
 
-/** Reverses a payment that went through no till. Refused if the user's own money no longer covers it. */
-function takeBackTopUp(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
-  const { user, id, part } = command;
-  if (command.payment === undefined) return takeBackSettlement(command, view);
-  if (!part && id !== undoIdOf(command.payment)) return badInput("id", "key");
-  const payment = view.past(command.payment)[0]?.id ?? rowId(command.payment, 0);
-  const paid = findMoneyRow(view, payment);
-  const amount = paid?.legs[0]?.amount ?? 0;
-  if (paid?.user !== user || movementOfRow(paid) !== "top-up" || paid.suspense || amount <= 0)
-    return notFound("receipt", payment);
-  if (hasRow(view, takeBackCommandId(payment))) return refuse("cannot-undo");
-  const { before, amount: reversed } = part ?? { before: 0, amount };
-  if (before < 0 || reversed <= 0 || before + reversed > amount) return badInput("amount", "positive");
-  const vat = taxReversal(view, { user, payment, before, after: before + reversed });
-  return moveCredit({ ...command, amount: money(-reversed) }, view, {
-    movement: "top-up",
-    names: { ...vat, corrects: payment },
-    ...(part && { limit: "payable" }),
-  });
-}
-
-/** Books the opposite of a row that settled an account, with its VAT, even if the account is closed. */
-function takeBackSettlement(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
-  const { row: corrects, user: owner } = command;
-  if (corrects === undefined || command.id !== takeBackCommandId(corrects)) return badInput("id", "key");
-  const row = findMoneyRow(view, corrects);
-  const leg = row?.legs[0];
-  if (!row || !leg || row.user !== owner) return notFound("receipt", corrects);
-  const user = view.get(keys.user(owner));
-  const account = view.get(keys.account(userAccount(owner)));
-  if (!user || !account || user.erasedAt !== undefined) return refuse("cannot-undo", { erased: 1 });
-  if (!isSettlement(row, { isLast: leg.n === account.n, isClosed: user.closed }))
-    return refuse("cannot-undo");
-  const reversal = { ...command, amount: money(-leg.amount) };
-  const movement = movementOfRow(row);
-  if (movement === "correction") return bookCorrection(reversal, view, corrects);
-  if (movement === "write-off") {
-    // A refund may have undone some of it already.
-    const amount = money(Math.min(leg.amount, account.writtenOff?.amount ?? 0));
-    if (amount <= 0) return refuse("cannot-undo", { moved: user.name });
-    const names = { ...takeBackWriteOff(view, owner, amount, row.at), corrects };
-    return moveCredit({ ...command, amount: money(-amount) }, view, { movement, names, limit: "none" });
-  }
-  // The undo may bring back an earlier debt, but must not take money that is reserved or lent to another box.
-  const isInUse = account.reserved > 0 || account.allowances > 0 || Boolean(account.slices?.length);
-  const [before, after] = movement === "pay-out" ? [-leg.amount, 0] : [0, leg.amount];
-  return moveCredit(reversal, view, {
-    movement: movement === "pay-out" ? movement : "top-up",
-    names: { ...taxReversal(view, { user: owner, payment: corrects, before, after }), corrects },
-    limit: movement === "top-up" && isInUse && !user.closed ? "overdraft" : "none",
-  });
-}
-
 function carryOver(command: Command<"carry-over">, view: View): { balance: Money } | Refusal {
   if (command.amount === 0) return badInput("amount", "not-zero");
   const names = markCarriedOver(view, command.user, command.amount);
@@ -247,26 +168,40 @@ function adjust(command: Command<"adjust">, view: View): { balance: Money } | Re
   return amount === 0 ? { balance: toBalance } : bookCorrection({ ...command, amount }, view);
 }
 
-/** `corrects` is the row of a correction that this one takes back. */
-function bookCorrection(
-  command: MovementRequest & { readonly own?: true },
-  view: View,
-  corrects?: RowId,
-): { balance: Money } | Refusal {
-  const { user, amount, own } = command;
+function bookCorrection(command: Command<"adjust">, view: View): { balance: Money } | Refusal {
+  const { user, amount, own, pocket } = command;
   if (amount === 0) return badInput("amount", "not-zero");
+  if (pocket && amount > 0) return badInput("pocket", "takes-only");
   const account = computeCurrentCredit(view, user, view.today)?.account;
-  const split = account && !own ? splitCorrection(account, amount, view.today) : undefined;
-  const rowFields = split && split.grants.length > 0 ? { grants: split.grants } : {};
+  const grants = account && !own ? splitCorrection(account, amount, view.today, pocket) : [];
+  if (pocket === "free" && sumOfGrants(grants) < -amount)
+    return badInput("amount", "most-money", { total: sumOfGrants(grants) });
   // A failed sale is refunded even if the buyer's visit has ended since.
   const isFailedSale = own && amount > 0 && command.by.kind === "box";
-  const limit = isFailedSale || corrects ? { limit: "none" as const } : {};
-  const names = { ...rowFields, ...defined({ corrects }) };
-  const moved = moveCredit(command, view, { movement: "correction", names, ...limit });
+  const names = grants.length > 0 ? { grants } : {};
+  return postCorrection(command, view, { names, limit: isFailedSale ? "none" : "overdraft" });
+}
+
+export interface CorrectionTerms {
+  readonly names: Pick<MoneyRow, "grants" | "corrects">;
+  readonly limit: DebitLimit;
+}
+
+/** Books a correction whose part of free credit is decided, and keeps count of what corrections have taken. */
+export function postCorrection(
+  command: MovementRequest & { readonly own?: true },
+  view: View,
+  terms: CorrectionTerms,
+): { balance: Money } | Refusal {
+  const { user, amount, own } = command;
+  const account = computeCurrentCredit(view, user, view.today)?.account;
+  const moved = moveCredit(command, view, { movement: "correction", ...terms });
   if (isRefusal(moved) || !account) return moved;
   const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
   markNewDebt(view, account, after);
-  if (split) view.put(keys.account(after.id), { ...after, ...defined({ corrected: split.corrected }) });
+  if (own) return moved;
+  const corrected = noteCorrection(account, amount, terms.names.grants ?? [], view.today);
+  view.put(keys.account(after.id), { ...after, ...defined({ corrected }) });
   return moved;
 }
 

@@ -6,7 +6,7 @@ import { sumPayments } from "#books/reports/payment-sums.ts";
 import type { RowId } from "#domain/ids.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { postRow } from "#domain/money/postings.ts";
-import { isSettlement } from "#domain/money/settlement.ts";
+import { canTakeBack } from "#domain/money/take-back.ts";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
 import { type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
@@ -39,22 +39,24 @@ test("a leaver's pay-out is taken back once, by any operator, and leaves the tak
   const { people, statement, undo, owed } = await addLeaver(it);
   await must(it.web, "POST /pay-outs", { people, reference: reason });
   const [payOut, payment] = await statement();
-  assert.deepEqual([payOut?.undoFor, payment?.undoFor], [people[0]?.id, undefined]);
+  assert.deepEqual([payOut?.undoFor, payment?.undoFor], [people[0]?.id, people[0]?.id]);
   assert.deepEqual((await undo(payOut, await signInBrowser(it, "other", ["administrator"]))).failed, []);
   await undo(payOut);
   assert.equal(await owed(), amount);
 
   const rows = await statement();
   assert.deepEqual(rows.map(movementLabelOf), ["money.pay-out-undone", "money.pay-out", "money.top-up"]);
-  assert.ok(rows.every(({ undoFor }) => undoFor === undefined));
-  for (const row of [rows[0], payment]) assert.equal((await undo(row)).code, "cannot-undo");
+  assert.deepEqual(
+    rows.map(({ undoFor, undone }) => undone ?? undoFor),
+    [undefined, true, people[0]?.id],
+  );
+  assert.equal((await undo(rows[0])).code, "cannot-undo");
 
   const books = new BooksFile(":memory:");
   t.after(() => books.close());
   books.append(it.box.world.rows.slice(before), { incarnation: "i", revision: 1 });
   assert.deepEqual(sumPayments(books, { from: 0, to: Date.UTC(2100, 0) }).lines, [
     { account: "cash", payments: 1, taken: amount, returned: 0 },
-    { account: "payouts", payments: 0, taken: 0, returned: 0 },
   ]);
   const [paid, back] = it.box.world.rows.filter(isMoneyRow).slice(-2).map(postRow);
   assert.deepEqual([back?.kind, back?.isReversed], ["pay-out", true]);
@@ -85,27 +87,6 @@ test("a leaver's credit that a correction took by mistake is theirs again", asyn
   assert.equal(await owed(), amount);
 });
 
-test("a payment to the wrong person leaves the takings, while it is the last row of their open account", async (t) => {
-  await using it = await startTestApi();
-  const before = it.box.world.rows.length;
-  const { id } = await must(it.web, "POST /users", { login: "milo" });
-  for (const paid of [10_000, amount])
-    await must(it.web, "POST /users/milo/top-ups", { amount: paid, reason });
-  const [last, earlier] = (await must(it.web, "GET /ledger/statements/milo")).rows;
-  assert.deepEqual([last.undoFor, earlier.undoFor], [id, undefined]);
-  const undo = (row: string) => ask(it.web, "POST /top-ups/reversals", { row, users: [id], reason });
-  assert.equal((await undo(earlier.id)).json.code, "cannot-undo");
-  assert.deepEqual((await undo(last.id)).json.done, [id]);
-  const books = new BooksFile(":memory:");
-  t.after(() => books.close());
-  books.append(it.box.world.rows.slice(before), { incarnation: "i", revision: 1 });
-  const [line] = sumPayments(books, { from: 0, to: Date.UTC(2100, 0) }).lines;
-  assert.deepEqual(
-    [(line?.taken ?? 0) - (line?.returned ?? 0), (await must(it.web, "GET /users/milo")).balance],
-    [10_000, 10_000],
-  );
-});
-
 test("undoing a debtor's payment brings the debt back, and a list's payment is left to the list", async () => {
   await using it = await startTestApi();
   const { id } = await must(it.web, "POST /users", { login: "milo", limited: false });
@@ -119,7 +100,7 @@ test("undoing a debtor's payment brings the debt back, and a list's payment is l
   assert.deepEqual(it.box.world.breaches(), []);
   const [row] = it.box.world.rows.filter(isMoneyRow).slice(-2);
   const listed = { ...(row ?? assert.fail()), id: `named.0123.${id}.1/0` as RowId };
-  assert.equal(isSettlement(listed, { isLast: true, isClosed: false }), false);
+  assert.equal(canTakeBack(listed, { isLast: true, isClosed: false }), false);
 });
 
 test("a pay-out stays once the person is erased, and the refusal says why", async () => {

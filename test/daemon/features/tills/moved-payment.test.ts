@@ -58,7 +58,7 @@ test("a cashier moves cash that is partly spent, once, and the drawer's count ha
   t.after(() => books.close());
   t.after(() => rmSync(folder, { recursive: true }));
   books.file.append(rows, { incarnation: "i", revision: 1 });
-  assert.deepEqual(books.tillReversals(till), [{ paidLine: 2, line: 4, amount: 100_000 }]);
+  assert.deepEqual(books.tillReversals(till), [{ paidLine: 2, line: 4, countsAt: 4, amount: 100_000 }]);
 });
 
 test("a cashier cannot take spent cash out of the drawer by moving it first", async () => {

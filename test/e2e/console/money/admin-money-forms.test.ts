@@ -135,7 +135,7 @@ test("the console records a former user's remaining credit as paid out, and undo
 
   await page.goto(leaversPage);
   const undo = { name: say("fr", "payouts.undo") };
-  await page.getByRole("button", undo).click();
+  await page.getByRole("button", undo).first().click();
   await page.getByRole("dialog").getByLabel(say("fr", "admin.credit.reason")).fill("Virement rejeté");
   await picture("pay-out-undo");
   await page.getByRole("dialog").getByRole("button", undo).click();

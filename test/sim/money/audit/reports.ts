@@ -1,5 +1,6 @@
 // Checks that every sum of money in a report is the sum of the ledger's legs in its period, and that the reports of
 // a whole life count all the paper that came out.
+import { firstPaymentOf } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import type { ReportLine, ReportSums } from "#domain/reports/report.ts";
 import {
@@ -73,10 +74,24 @@ export class ReportCheck implements Check {
       this.#expect(`${field} of ${line}`, shown?.[field] ?? 0, due[field]);
   }
 
-  #checkTransactions({ transactions, takings, payments: lines }: Reports, rows: readonly MoneyRow[]): void {
+  /** An undo counts on the day on which the money came, unless it moves that money or finds its month closed. */
+  #dateTakings(row: MoneyRow): number {
+    const { rows } = this.#records;
+    const isPayment = row.kind === "top-up" || row.means === "pay-out";
+    if (!isPayment || !row.corrects || rows.has(`moved.${row.corrects}/0`)) return row.at;
+    const { at } = rows.get(firstPaymentOf(row.corrects)) ?? row;
+    for (const earlier of rows.values()) {
+      if (earlier === row) break;
+      if (earlier.kind === "audit" && at < (earlier.closing?.to ?? 0)) return row.at;
+    }
+    return at;
+  }
+
+  #checkTransactions({ from, to, transactions, takings, payments: lines }: Reports, rows: readonly MoneyRow[]): void {
     const payments = sum(rows.filter(({ kind }) => kind === "top-up").map(paidIn));
-    const moneyLegs = rows
+    const moneyLegs = moneyRows([...this.#records.rows.values()])
       .filter(({ kind }) => kind === "top-up" || kind === "adjustment")
+      .filter((row) => this.#dateTakings(row) >= from && this.#dateTakings(row) < to)
       .flatMap(({ legs }) => legs.filter(({ account }) => /^(till\..*|cash|online|payouts)$/.test(account)));
     this.#expect(
       "the takings of the period",
