@@ -1,10 +1,11 @@
 // The ledger's SQLite file. Only `Keeper` (`ledger-writer.ts`) appends to it; a row is stored once and never
 // removed.
-import { firstPaymentOf, type RowId } from "#domain/ids.ts";
+
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "#domain/bug.ts";
 import { errorMessage } from "#domain/error-message.ts";
+import { firstPaymentOf, type RowId } from "#domain/ids.ts";
 import { type AlertRow, isPosted, type Row } from "#domain/money/ledger.ts";
 import { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
 import { TitleCipher } from "#runtime/crypto/title-cipher.ts";

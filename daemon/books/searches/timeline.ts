@@ -1,7 +1,14 @@
 // Queries a user's timeline from the ledger, newest first: ended jobs, refused or stopped attempts, payments,
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
-import { type AttemptRow, type JobEnd, type JobRow, joiningActPrefix, type MoneyRow, type TimelineState } from "#domain/money/ledger.ts";
+import {
+  type AttemptRow,
+  type JobEnd,
+  type JobRow,
+  joiningActPrefix,
+  type MoneyRow,
+  type TimelineState,
+} from "#domain/money/ledger.ts";
 import { buildOwnerCondition, withCurrentActivity } from "../job-moves.ts";
 import type { BooksFile } from "../ledger-database.ts";
 

@@ -201,18 +201,21 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
     measure: (core, { params, body }) => userCreditSize(core, params.login, body.amount),
     amount: (_, { body }) => body.amount,
     handle: (core, { params, body, by, id, session }) =>
-      withUser(core, params.login, (user) =>
-        checkNewCredit(core, { id, user: user.id, amount: body.amount }) ??
-        core.accounting.execute({
-          name: "top-up",
-          by,
-          id,
-          user: user.id,
-          amount: body.amount,
-          reason: body.reason,
-          // A page repeats a request only at the address from which it came.
-          onlyHere: body.onlyHere ?? session !== undefined,
-        }),
+      withUser(
+        core,
+        params.login,
+        (user) =>
+          checkNewCredit(core, { id, user: user.id, amount: body.amount }) ??
+          core.accounting.execute({
+            name: "top-up",
+            by,
+            id,
+            user: user.id,
+            amount: body.amount,
+            reason: body.reason,
+            // A page repeats a request only at the address from which it came.
+            onlyHere: body.onlyHere ?? session !== undefined,
+          }),
       ),
   },
 

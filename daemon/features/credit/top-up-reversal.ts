@@ -61,12 +61,25 @@ async function takeBackRow(
   const rows = await readRowsSince(core, user, row);
   const booked = rows.find((each) => each.id === row && each.user === user);
   if (booked?.till && canTakeBack(booked, { isLast: false, isClosed: false }))
-    return core.accounting.execute({ name: "take-back", ...common, id, till: booked.till.name, payment: row });
+    return core.accounting.execute({
+      name: "take-back",
+      ...common,
+      id,
+      till: booked.till.name,
+      payment: row,
+    });
   // The command itself answers a repeat of this request.
   const undo = findUndoneRows(rows).get(row);
   if (undo && undo.id !== rowId(id, 0)) return refuse("cannot-undo", { undone: 1 });
   const after = booked && rows.find((each) => each.user === user)?.legs[0]?.n;
-  return core.accounting.execute({ name: "take-back-top-up", ...common, id, user, row, ...defined({ after }) });
+  return core.accounting.execute({
+    name: "take-back-top-up",
+    ...common,
+    id,
+    user,
+    row,
+    ...defined({ after }),
+  });
 }
 
 const rowsPerRead = 200;
@@ -76,7 +89,7 @@ async function readRowsSince({ accounting, books }: Core, user: UserId, row: Row
   const heir = accounting.query({ name: "user", id: user })?.joinedTo;
   const joined = heir ? [heir] : [];
   const rows: MoneyRow[] = [];
-  for (;; await yieldToEventLoop()) {
+  for (; ; await yieldToEventLoop()) {
     const before = rows.at(-1)?.id;
     const page = books.statement(userAccount(user), { limit: rowsPerRead, joined, ...defined({ before }) });
     rows.push(...page);

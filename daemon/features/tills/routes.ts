@@ -197,7 +197,10 @@ const line = z
     forms: forms.partial().exactOptional(),
     late: optionalFlag.describe("The line arrived after its day had been closed."),
     undispensed: optionalFlag.describe("Change that was booked but did not come out."),
-    corrects: z.int().exactOptional().describe("In the correction of a count: the line that this one amends."),
+    corrects: z
+      .int()
+      .exactOptional()
+      .describe("In the correction of a count: the line that this one amends."),
     closing: z
       .object({
         span: z.enum(closingSpans),

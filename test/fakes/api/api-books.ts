@@ -287,7 +287,7 @@ export function fakePaymentBooks(world: Pick<World, "rows">): RecordParts["books
   };
 }
 
-function readFromLedger<Found>({ rows }: World, read: (file: BooksFile) => Found): Found {
+export function readFromLedger<Found>({ rows }: World, read: (file: BooksFile) => Found): Found {
   const file = new BooksFile(":memory:");
   file.append(rows, { incarnation: "i", revision: 1 });
   const found = read(file);

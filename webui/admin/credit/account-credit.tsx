@@ -90,7 +90,11 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
     ({ until, pocket, ...body }: CreditFields, key) => {
       if (kind === "top-up") return callApi("POST /api/v1/users/{login}/top-ups", { params, body, key });
       if (kind === "adjustment")
-        return callApi("POST /api/v1/users/{login}/adjustments", { params, body: { ...body, ...defined({ pocket }) }, key });
+        return callApi("POST /api/v1/users/{login}/adjustments", {
+          params,
+          body: { ...body, ...defined({ pocket }) },
+          key,
+        });
       const gift = { ...body, ...(until === "" ? {} : { until }) };
       return callApi("POST /api/v1/users/{login}/grants", { params, body: gift, key });
     },
@@ -111,7 +115,12 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
 function CreditForm({ user, act: { kind, amount: first }, close }: Props & { readonly act: CreditAct }) {
   const { say, money } = useWords();
   const usualReason = { "top-up": say("people.credit.reason"), grant: say("gift.reason"), adjustment: "" };
-  const form = useFields<CreditFields>({ amount: first ?? 0, reason: usualReason[kind], until: "", pocket: undefined });
+  const form = useFields<CreditFields>({
+    amount: first ?? 0,
+    reason: usualReason[kind],
+    until: "",
+    pocket: undefined,
+  });
   const { amount, reason } = form.values;
   const takes = kind === "adjustment" && amount < 0;
   const held = { own: user.own, free: user.grants.reduce((sum, grant) => sum + grant.amount, 0) };

@@ -147,7 +147,11 @@ export function RecountForm({ till, count, name, close }: RecountProps) {
           data-autofocus={i === 0 || undefined}
         />
       ))}
-      <MoneyInput label={say("till.left")} description={say("till.recount.left.hint")} onAmount={form.set("left")} />
+      <MoneyInput
+        label={say("till.left")}
+        description={say("till.recount.left.hint")}
+        onAmount={form.set("left")}
+      />
       <ReasonInput {...form.bind("reason")} />
       <FormFoot label={say("till.recount")} />
     </Form>

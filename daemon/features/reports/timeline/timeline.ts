@@ -24,7 +24,12 @@ import type { Money } from "#domain/money/money.ts";
 import { isOwnerless } from "#domain/money/moved-charge.ts";
 import { listOwnAccounts, type User } from "#domain/people/user.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
-import { bookBeforeStatement, describeMovementReason, summarizeJobMoney, withCurrentPayer } from "#features/credit/index.ts";
+import {
+  bookBeforeStatement,
+  describeMovementReason,
+  summarizeJobMoney,
+  withCurrentPayer,
+} from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
 import { byNameOf } from "#http/person-names.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";

@@ -3,7 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import { type TillName, type UserId, userAccount } from "#domain/ids.ts";
 import type { Account } from "#domain/money/account.ts";
-import { type Pocket, noteCorrection, splitCorrection } from "#domain/money/correction.ts";
+import { noteCorrection, type Pocket, splitCorrection } from "#domain/money/correction.ts";
 import { haveSameExpiry, isGrantExpired, listRemainingGrants, sumOfGrants } from "#domain/money/grant.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";

@@ -1,28 +1,40 @@
 // Tests taking back a gift, a payment or a correction on its own line, and the checks that prevent such mistakes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { readTimeline } from "#books/searches/timeline.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
 import { dayMs } from "#domain/time-units.ts";
 import type { StatementRow } from "#features/credit/routes/ledger.ts";
 import { startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { readFromLedger } from "#test/fakes/api/api-books.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { createSteppingClock } from "#test/fakes/clock.ts";
 
 const reason = "Desk";
 
 /** Pia has paid in 11.20. */
 async function startWithPia() {
-  const it = await startTestApi();
+  const clock = createSteppingClock();
+  let skipped = 0;
+  const it = await startTestApi(undefined, fakeBox({ ...clock, now: () => clock.now() + skipped }));
   const { socket } = it;
   const { id } = await must(socket, "POST /users", { login: "pia" });
   const book = (what: string, amount: number, more = {}, key?: string) =>
     ask(socket, `POST /users/pia/${what}`, { amount, reason, ...more }, key);
   await book("top-ups", 112_000, {}, "key-of-payment");
-  const statement = async (): Promise<StatementRow[]> => (await must(socket, "GET /ledger/statements/pia")).rows;
+  const statement = async (): Promise<StatementRow[]> =>
+    (await must(socket, "GET /ledger/statements/pia")).rows;
   return {
     it,
     id,
     book,
+    skip: (ms: number) => {
+      skipped += ms;
+    },
     statement,
-    rowOf: async (amount: number) => (await statement()).findLast((row) => row.amount === amount) ?? assert.fail(),
+    rowOf: async (amount: number) =>
+      (await statement()).findLast((row) => row.amount === amount) ?? assert.fail(),
     undo: async ({ id: row }: StatementRow) =>
       (await ask(socket, "POST /top-ups/reversals", { row, users: [id], reason })).json,
     pockets: async (): Promise<number[]> => {
@@ -40,7 +52,8 @@ test("a gift is taken back after later entries, once, and leaves the person's ow
   await pia.book("top-ups", 10_000);
   const gift = await pia.rowOf(200_000);
   assert.deepEqual(gift.undo, { own: 0, free: -170_000, spentOwn: 0, spentFree: 30_000 });
-  for (const _click of [1, 2]) assert.deepEqual(await pia.undo(gift), { done: [pia.id], failed: [], spent: 30_000 });
+  for (const _click of [1, 2])
+    assert.deepEqual(await pia.undo(gift), { done: [pia.id], failed: [], spent: 30_000 });
   assert.deepEqual(await pia.pockets(), [122_000, 0]);
   assert.equal((await pia.rowOf(200_000)).undone, true);
 });
@@ -75,7 +88,10 @@ test("a correction takes the money that it names, and its undo returns each part
   await using pia = await startWithPia();
   await pia.book("grants", 200_000);
   assert.equal((await pia.book("adjustments", -210_000, { pocket: "free" })).json.code, "bad-input");
-  assert.equal((await pia.book("adjustments", -120_000, { pocket: "own" })).json.code, "account-limit-reached");
+  assert.equal(
+    (await pia.book("adjustments", -120_000, { pocket: "own" })).json.code,
+    "account-limit-reached",
+  );
   assert.equal((await pia.book("adjustments", 10_000, { pocket: "free" })).json.code, "bad-input");
   await pia.book("adjustments", -180_000);
   assert.deepEqual(await pia.pockets(), [0, 132_000]);
@@ -91,10 +107,15 @@ test("a gift to an account that was joined since is taken from its heir, whose h
   const { socket } = pia.it;
   await pia.book("grants", 20_000);
   const gift = await pia.rowOf(20_000);
-  await must(socket, "POST /users", { login: "pia2" });
-  await must(socket, "POST /users/pia2/joins", { from: "pia" });
-  const { entries } = await must(socket, "GET /users/pia2/timeline");
-  assert.deepEqual(entries.map(({ amount }: StatementRow) => amount).sort(), [112_000, 20_000]);
+  const { id: user } = await must(socket, "POST /users", { login: "pia2" });
+  await must(socket, "POST /users/pia/join", { into: "pia2" });
+  const history = readFromLedger(pia.it.box.world, (books) =>
+    readTimeline(books, { user, joined: [pia.id], limit: 9 }),
+  );
+  assert.deepEqual(
+    history.map(({ row }) => isMoneyRow(row) && row.legs[0]?.amount),
+    [20_000, 112_000],
+  );
   assert.deepEqual((await pia.undo(gift)).done, [pia.id]);
   const { own, balance } = await must(socket, "GET /users/pia2");
   assert.deepEqual([own, balance], [112_000, 112_000]);
@@ -102,9 +123,9 @@ test("a gift to an account that was joined since is taken from its heir, whose h
 
 test("a person's history shows that free credit has ended before anybody reads the statement", async () => {
   await using pia = await startWithPia();
-  const { socket, box } = pia.it;
+  const { socket } = pia.it;
   await pia.book("grants", 20_000);
-  box.clock.advance(400 * dayMs);
+  pia.skip(400 * dayMs);
   const [latest] = (await must(socket, "GET /users/pia/timeline")).entries;
   assert.deepEqual([latest.amount, latest.sentence], [-20_000, "Free credit ended"]);
 });
@@ -120,10 +141,12 @@ test("a payment or a gift of less than a cent is refused, unless it settles a de
     (await pia.book("grants", 5)).json.detail,
     (await ask(socket, "POST /tills/desk/payments", { login: "pia", amount: 5 })).json.detail,
     (await ask(socket, "POST /gifts", { to: { users }, amount: 5, reason })).json.detail,
-    (await must(socket, "POST /users/acts", { users, what: { act: "top-up", amount: 5, reason } })).failed[0].sentence,
+    (await must(socket, "POST /users/acts", { users, what: { act: "top-up", amount: 5, reason } })).failed[0]
+      .sentence,
   ];
   for (const sentence of sentences) assert.match(sentence, /0\.01 at least.*ten-thousandths/);
   await must(socket, "PATCH /users/pia", { limited: false });
   await pia.book("adjustments", -112_005);
-  for (const _try of [1, 2]) assert.deepEqual((await pia.book("top-ups", 5, {}, "key-of-debt")).json, { balance: 0 });
+  for (const _try of [1, 2])
+    assert.deepEqual((await pia.book("top-ups", 5, {}, "key-of-debt")).json, { balance: 0 });
 });

@@ -341,7 +341,13 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "close-till": ["the box", { till: desk.name, counted: noAmounts, left: money(0) }],
   "correct-till-count": [
     "an administrator",
-    { till: desk.name, count: 1, lines: 1, recount: { line: 1, counted: noAmounts, left: money(0) }, reason: "Typo" },
+    {
+      till: desk.name,
+      count: 1,
+      lines: 1,
+      recount: { line: 1, counted: noAmounts, left: money(0) },
+      reason: "Typo",
+    },
   ],
   "explain-till-shortage": ["an administrator", { till: desk.name, line: 1, reason: "Wrong change" }],
   "close-till-periods": ["the box", { till: desk.name }],

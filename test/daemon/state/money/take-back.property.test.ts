@@ -29,7 +29,12 @@ const stepOf = <Kind>(kinds: readonly Kind[]): fc.Arbitrary<Step<Kind>> =>
 function createSite(): Bursary {
   const site = new Bursary();
   site.world.must({ name: "change-user", by, user: amelie, change: { overdraft: money(100 * euro) } });
-  const quota = { owner: { kind: "user", name: amelie }, span: "year", zone, limits: { pages: 1_000 } } as const;
+  const quota = {
+    owner: { kind: "user", name: amelie },
+    span: "year",
+    zone,
+    limits: { pages: 1_000 },
+  } as const;
   site.world.must({ name: "set-quota", by, quota });
   return site;
 }
@@ -45,14 +50,27 @@ function take(site: Bursary, { kind, n }: Step): RowId {
     site.world.must({ name: "top-up", ...booking, till: { name: desk.name, form: "cash" } });
   else if (kind === "raise") site.world.must({ name: "adjust", ...booking });
   else if (kind === "cut") site.world.must({ name: "adjust", ...booking, amount: money(-booking.amount) });
-  else site.world.must({ name: "grant-credit", ...booking, zone, next: kind === "gift" ? "2098-01-01" : "2099-01-01" });
+  else
+    site.world.must({
+      name: "grant-credit",
+      ...booking,
+      zone,
+      next: kind === "gift" ? "2098-01-01" : "2099-01-01",
+    });
   return rowId(id, 0);
 }
 
 /** Returns how much of the row was said to be spent. */
 function takeBack(site: Bursary, { kind, n }: Step<Booking>, row: RowId): number {
   if (kind === "till payment") return isRefusal(site.takeBack(row)) ? assert.fail() : 0;
-  const undo = { by, id: takeBackCommandId(row), user: amelie, row, after: site.account(amelie).n, reason: "Typo" };
+  const undo = {
+    by,
+    id: takeBackCommandId(row),
+    user: amelie,
+    row,
+    after: site.account(amelie).n,
+    reason: "Typo",
+  };
   const outcome = site.world.execute({ name: "take-back-top-up", ...undo });
   if (!isRefusal(outcome)) return outcome.spent ?? 0;
   assert.deepEqual(outcome, { refused: "cannot-undo", with: { spent: 1 } });
@@ -69,16 +87,21 @@ function readTakings({ world }: Bursary, first: number, span = dayMs): unknown[]
   const books = new BooksFile(":memory:");
   books.append(world.rows, { incarnation: "i", revision: 1 });
   const days = [];
-  for (let from = first; from <= world.now; from += span) days.push(sumPayments(books, { from, to: from + span }).lines);
+  for (let from = first; from <= world.now; from += span)
+    days.push(sumPayments(books, { from, to: from + span }).lines);
   books.close();
   return days;
 }
 
 test("a row that is taken back leaves pockets, quotas and takings as without it, or says what was spent", async () => {
   const story = fc.record({
-    before: fc.array(stepOf([...bookings.filter((kind) => kind !== "cut"), "print", "night"] as const), { maxLength: 4 }),
+    before: fc.array(stepOf([...bookings.filter((kind) => kind !== "cut"), "print", "night"] as const), {
+      maxLength: 4,
+    }),
     mistake: stepOf(bookings),
-    after: fc.array(stepOf(["payment", "till payment", "gift", "longer gift", "print", "night"] as const), { maxLength: 5 }),
+    after: fc.array(stepOf(["payment", "till payment", "gift", "longer gift", "print", "night"] as const), {
+      maxLength: 5,
+    }),
   });
   const leavesNoTrace = fc.property(story, ({ before, mistake, after }) => {
     const [right, wrong] = [createSite(), createSite()];
@@ -96,7 +119,8 @@ test("a row that is taken back leaves pockets, quotas and takings as without it,
     if (isGift) assert.equal(wrong.pockets(amelie)[0], ownBefore);
     // A print takes free credit first, so it can have taken other money than it would have without the mistake.
     const hasPrinted = after.some(({ kind }) => kind === "print");
-    if (!hasPrinted || !(isGift || mistake.kind === "cut")) assert.deepEqual(grants, right.account(amelie).grants);
+    if (!hasPrinted || !(isGift || mistake.kind === "cut"))
+      assert.deepEqual(grants, right.account(amelie).grants);
     if (hasPrinted) assert.notDeepEqual(listQuotas(wrong), []);
     assert.deepEqual(listQuotas(wrong), listQuotas(right));
     assert.deepEqual(readTakings(wrong, start), readTakings(right, start));
@@ -113,7 +137,11 @@ test("a payment that is taken back after its month was closed lowers the takings
   const to = start + 40 * dayMs;
   site.wait(41);
   const month = new Date(start).toISOString().slice(0, 7);
-  site.world.must({ name: "close-month", by, closing: { month, from: start, to, zone, budgets: [] } });
+  site.world.must({
+    name: "close-month",
+    by,
+    closing: { month, from: start, to, zone, currency: "EUR", site: "School", budgets: [], silentBoxes: [] },
+  });
   takeBack(site, payment, row);
   assert.deepEqual(readTakings(site, start, to - start), [
     [{ account: "cash", payments: 1, taken: euro, returned: 0 }],

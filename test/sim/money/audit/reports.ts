@@ -1,6 +1,5 @@
 // Checks that every sum of money in a report is the sum of the ledger's legs in its period, and that the reports of
 // a whole life count all the paper that came out.
-import { firstPaymentOf } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import type { ReportLine, ReportSums } from "#domain/reports/report.ts";
 import {
@@ -79,7 +78,7 @@ export class ReportCheck implements Check {
     const { rows } = this.#records;
     const isPayment = row.kind === "top-up" || row.means === "pay-out";
     if (!isPayment || !row.corrects || rows.has(`moved.${row.corrects}/0`)) return row.at;
-    const { at } = rows.get(firstPaymentOf(row.corrects)) ?? row;
+    const { at } = rows.get(row.corrects.replace(/^(?:moved\.)*(.*?\/\d+)(?:\/0)*$/, "$1")) ?? row;
     for (const earlier of rows.values()) {
       if (earlier === row) break;
       if (earlier.kind === "audit" && at < (earlier.closing?.to ?? 0)) return row.at;
@@ -87,7 +86,10 @@ export class ReportCheck implements Check {
     return at;
   }
 
-  #checkTransactions({ from, to, transactions, takings, payments: lines }: Reports, rows: readonly MoneyRow[]): void {
+  #checkTransactions(
+    { from, to, transactions, takings, payments: lines }: Reports,
+    rows: readonly MoneyRow[],
+  ): void {
     const payments = sum(rows.filter(({ kind }) => kind === "top-up").map(paidIn));
     const moneyLegs = moneyRows([...this.#records.rows.values()])
       .filter(({ kind }) => kind === "top-up" || kind === "adjustment")
