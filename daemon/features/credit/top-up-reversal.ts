@@ -27,7 +27,7 @@ export async function takeBackTopUps(
   core: Core,
   { key, row, users, reason }: TopUpReversal,
   { by, language }: Omit<ActRequest, "id">,
-): Promise<(BulkResultView & { spent?: Money }) | Refusal> {
+): Promise<(BulkResultView & { spent?: number }) | Refusal> {
   const { accounting } = core;
   const nameOf = (id: UserId): string => accounting.query({ name: "user", id })?.name ?? id;
   if (row !== undefined) {
@@ -39,17 +39,21 @@ export async function takeBackTopUps(
   }
   if (key === undefined) return badInput("key", "key");
   const request = requestCommandId(callerNameOf(by), key);
+  let spent = 0;
   const takeBack = async (user: UserId, payment: CommandId): Promise<Refusal | undefined> => {
     const reversal = { by, id: undoIdOf(payment), user, reason };
     const outcome = await accounting.execute({ name: "take-back-top-up", payment, ...reversal });
-    return isRefusal(outcome) ? outcome : undefined;
+    if (isRefusal(outcome)) return outcome;
+    spent += outcome.spent ?? 0;
+    return undefined;
   };
   // A bulk action has one command for each user. A request for one user is itself the command.
   const act = async (user: UserId): Promise<Refusal | undefined> => {
     const refusal = await takeBack(user, `${request}.${user}` as CommandId);
     return refusal?.refused === "no-such-thing" ? takeBack(user, request) : refusal;
   };
-  return applyToEach(core, language, users as UserId[], act, nameOf);
+  const result = await applyToEach(core, language, users as UserId[], act, nameOf);
+  return spent > 0 ? { ...result, spent } : result;
 }
 
 async function takeBackRow(

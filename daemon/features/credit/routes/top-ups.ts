@@ -68,7 +68,7 @@ export const topUpRoutes = defineRoutes("people", {
       spent: moneyOut
         .exactOptional()
         .describe(
-          "With `row`: how much of it was spent. Own money becomes a debt, and free credit is not taken back.",
+          "How much of it was spent. Own money becomes a debt, and free credit is not taken back.",
         ),
     }),
   },

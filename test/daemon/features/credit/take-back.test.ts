@@ -31,6 +31,7 @@ async function startWithPia() {
     book,
     skip: (ms: number) => {
       skipped += ms;
+      it.box.world.now += ms;
     },
     statement,
     rowOf: async (amount: number) =>

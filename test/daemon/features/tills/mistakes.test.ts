@@ -6,7 +6,6 @@ import type { TillLineView } from "#features/tills/routes.ts";
 import { listOpenShortages } from "#features/tills/shortages.ts";
 import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
-import { createSteppingClock } from "#test/fakes/clock.ts";
 import { fc } from "#test/runner/properties.ts";
 
 const euro = 10_000;
@@ -37,21 +36,18 @@ async function addTill(it: ServedBox, name: string) {
 }
 
 test("undone and moved payments are neither taken nor refunded, in the takings and the closings of each day", async () => {
-  const steps = createSteppingClock();
-  let skipped = 0;
-  const clock = { ...steps, now: () => steps.now() + skipped };
-  await using it = await startFurnishedApi(clock);
-  const { deps } = it.box;
-  skipped += dayMs;
+  await using it = await startFurnishedApi();
+  const { deps, world } = it.box;
+  world.now += dayMs;
   const till = await addTill(it, "desk");
   const { id: bea } = await must(it.socket, "POST /users", { login: "bea" });
-  const days = [clock.now(), clock.now() + dayMs];
+  const days = [world.now, world.now + dayMs];
   await till.post("opening", { float: 0 });
   await till.post("reversals", { payment: await till.pay(50 * euro) });
   await till.pay(44 * euro);
   const [moved, bounced] = [await till.pay(7.5 * euro), await till.pay(9 * euro)];
   await till.post("count", { cash: 60.5 * euro, left: 0 });
-  skipped += dayMs;
+  world.now += dayMs;
   await till.post("opening", { float: 0 });
   await till.post("reversals", { payment: moved, to: "bea", reason });
   await till.post("reversals", { payment: bounced, reason });

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { money } from "#domain/money/money.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { addPerson, printJob, until } from "#test/e2e/support/box-process.ts";
 import { waitForAmount } from "#test/e2e/support/browser/amounts.ts";
@@ -155,4 +156,54 @@ test("credit offered to a new guest is not the guest's own money", { skip, timeo
   const [login = ""] = /invite-\d{5}/.exec((await form.getByRole("article").textContent()) ?? "") ?? [];
   const { name, balance, own } = await fetchUser(box, login);
   assert.deepEqual([name, balance, own], ["Ada King", 20_000, 0]);
+});
+
+test("a gift is undone on its line, a correction asks which money it takes, and a count is corrected", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "pia");
+  await box.quoin("topup", "pia", "11.20", "--reason", "Accueil");
+  const gift = { params: { login: "pia" }, body: { amount: money(200_000), reason: "Projet" }, once: "gift-of-pia" };
+  await box.client.call("POST /api/v1/users/{login}/grants", gift);
+  const { page, picture } = await consoleOn("/admin/accounts/pia?tab=statement");
+  const look = async (name: string) => {
+    await picture(name);
+    const size = page.viewportSize() ?? assert.fail();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.waitForTimeout(700);
+    await picture(`${name}-phone`);
+    await page.setViewportSize(size);
+  }; // LOOK
+  const form = page.getByRole("dialog");
+  const send = async (name: string | RegExp): Promise<void> => {
+    await form.getByLabel(say("fr", "admin.credit.reason")).fill("Erreur de saisie");
+    await look(`tb-${n++}`); // LOOK
+    await form.getByRole("button", { name }).click();
+    await form.waitFor({ state: "detached" });
+    await look(`tb-${n++}`); // LOOK
+  };
+  let n = 0; // LOOK
+  await page.getByRole("button", { name: /actions/ }).first().click();
+  await page.getByRole("menuitem", { name: say("fr", "admin.credit.adjustment") }).click();
+  await form.getByLabel(say("fr", "admin.credit.amount")).fill("-3");
+  await form.getByRole("radio", { name: /Crédit offert/ }).check();
+  await send(/Corriger de/);
+  const undo = say("fr", "payouts.undo");
+  await page.getByRole("row", { name: /Projet/ }).getByRole("button", { name: undo }).click();
+  await form.getByText(/3,00.*pas reprise/).waitFor();
+  await send(undo);
+  assert.partialDeepStrictEqual(await fetchUser(box, "pia"), { own: 112_000, balance: 112_000 });
+
+  const params = { till: "desk" };
+  await box.client.call("PUT /api/v1/tills/{till}", { params, body: {} });
+  await box.client.call("POST /api/v1/tills/{till}/opening", { params, body: { float: money(500_000) }, once: "opening-1" });
+  await box.client.call("POST /api/v1/tills/{till}/count", { params, body: { cash: money(5_000_000) }, once: "counting-1" });
+  await page.goto(new URL("/admin/cash-desk/closings", page.url()).href);
+  await page.getByRole("button", { name: say("fr", "till.recount") }).click();
+  await form.getByLabel(say("fr", "till.form.cash")).fill("50");
+  await send(say("fr", "till.recount"));
+  const { lines } = await box.client.call("GET /api/v1/tills/{till}/lines", { params, query: { closings: "true" } });
+  assert.equal(lines[0]?.difference, 0);
 });
