@@ -74,6 +74,7 @@ const tillLine = z.object({
   forms: amounts.partial().exactOptional(),
   late: optionalFlag.describe("The line arrived after its day had been closed."),
   undispensed: optionalFlag.describe("Change that was booked but did not come out."),
+  corrects: optionalInt.describe("In the correction of a count: the line that this one amends."),
   closing: z
     .object({
       span: z.enum(closingSpans),

@@ -39,6 +39,7 @@ import type { PaymentCommands } from "#state/decide/money/payments.ts";
 import type { RefundCommands } from "#state/decide/money/refund.ts";
 import type { RefundRequestCommands } from "#state/decide/money/refund-requests.ts";
 import type { SuspenseCommands } from "#state/decide/money/suspense-clearing.ts";
+import type { TakeBackCommands } from "#state/decide/money/take-backs.ts";
 import type { TillCountCommands } from "#state/decide/money/till-opening-and-closing.ts";
 import type { TillShortageCommands } from "#state/decide/money/till-shortages.ts";
 import type { TillCommands } from "#state/decide/money/tills.ts";
@@ -56,6 +57,7 @@ import { box, type World } from "./world.ts";
 const letters = { kind: "department", name: "letters" } as const;
 
 type MoneyCommands = CreditCommands &
+  TakeBackCommands &
   BudgetCommands &
   HeldPaymentCommands &
   SuspenseCommands &
@@ -168,7 +170,7 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     by,
     till: desk.name,
     count: 1,
-    lines: world.get(keys.tillState(desk.name))?.lines ?? 0,
+    lines: (world.get(keys.tillState(desk.name)) as TillState | undefined)?.lines ?? 0,
     recount: { line: 1, counted: { ...noAmounts, cash: money(n + 1) }, left: money(0) },
     reason: "Typo",
   }),

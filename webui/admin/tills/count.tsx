@@ -5,12 +5,11 @@ import { useState } from "react";
 import type { TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { payForms } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
-import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Amounts = Partial<Record<(typeof payForms)[number], number | undefined>>;
 
@@ -152,7 +151,7 @@ export function RecountForm({ till, count, name, close }: RecountProps) {
         description={say("till.recount.left.hint")}
         onAmount={form.set("left")}
       />
-      <ReasonInput {...form.bind("reason")} />
+      <TextField label={say("admin.credit.reason")} {...form.bind("reason")} />
       <FormFoot label={say("till.recount")} />
     </Form>
   );

@@ -19,7 +19,7 @@ export const cashDesk = {
   "till.count.done": "Till closed: {amount} counted.",
   "till.count.sure": "Close with this difference",
   "till.recount": "Correct the count",
-  "till.recount.hint": "Enter what was really in the till.",
+  "till.recount.hint": "Enter everything that was really in the till, cheques and slips too.",
   "till.recount.left.hint": "Leave empty if it was right.",
   "till.recount.done": "Count corrected: {amount}.",
   "till.left": "Stays in the till",

@@ -22,7 +22,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.count.done": "Caisse fermée : {amount} comptés.",
   "till.count.sure": "Fermer avec cet écart",
   "till.recount": "Corriger le comptage",
-  "till.recount.hint": "Saisissez ce que la caisse contenait vraiment.",
+  "till.recount.hint": "Saisissez tout ce que la caisse contenait, chèques et tickets compris.",
   "till.recount.left.hint": "Vide : pas de changement.",
   "till.recount.done": "Comptage corrigé : {amount}.",
   "till.left": "Laissé dans la caisse",

@@ -167,24 +167,13 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
   await box.quoin("topup", "pia", "11.20", "--reason", "Accueil");
   const gift = { params: { login: "pia" }, body: { amount: money(200_000), reason: "Projet" }, once: "gift-of-pia" };
   await box.client.call("POST /api/v1/users/{login}/grants", gift);
-  const { page, picture } = await consoleOn("/admin/accounts/pia?tab=statement");
-  const look = async (name: string) => {
-    await picture(name);
-    const size = page.viewportSize() ?? assert.fail();
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.waitForTimeout(700);
-    await picture(`${name}-phone`);
-    await page.setViewportSize(size);
-  }; // LOOK
+  const { page } = await consoleOn("/admin/accounts/pia?tab=statement");
   const form = page.getByRole("dialog");
   const send = async (name: string | RegExp): Promise<void> => {
     await form.getByLabel(say("fr", "admin.credit.reason")).fill("Erreur de saisie");
-    await look(`tb-${n++}`); // LOOK
     await form.getByRole("button", { name }).click();
     await form.waitFor({ state: "detached" });
-    await look(`tb-${n++}`); // LOOK
   };
-  let n = 0; // LOOK
   await page.getByRole("button", { name: /actions/ }).first().click();
   await page.getByRole("menuitem", { name: say("fr", "admin.credit.adjustment") }).click();
   await form.getByLabel(say("fr", "admin.credit.amount")).fill("-3");
