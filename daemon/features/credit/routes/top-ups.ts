@@ -67,9 +67,7 @@ export const topUpRoutes = defineRoutes("people", {
     answer: actResult.extend({
       spent: moneyOut
         .exactOptional()
-        .describe(
-          "How much of it was spent. Own money becomes a debt, and free credit is not taken back.",
-        ),
+        .describe("How much of it was spent. Own money becomes a debt, and free credit is not taken back."),
     }),
   },
   "POST /api/v1/users/{login}/adjustments": {

@@ -165,7 +165,11 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
   const { box } = await shared();
   await box.quoin("user", "add", "pia");
   await box.quoin("topup", "pia", "11.20", "--reason", "Accueil");
-  const gift = { params: { login: "pia" }, body: { amount: money(200_000), reason: "Projet" }, once: "gift-of-pia" };
+  const gift = {
+    params: { login: "pia" },
+    body: { amount: money(200_000), reason: "Projet" },
+    once: "gift-of-pia",
+  };
   await box.client.call("POST /api/v1/users/{login}/grants", gift);
   const { page } = await consoleOn("/admin/accounts/pia?tab=statement");
   const form = page.getByRole("dialog");
@@ -174,25 +178,42 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
     await form.getByRole("button", { name }).click();
     await form.waitFor({ state: "detached" });
   };
-  await page.getByRole("button", { name: /actions/ }).first().click();
+  await page
+    .getByRole("button", { name: /actions/ })
+    .first()
+    .click();
   await page.getByRole("menuitem", { name: say("fr", "admin.credit.adjustment") }).click();
   await form.getByLabel(say("fr", "admin.credit.amount")).fill("-3");
   await form.getByRole("radio", { name: /Crédit offert/ }).check();
   await send(/Corriger de/);
   const undo = say("fr", "payouts.undo");
-  await page.getByRole("row", { name: /Projet/ }).getByRole("button", { name: undo }).click();
+  await page
+    .getByRole("row", { name: /Projet/ })
+    .getByRole("button", { name: undo })
+    .click();
   await form.getByText(/3,00.*pas reprise/).waitFor();
   await send(undo);
   assert.partialDeepStrictEqual(await fetchUser(box, "pia"), { own: 112_000, balance: 112_000 });
 
   const params = { till: "desk" };
   await box.client.call("PUT /api/v1/tills/{till}", { params, body: {} });
-  await box.client.call("POST /api/v1/tills/{till}/opening", { params, body: { float: money(500_000) }, once: "opening-1" });
-  await box.client.call("POST /api/v1/tills/{till}/count", { params, body: { cash: money(5_000_000) }, once: "counting-1" });
+  await box.client.call("POST /api/v1/tills/{till}/opening", {
+    params,
+    body: { float: money(500_000) },
+    once: "opening-1",
+  });
+  await box.client.call("POST /api/v1/tills/{till}/count", {
+    params,
+    body: { cash: money(5_000_000) },
+    once: "counting-1",
+  });
   await page.goto(new URL("/admin/cash-desk/closings", page.url()).href);
   await page.getByRole("button", { name: say("fr", "till.recount") }).click();
   await form.getByLabel(say("fr", "till.form.cash")).fill("50");
   await send(say("fr", "till.recount"));
-  const { lines } = await box.client.call("GET /api/v1/tills/{till}/lines", { params, query: { closings: "true" } });
+  const { lines } = await box.client.call("GET /api/v1/tills/{till}/lines", {
+    params,
+    query: { closings: "true" },
+  });
   assert.equal(lines[0]?.difference, 0);
 });
