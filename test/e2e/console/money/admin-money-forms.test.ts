@@ -191,7 +191,7 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
     .getByRole("row", { name: /Projet/ })
     .getByRole("button", { name: undo })
     .click();
-  await form.getByText(/3,00.*pas reprise/).waitFor();
+  assert.match(await form.getByText(/pas reprise/).innerText(), /3,00/);
   await send(undo);
   assert.partialDeepStrictEqual(await fetchUser(box, "pia"), { own: 112_000, balance: 112_000 });
 
