@@ -82,10 +82,6 @@ function describeFacts({ language, currency, isPast, titleOfRule }: HarmReader, 
   const tense = isPast ? ".done" : "";
   const n = harm.count;
   const format = (amount: number): string => formatMoney(language, money(amount), currency);
-  const lift = (obstacle: keyof typeof pagesOfObstacles): HarmWords["remedy"] => ({
-    label: say(language, `home.blocked.${obstacle}.fix`),
-    path: pagesOfObstacles[obstacle],
-  });
   switch (harm.kind) {
     case "ended":
       return {
@@ -103,7 +99,7 @@ function describeFacts({ language, currency, isPast, titleOfRule }: HarmReader, 
       return {
         sentence: say(language, `harm.${harm.isColor ? "no-color" : "cannot-print"}${tense}`, { n }),
         details: harm.isColor ? [] : [`${toUpperStart(say(language, `home.blocked.${harm.obstacle}`))}.`],
-        remedy: lift(harm.obstacle),
+        remedy: offerRemedy(language, harm.obstacle),
       };
     case "password":
       return {
@@ -131,27 +127,14 @@ function describeFacts({ language, currency, isPast, titleOfRule }: HarmReader, 
           path: `/admin/devices?open=${encodeURIComponent(harm.terminal)}`,
         },
       };
-    case "money": {
-      const { budget } = harm;
-      const amount = format(harm.total);
-      if (budget !== undefined)
-        return {
-          sentence: say(language, `harm.budget${tense}`, { amount, budget }),
-          details: [],
-          remedy: lift("budget"),
-        };
-      return {
-        sentence: say(language, `harm.credit${tense}`, { amount, n }),
-        details: [],
-        remedy: { label: say(language, "harm.credit.fix"), path: "/admin/refunds/leavers" },
-      };
-    }
+    case "money":
+      return describeStrandedMoney(language, tense, harm, format(harm.total));
     case "payer": {
       const payers = { before: namePayer(language, harm.before), after: namePayer(language, harm.after) };
       return {
         sentence: say(language, `harm.payer${tense}`, { n }),
         details: [say(language, "harm.payer.change", payers)],
-        remedy: lift("credit"),
+        remedy: offerRemedy(language, "credit"),
       };
     }
     case "price": {
@@ -163,6 +146,30 @@ function describeFacts({ language, currency, isPast, titleOfRule }: HarmReader, 
       };
     }
   }
+}
+
+const offerRemedy = (language: Language, obstacle: keyof typeof pagesOfObstacles): HarmWords["remedy"] => ({
+  label: say(language, `home.blocked.${obstacle}.fix`),
+  path: pagesOfObstacles[obstacle],
+});
+
+function describeStrandedMoney(
+  language: Language,
+  tense: "" | ".done",
+  { budget, count: n }: Extract<Harm, { kind: "money" }>,
+  amount: string,
+): HarmWords {
+  if (budget !== undefined)
+    return {
+      sentence: say(language, `harm.budget${tense}`, { amount, budget }),
+      details: [],
+      remedy: offerRemedy(language, "budget"),
+    };
+  return {
+    sentence: say(language, `harm.credit${tense}`, { amount, n }),
+    details: [],
+    remedy: { label: say(language, "harm.credit.fix"), path: "/admin/refunds/leavers" },
+  };
 }
 
 function namePayer(language: Language, { pays, title = "" }: PagePayer): string {

@@ -13,7 +13,7 @@ import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
 import { slotFillers } from "./pages.tsx";
 import { SlotFillersContext } from "./parts/frame/slots.tsx";
-import { ReviewProvider } from "./parts/review.tsx";
+import { ReviewProvider } from "./parts/review/review.tsx";
 import "./frame/look.css";
 import "#shared/layout/thumbs.css";
 

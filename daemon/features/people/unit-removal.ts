@@ -109,10 +109,10 @@ export async function measureRemoval(core: Core, removal: UnitRemoval): Promise<
   const unlimited = (kind === "group" ? listLinkedGroups(core, removal) : [])
     .map((group) => measureLinks(core, group, { parents: [successor] }))
     .find((size) => size?.unlimited);
-  return (
-    unlimited ??
+  if (unlimited) return unlimited;
+  return finishInTurns(
     measureGroupJoin(core, await listMembers(core, removal), ({ groups = [] }) =>
       kind === "group" ? { groups: [...groups, successor] } : { department: successor },
-    )
+    ),
   );
 }

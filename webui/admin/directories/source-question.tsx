@@ -11,8 +11,8 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
-import { Consequences } from "../parts/consequences.tsx";
-import { fetchPreview } from "../parts/review.tsx";
+import { Consequences } from "../parts/review/consequences.tsx";
+import { fetchPreview } from "../parts/review/review.tsx";
 import classes from "./source-question.module.css";
 
 const route = "POST /api/v1/sources/{source}/runs";

@@ -15,7 +15,7 @@ import { describeTrial } from "#words/printing/copier-trial.ts";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { slowPollMs } from "../parts/queries.ts";
-import { useReviewed } from "../parts/review.tsx";
+import { useReviewed } from "../parts/review/review.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
 import { ensureTerminal, type TerminalSpot, watchMs } from "./first-terminal.ts";

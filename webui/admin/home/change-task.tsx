@@ -5,8 +5,8 @@ import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { Consequences } from "../parts/consequences.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { Consequences } from "../parts/review/consequences.tsx";
 import { TaskButton, TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
 
 export function ChangeTask({ task: { id, at, cause, consequences } }: TaskOf<"change">) {

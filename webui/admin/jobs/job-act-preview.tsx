@@ -5,8 +5,8 @@ import type { Body } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { Consequences } from "../parts/consequences.tsx";
 import { formatFailures } from "../parts/lists/bulk-result.ts";
+import { Consequences } from "../parts/review/consequences.tsx";
 
 const route = "POST /api/v1/jobs/acts/preview";
 

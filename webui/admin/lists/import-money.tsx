@@ -4,9 +4,9 @@ import { useAction } from "#shared/actions.ts";
 import { ActionRow } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { Consequences } from "../parts/consequences.tsx";
 import { ApprovalNotice } from "../parts/lists/list-preview.tsx";
 import { uploadList, useGivenList } from "../parts/lists/list-upload.tsx";
+import { Consequences } from "../parts/review/consequences.tsx";
 import { Lines, Sum } from "./credit-sums.tsx";
 import { NextFileButton } from "./import-people.tsx";
 

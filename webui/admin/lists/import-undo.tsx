@@ -5,7 +5,7 @@ import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { keptPeopleSentences } from "#words/kept-people.ts";
-import { useReview } from "../parts/review.tsx";
+import { useReview } from "../parts/review/review.tsx";
 
 const route = "DELETE /api/v1/imports/{import}";
 

@@ -4,7 +4,7 @@ import { IconArrowRight, IconPlus } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { HarmView } from "#http/schemas/consequences.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/consequences.tsx";
+import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/review/consequences.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
 
 export function ListConsequences({

@@ -5,7 +5,7 @@ import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { type ReviewWords, useReviewed } from "./review.tsx";
+import { type ReviewWords, useReviewed } from "./review/review.tsx";
 import { undoOf } from "./undo.ts";
 
 interface Props<N extends RehearsableRoute> extends Pick<ReviewWords, "successorField"> {

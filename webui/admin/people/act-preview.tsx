@@ -7,7 +7,7 @@ import type { Body } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { ConsequenceLine, Consequences } from "../parts/consequences.tsx";
+import { ConsequenceLine, Consequences } from "../parts/review/consequences.tsx";
 import { ActProgress } from "./act-progress.tsx";
 
 export type UserAct = Body<"POST /api/v1/users/acts">["what"];

@@ -15,7 +15,7 @@ import { useDepartmentGroup } from "../parts/class-groups.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { useReview } from "../parts/review.tsx";
+import { useReview } from "../parts/review/review.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { saveUnit, saveUnitRoute, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";

@@ -1,7 +1,6 @@
 // The fields of a suspension, the form that suspends one person, and the notice on their page.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconBan } from "@tabler/icons-react";
-import type { SuspensionTerms } from "#domain/people/suspension.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { useAddressParams } from "#shared/address.ts";
@@ -15,6 +14,8 @@ import { formatIsoDay } from "#words/format.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { undoOf } from "../parts/undo.ts";
+
+type SuspensionTerms = Pick<NonNullable<UserView["suspension"]>, "reason" | "lastDay">;
 
 interface Binding {
   readonly value: string;

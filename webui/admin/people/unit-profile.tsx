@@ -19,9 +19,9 @@ import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
-import { useReviewed } from "../parts/review.tsx";
-import { useReviewedSave } from "../parts/reviewed-save.ts";
-import { SuccessorSelect } from "../parts/successor-select.tsx";
+import { useReviewed } from "../parts/review/review.tsx";
+import { useReviewedSave } from "../parts/review/reviewed-save.ts";
+import { SuccessorSelect } from "../parts/review/successor-select.tsx";
 import { undoOf } from "../parts/undo.ts";
 import {
   deleteUnitRoute,

@@ -15,7 +15,7 @@ import { AsideButton } from "../parts/frame/drawer.tsx";
 import { UnitInput } from "../parts/inputs/unit-input.tsx";
 import { describeOutcome } from "../parts/lists/bulk-result.ts";
 import { usePrinters } from "../parts/queries.ts";
-import { useReviewed } from "../parts/review.tsx";
+import { useReviewed } from "../parts/review/review.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { HoursFields } from "./printer/printer-hours.tsx";
 import { usePrices } from "./queries.ts";

@@ -11,7 +11,7 @@ import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/inputs/name-input.tsx";
 import { terminalsQuery } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
-import { SuccessorSelect } from "../parts/successor-select.tsx";
+import { SuccessorSelect } from "../parts/review/successor-select.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
 
 interface Props {

@@ -19,7 +19,7 @@ import { Aside } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
-import { useReview, useReviewed } from "../parts/review.tsx";
+import { useReview, useReviewed } from "../parts/review/review.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";

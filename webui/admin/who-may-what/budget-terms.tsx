@@ -17,7 +17,7 @@ import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useReviewedSave } from "../parts/reviewed-save.ts";
+import { useReviewedSave } from "../parts/review/reviewed-save.ts";
 import { saveUnitRoute } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";

@@ -15,7 +15,7 @@ import { spans } from "#words/choices.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
-import { useReviewed } from "../parts/review.tsx";
+import { useReviewed } from "../parts/review/review.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
   const { say, money } = useWords();

@@ -22,7 +22,10 @@ export const bestMatchQueries: QueryTable<BestMatchQueries> = {
     answer: (state, query) => state.people.listBest(query).flatMap((id) => state.get(keys.user(id)) ?? []),
     scope: withinReach,
   },
-  "best-activities": { answer: listBestActivities, scope: "unscoped" },
+  "best-activities": {
+    answer: listBestActivities,
+    scope: { whole: "All sites share the activities, and the search shows no manager." },
+  },
 };
 
 const indexActivities = deriveFrom("/q/unit/", (_units, state) => {

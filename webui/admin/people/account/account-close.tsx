@@ -2,9 +2,9 @@
 import { IconAlertTriangle, IconMinus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
-import { ConsequenceLine, Consequences } from "#admin/parts/consequences.tsx";
 import { EndingKeys } from "#admin/parts/inputs/ending-keys.tsx";
-import { fetchPreview } from "#admin/parts/review.tsx";
+import { ConsequenceLine, Consequences } from "#admin/parts/review/consequences.tsx";
+import { fetchPreview } from "#admin/parts/review/review.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import { accountUrl } from "#admin/parts/urls.ts";
 import type { UserView } from "#features/people/routes/users.ts";

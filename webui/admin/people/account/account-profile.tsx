@@ -9,7 +9,7 @@ import { ExpiryInput } from "#admin/parts/inputs/expiry-input.tsx";
 import { TextareaField } from "#admin/parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "#admin/parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "#admin/parts/permissions.tsx";
-import { useReviewedSave } from "#admin/parts/reviewed-save.ts";
+import { useReviewedSave } from "#admin/parts/review/reviewed-save.ts";
 import { useSchoolGroups } from "#admin/parts/school-groups.ts";
 import { useUnitNames } from "#admin/parts/unit-names.ts";
 import { ValueFact } from "#admin/parts/value-fact.tsx";

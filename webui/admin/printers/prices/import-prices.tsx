@@ -1,9 +1,9 @@
 // Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { Consequences } from "#admin/parts/consequences.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
 import { ListUpload, uploadList, useGivenList } from "#admin/parts/lists/list-upload.tsx";
+import { Consequences } from "#admin/parts/review/consequences.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
 import type { ChangeLineView } from "#http/schemas/consequences.ts";

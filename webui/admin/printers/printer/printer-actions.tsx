@@ -7,7 +7,7 @@ import { Aside } from "#admin/parts/frame/drawer.tsx";
 import { Slot } from "#admin/parts/frame/slots.tsx";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import { MoreMenu } from "#admin/parts/record.tsx";
-import { useReviewed } from "#admin/parts/review.tsx";
+import { useReviewed } from "#admin/parts/review/review.tsx";
 import { undoOf } from "#admin/parts/undo.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";

@@ -9,7 +9,7 @@ import { RadioField } from "#admin/parts/inputs/radio-field.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { queueModes } from "#admin/parts/queue-modes.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
-import { SuccessorSelect } from "#admin/parts/successor-select.tsx";
+import { SuccessorSelect } from "#admin/parts/review/successor-select.tsx";
 import type { QueueDriverView } from "#features/printers/routes/drivers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";

@@ -13,7 +13,7 @@ import {
   useState,
 } from "react";
 import { type Permission, usePermissions } from "#admin/parts/permissions.tsx";
-import { useReview } from "#admin/parts/review.tsx";
+import { useReview } from "#admin/parts/review/review.tsx";
 import type { RehearsableRoute } from "#contract.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";

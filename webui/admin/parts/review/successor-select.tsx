@@ -3,7 +3,7 @@ import { Box } from "@mantine/core";
 import type { Bound } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { usePermissions } from "./permissions.tsx";
+import { usePermissions } from "../permissions.tsx";
 
 interface Props extends Bound<string> {
   /** The name of what is removed, which is no choice. */

@@ -62,10 +62,8 @@ export function useReview(): Review {
   return async (route, input, words) => {
     let planned = input;
     let taken: Remedy | undefined;
-    const withQuery = (query: object | undefined): typeof input => ({
-      ...input,
-      query: { ...(input as RequestParts).query, ...query },
-    });
+    const withQuery = (query: object | undefined): typeof input =>
+      ({ ...input, query: { ...(input as RequestParts).query, ...query } }) as typeof input;
     const previewWith = (successor: string) => fetchPreview(route, withQuery({ successor }));
     let view = await fetchPreview(route, planned).catch((error: unknown) => {
       if (words.successorField && error instanceof Problem && error.code === "still-in-use") return error;

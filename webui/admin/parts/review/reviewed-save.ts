@@ -3,8 +3,8 @@ import type { RehearsableRoute } from "#contract.ts";
 import { useToast } from "#shared/actions.ts";
 import { type ApiInput, type RequestParts, sendRequest } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { undoOf } from "../undo.ts";
 import { type ReviewWords, useReview } from "./review.tsx";
-import { undoOf } from "./undo.ts";
 
 /** Resolves to false if the reader gives the change up. */
 type ReviewedSave = <N extends RehearsableRoute>(
