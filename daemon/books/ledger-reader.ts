@@ -166,7 +166,7 @@ export function createLedgerReader({
     suspense: (held) => reading.query("suspense", held),
     takings: (...args) => reading.query("takings", ...args),
     printed: (...args) => reading.query("printed", ...args),
-    endedJobs: (query) => reading.query("endedJobs", query),
+    endedJobs: (query) => (query.withSums ? reporting : reading).query("endedJobs", query),
     timeline: (query) => reading.query("timeline", query),
     receiptRows: (...args) => reading.query("receiptRows", ...args),
     firstMovement: (from) => reading.query("firstMovement", from),

@@ -1,5 +1,6 @@
 // Read-only ledger queries: rows in order, account statements, sums, and the rows of an action by its id.
 
+import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
   type BoxId,
@@ -47,6 +48,7 @@ import {
   withoutPersonalFields,
 } from "./personal-data/personal-fields.ts";
 import { buildPagesSql, isOnAccountSql, sumCharges } from "./reports/charge-sums.ts";
+import { type EndedJobSums, sumEndedJobs } from "./reports/ended-job-sums.ts";
 import { isOrderChargeSql } from "./schema.ts";
 import { isShownJobSql, jobEndConditions, secondPrintsSql } from "./searches/timeline.ts";
 import { findSearchedWatermark } from "./searches/watermarks.ts";
@@ -304,6 +306,8 @@ export interface EndedJobsQuery {
   /** Only jobs whose row is older than the row with this id. */
   readonly before?: RowId;
   readonly limit: number;
+  /** Also sums all matches. */
+  readonly withSums?: boolean;
 }
 
 export interface EndedJobs {
@@ -311,6 +315,7 @@ export interface EndedJobs {
   readonly jobs: readonly JobRow[];
   /** Total number of matches, including those beyond the limit. */
   readonly total: number;
+  readonly sums?: EndedJobSums;
 }
 
 /** Builds the SQL condition, with its values, for the period and for what a move can change. */
@@ -365,8 +370,9 @@ function buildSearchCondition(
 /** Finds a page of ended jobs by user, time, printer, outcome or search words. */
 export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJobs {
   const { user, users, review = false, end, printer, printed, search, before, limit } = query;
-  const [inPeriod, ...values] = buildPeriodCondition(query);
-  const where = ["kind = 'job'", isShownJobSql, inPeriod];
+  const [inPeriod, ...periodValues] = buildPeriodCondition(query);
+  const where = ["kind = 'job'", isShownJobSql];
+  const values: (string | number)[] = [];
   if (review)
     where.push(
       "json_extract(json, '$.review') IS NOT NULL",
@@ -396,16 +402,25 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
   if (stamped)
     addCondition(`id IN (?, (SELECT own FROM ${secondPrintsSql} WHERE sent = ?))`, stamped.id, stamped.id);
   else if (words.length > 0) addCondition(...buildSearchCondition(words.join(" "), line, query.titlesOf));
+  const anyTime = { where: where.join(" AND "), values };
+  const matches = { where: `${inPeriod} AND ${anyTime.where}`, values: [...periodValues, ...values] };
   const select = (columns: string, ...extraConditions: string[]): string =>
-    `SELECT ${columns} FROM row WHERE ${[...where, ...extraConditions].join(" AND ")}`;
+    `SELECT ${columns} FROM row WHERE ${[matches.where, ...extraConditions].join(" AND ")}`;
+  // A move can give a job another date, which only the period's condition knows.
+  const isMovable = movableFactNames.some((key) => query.facts?.[key] !== undefined);
+  const summed = isMovable ? matches : { ...anyTime, ...defined({ since: query.since, to: query.to }) };
   return books.guard(() => {
     const jobs = books.database
       .prepare(`${select("json", `seq < ${seqOfRowId}`)} ORDER BY seq DESC LIMIT ?`)
-      .all(...values, before ?? "", limit)
+      .all(...matches.values, before ?? "", limit)
       .map(({ json }) => withCurrentActivity(books, books.row(json) as JobRow));
+    if (query.withSums) return { jobs, ...sumEndedJobs(books, summed) };
     // A first page that is not full holds all matches, so the rows need not be scanned again.
     if (before === undefined && jobs.length < limit) return { jobs, total: jobs.length };
-    return { jobs, total: Number(books.database.prepare(select("count(*) AS total")).get(...values)?.total) };
+    return {
+      jobs,
+      total: Number(books.database.prepare(select("count(*) AS total")).get(...matches.values)?.total),
+    };
   });
 }
 

@@ -152,31 +152,16 @@ export const intersectPeriods = (a: Period, b: Period): Period => ({
   to: (a.to < b.to ? a : b).to,
 });
 
-/** Returns the same days one year earlier. A period that ends with February does so in both years. */
-export function periodOneYearEarlier({ from, to }: Period): Period {
+/** Returns the same days some months later or earlier. A period that ends with a month still does. */
+export function shiftPeriod({ from, to }: Period, months: number): Period {
   const next = addDays(to, 1);
   return {
-    from: addMonths(from, -12),
-    to: next.endsWith("-01") ? addDays(addMonths(next, -12), -1) : addMonths(to, -12),
+    from: addMonths(from, months),
+    to: next.endsWith("-01") ? addDays(addMonths(next, months), -1) : addMonths(to, months),
   };
 }
 
-/**
- * Returns the preceding period, for comparisons. If the period starts on the 1st of a month, the result
- * covers the same days of the preceding months: 1–15 March gives 1–15 February. Otherwise the result is the
- * same number of days just before the period.
- */
-export function previousPeriod({ from, to }: Period): Period {
-  if (!from.endsWith("-01"))
-    return { from: addDays(from, toDayNumber(from) - toDayNumber(to) - 1), to: addDays(from, -1) };
-  const months =
-    (Number(to.slice(0, 4)) - Number(from.slice(0, 4))) * 12 +
-    Number(to.slice(5, 7)) -
-    Number(from.slice(5, 7)) +
-    1;
-  const isWhole = firstDayOfNextSpan("month", firstDayOfSpan("month", to)) === addDays(to, 1);
-  return { from: addMonths(from, -months), to: isWhole ? addDays(from, -1) : addMonths(to, -months) };
-}
+export const periodOneYearEarlier = (period: Period): Period => shiftPeriod(period, -12);
 
 /** Cuts a period at the first day of each month. */
 export function splitByMonth({ from, to }: Period): Period[] {

@@ -19,6 +19,7 @@ import type { User } from "#domain/people/user.ts";
 import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import { notFound, type Refusal, refuseAsShared } from "#domain/refusal.ts";
 import type { AlertDevice } from "#domain/reports/alert.ts";
+import type { SumsQuery } from "#domain/reports/report.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import type { NamedThing } from "#state/access/owned-things.ts";
 import type { Command } from "#state/commands.ts";
@@ -93,6 +94,18 @@ export const checkOwn = ({ scope }: Pick<Core, "scope">, thing: NamedThing): Ref
 export const markIfShared = (core: Pick<Core, "scope">, thing: NamedThing): { shared?: true } =>
   checkOwn(core, thing) ? { shared: true } : {};
 
+/** Returns the reach of one site. Other sites are unknown to an operator who is limited to sites alone. */
+export function findSiteReach(
+  { accounting, scope }: Pick<Core, "accounting" | "scope">,
+  site: string,
+): OperatorScope["reach"] | Refusal {
+  const isHidden = scope?.reach.departments.length === 0 && !scope.reach.sites.includes(site);
+  return isHidden || !accounting.query({ name: "unit", kind: "site", unit: site })
+    ? notFound("site", site)
+    : { sites: [site], departments: [] };
+}
+
+type PeopleFilter = Pick<SumsQuery, "users">;
 export type ScopeLimits = Pick<OperatorScope, "operator" | "reach" | "permission">;
 
 export function restrictToReach<C extends Core>(core: C, limits: ScopeLimits): C {
@@ -183,14 +196,21 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
   const { reach, includesUser, includesPrinter } = scope;
   const isRowVisible = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
   const users = (): readonly UserId[] => accounting.query({ name: "people-within", reach });
+  // A query that already names people, as that of one site does, keeps those of them who are in scope.
+  const usersOf = (query: PeopleFilter): readonly UserId[] =>
+    query.users ? [...new Set(query.users).intersection(new Set(users()))] : users();
   // Reports use the department at the time of printing, so a department keeps the pages of people who left.
-  const reportScope = () => ({
-    users: accounting.query({ name: "people-within", reach: { sites: reach.sites, departments: [] } }),
-    departments: reach.departments,
-  });
+  const reportScope = (query: PeopleFilter) =>
+    query.users
+      ? { users: usersOf(query), departments: [] }
+      : {
+          users: accounting.query({ name: "people-within", reach: { sites: reach.sites, departments: [] } }),
+          departments: reach.departments,
+        };
   const isAccountVisible = (account: AccountId): boolean => includesUser(accountOwnerOf(account));
   return {
-    endedJobs: (query) => books.endedJobs(includesUser(query.user) ? query : { ...query, users: users() }),
+    endedJobs: (query) =>
+      books.endedJobs(includesUser(query.user) ? query : { ...query, users: usersOf(query) }),
     endedJob: (id) => [books.endedJob(id) ?? []].flat().find(isRowVisible),
     printEndsAt: (printer, since) => books.printEndsAt(printer, since).filter(isRowVisible),
     jobByWatermark: (number) => [books.jobByWatermark(number) ?? []].flat().find(isRowVisible),
@@ -200,25 +220,29 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     // never sees one.
     formerPerson: async () => undefined,
     statement: (account, options) => (isAccountVisible(account) ? books.statement(account, options) : []),
-    budgetUse: async (account, since) =>
+    budgetUse: async (account, period) =>
       accounting.query({ name: "budgets" }).some(({ owner }) => budgetAccount(owner) === account)
-        ? books.budgetUse(account, since)
+        ? books.budgetUse(account, period)
         : { spenders: [], movements: [] },
     timeline: async (query) => (includesUser(query.user) ? books.timeline(query) : []),
-    report: (query) => books.report({ ...query, ...reportScope() }),
-    periodSums: (query) => books.periodSums({ ...query, ...reportScope() }),
-    sizeSums: (query) => books.sizeSums({ ...query, ...reportScope() }),
-    activityEntries: (query) => books.activityEntries({ ...query, ...reportScope() }),
+    report: (query) => books.report({ ...query, ...reportScope(query) }),
+    periodSums: (query) => books.periodSums({ ...query, ...reportScope(query) }),
+    sizeSums: (query) => books.sizeSums({ ...query, ...reportScope(query) }),
+    activityEntries: (query) => books.activityEntries({ ...query, ...reportScope(query) }),
     budgetSpending: async (period) => {
       const visible = accounting
         .query({ name: "budgets" })
         .flatMap(({ owner }): string[] => (scope.own.hasBudget(owner) ? [budgetAccount(owner)] : []));
       return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
     },
-    owed: (query) => books.owed({ ...query, users: query.users?.filter(includesUser) ?? users() }),
+    owed: (query) => books.owed({ ...query, users: usersOf(query) }),
     paymentSums: (query) =>
-      books.paymentSums({ ...query, ...reportScope(), tills: sortTillsBySite(accounting, reach.sites) }),
-    transactions: (query) => books.transactions({ ...query, ...reportScope() }),
+      books.paymentSums({
+        ...query,
+        ...reportScope(query),
+        tills: sortTillsBySite(accounting, reach.sites, query.tills),
+      }),
+    transactions: (query) => books.transactions({ ...query, ...reportScope(query) }),
     changes: async (query) => {
       const people = await mapInTurns(users(), (id) => {
         const user = accounting.query({ name: "user", id });
@@ -233,14 +257,15 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     },
     // The entries sum the money of all sites and departments.
     journalYear: async () => undefined,
-    lateJobs: (query) => books.lateJobs({ ...query, ...reportScope() }),
-    lateMovements: (query) => books.lateMovements({ ...query, ...reportScope() }),
+    lateJobs: (query) => books.lateJobs({ ...query, ...reportScope(query) }),
+    lateMovements: (query) => books.lateMovements({ ...query, ...reportScope(query) }),
     suspense: async (held) => (await books.suspense(held)).filter(isRowVisible),
     ruleTrial: (query, from) => books.ruleTrial({ ...query, users: users() }, from),
     takings: (from, to) => books.takings(from, to, users()),
-    alerts: (query, limit) => books.alerts({ ...query, among: listDevices(accounting, scope) }, limit),
+    alerts: (query, limit) =>
+      books.alerts({ ...query, among: listDevices(accounting, scope, query.among) }, limit),
     deviceAlerts: (query, now) =>
-      books.deviceAlerts({ ...query, among: listDevices(accounting, scope) }, now),
+      books.deviceAlerts({ ...query, among: listDevices(accounting, scope, query.among) }, now),
     meterReadings: (query, limit) => books.meterReadings(narrowMeters(accounting, scope, query), limit),
     meterPeriods: (query, limit) => books.meterPeriods(narrowMeters(accounting, scope, query), limit),
     lastPrints: (printers) => books.lastPrints(printers.filter(includesPrinter)),
@@ -282,15 +307,20 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
   };
 }
 
-/** Lists the printers and boxes whose alerts the operator may see. */
-const listDevices = (accounting: Accounting, scope: OperatorScope): AlertDevice[] => [
-  ...accounting
-    .query({ name: "printers" })
-    .flatMap(({ name }) => (scope.includesPrinter(name) ? [{ kind: "printer", name } as const] : [])),
-  ...accounting
-    .query({ name: "boxes" })
-    .flatMap(({ id }) => (scope.includesBox(id) ? [{ kind: "box", name: id } as const] : [])),
-];
+/** Lists the printers and boxes whose alerts the operator may see: all, or those of `among`. */
+const listDevices = (
+  accounting: Accounting,
+  scope: OperatorScope,
+  among?: readonly AlertDevice[],
+): AlertDevice[] =>
+  [
+    ...accounting
+      .query({ name: "printers" })
+      .flatMap(({ name }) => (scope.includesPrinter(name) ? [{ kind: "printer", name } as const] : [])),
+    ...accounting
+      .query({ name: "boxes" })
+      .flatMap(({ id }) => (scope.includesBox(id) ? [{ kind: "box", name: id } as const] : [])),
+  ].filter(({ kind, name }) => among?.some((each) => each.kind === kind && each.name === name) ?? true);
 
 /** Narrows a search of meter readings to the operator's devices. A removed device has no site, and is left out. */
 function narrowMeters(accounting: Accounting, scope: OperatorScope, query: MeterQuery): MeterQuery {

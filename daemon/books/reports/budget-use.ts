@@ -1,6 +1,7 @@
 // Reads from the ledger who spent a budget's money, and its last movements. No title of a document is returned.
 import type { AccountId, UserId } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { SumsQuery } from "#domain/reports/report.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { readStatement } from "../queries.ts";
 import { isOnAccountSql, sumChargesBy } from "./charge-sums.ts";
@@ -16,11 +17,15 @@ export interface BudgetUse {
 
 const maxMovements = 20;
 
-/** `since` (ms since 1970) limits the sums, not the movements. */
-export function readBudgetUse(books: BooksFile, account: AccountId, since: number): BudgetUse {
+/** The period (ms since 1970, without `to` itself) limits the sums, not the movements. */
+export function readBudgetUse(
+  books: BooksFile,
+  account: AccountId,
+  { from, to }: Pick<SumsQuery, "from" | "to">,
+): BudgetUse {
   const sums = sumChargesBy(books, "json ->> 'user'", {
-    where: `${isOnAccountSql} AND +at >= :since`,
-    values: { account, since },
+    where: `${isOnAccountSql} AND +at >= :from AND +at < :to`,
+    values: { account, from, to },
   });
   return {
     spenders: sums.map(({ key, charged }) => ({ user: key as UserId, amount: charged })),

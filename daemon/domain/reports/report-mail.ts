@@ -27,6 +27,7 @@ export interface ReportMail {
   readonly printer?: string;
   /** The rows and the filters of the report, as its page had them. */
   readonly by?: ReportKey;
+  readonly site?: string;
   readonly department?: string;
   readonly activity?: string;
   readonly group?: string;
@@ -61,10 +62,16 @@ export interface ReportMail {
   };
 }
 
-type ReportChoices = Pick<ReportMail, "by" | "printer" | "department" | "activity" | "group">;
+type ReportChoices = Pick<ReportMail, "by" | "site" | "printer" | "department" | "activity" | "group">;
 
-export const toReportChoices = ({ by, printer, department, activity, group }: ReportChoices): ReportChoices =>
-  defined({ by, printer, department, activity, group });
+export const toReportChoices = ({
+  by,
+  site,
+  printer,
+  department,
+  activity,
+  group,
+}: ReportChoices): ReportChoices => defined({ by, site, printer, department, activity, group });
 
 /** Whether a mail chooses rows or filters, other than the printer of a report of meters. */
 export const isReportMailNarrowed = (mail: ReportChoices & Pick<ReportMail, "report">): boolean =>

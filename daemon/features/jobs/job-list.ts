@@ -1,18 +1,25 @@
 // Lists of live and ended jobs: filtered, sorted and cut into pages.
 
 import type { EndedJobsQuery } from "#books/index.ts";
+import type { EndedJobSums } from "#books/reports/ended-job-sums.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { RowId } from "#domain/ids.ts";
 import { isUnowned, type Job } from "#domain/jobs/job.ts";
 import { phaseOf } from "#domain/jobs/job-phase.ts";
+import { money } from "#domain/money/money.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { sumBy } from "#domain/sum.ts";
+import { withCurrentPayer } from "#features/credit/index.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { encodeCursor, type ListSource, paginateRows, parseListQuery } from "#http/lists.ts";
-import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { findSiteReach } from "#http/operator-scope.ts";
+import { finishInTurns, flatMapInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/index.ts";
-import { buildEndedJobView, buildJobView } from "./job-view.ts";
+import { isToBeDeleted } from "./job-stop.ts";
+import { buildEndedJobView, buildJobView, countImpressions } from "./job-view.ts";
 import type { jobRoutes } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -43,7 +50,26 @@ export async function listJobs(context: JobsContext, query: JobsQuery, language:
   const page = await finishInTurns(paginateRows(found, query, liveColumns(context)));
   if (isRefusal(page)) return page;
   const { rows, ...rest } = page;
-  return { jobs: await mapInTurns(rows, (job) => buildJobView(context, job, language)), ...rest };
+  return {
+    jobs: await mapInTurns(rows, (job) => buildJobView(context, job, language)),
+    ...rest,
+    ...(query.totals && { totals: await sumLiveJobs(context, found, query.search) }),
+  };
+}
+
+/** Counts pages without pricing them, which would take a quote for each job. */
+async function sumLiveJobs(context: JobsContext, jobs: readonly Job[], search = "") {
+  const { text } = liveColumns(context);
+  const words = splitSearchWords(search);
+  const counts = await flatMapInTurns(jobs, (job) =>
+    isToBeDeleted(context, job) || !containsAllWords(foldForSearch(text(job)), words)
+      ? []
+      : [countImpressions(job) ?? {}],
+  );
+  return {
+    impressions: sumBy(counts, ({ impressions = 0 }) => impressions),
+    impressionsColor: sumBy(counts, ({ impressionsColor = 0 }) => impressionsColor),
+  };
 }
 
 type JobsQuery = Call<(typeof jobRoutes)["GET /api/v1/jobs"]>["query"];
@@ -72,7 +98,7 @@ function liveColumns(core: Core): ListSource<Job, JobColumn> {
 /** Lists ended jobs from the ledger, newest first. Any other order needs a report. */
 async function listEndedJobs(
   core: Core,
-  { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
+  { sort, search, after, limit, from, to, state, printer, printed, saved, site, totals, ...query }: JobsQuery,
   ownerFilter: Pick<EndedJobsQuery, "user" | "joined" | "review">,
   language: Language,
 ) {
@@ -80,8 +106,11 @@ async function listEndedJobs(
   const paging = parseListQuery({ sort: "-ended", limit, ...defined({ after }) });
   if (isRefusal(paging)) return paging;
   const { group, department, paidBy, activity, format, source } = query;
-  const { jobs, total } = await core.books.endedJobs({
+  const reach = site === undefined ? undefined : findSiteReach(core, site);
+  if (isRefusal(reach)) return reach;
+  const { jobs, total, sums } = await core.books.endedJobs({
     ...ownerFilter,
+    ...defined({ users: reach && core.accounting.query({ name: "people-within", reach }), withSums: totals }),
     facts: defined({ group, department, paidBy, activity, format, source }),
     ...defined({ saved }),
     limit: limit + 1, // the extra row shows whether there is a next page
@@ -95,5 +124,15 @@ async function listEndedJobs(
     jobs: await mapInTurns(jobs.slice(0, limit), (row) => buildEndedJobView(core, row, language)),
     total,
     ...next,
+    ...(sums && { totals: await addCurrentCharges(core, sums) }),
   };
+}
+
+/** Counts each job with the charge that its row in the list shows. */
+async function addCurrentCharges(core: Core, { recharged, ...sums }: EndedJobSums) {
+  const charges = await mapInTurns(recharged, (job) => {
+    const row = core.books.endedJob(job);
+    return row ? withCurrentPayer(core, row).charged : 0;
+  });
+  return { ...sums, charged: money(sums.charged + sumBy(charges, (charge) => charge)) };
 }

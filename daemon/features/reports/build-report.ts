@@ -1,6 +1,6 @@
 // Builds a report's table from the ledger and the box's current data.
 import type { Core } from "#core.ts";
-import { addDays, dateAt, firstDayOfSpan, type Period, previousPeriod } from "#domain/calendar.ts";
+import { addDays, dateAt, firstDayOfSpan, type Period } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "#domain/ids.ts";
 import type { LongWork } from "#domain/long-work.ts";
@@ -26,6 +26,7 @@ import { parseTimestamp } from "#runtime/clock.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { fill, isKey, type Language } from "#words/index.ts";
 import { formatPapers } from "#words/printing/papers.ts";
+import { readPreviousPeriod } from "./comparison.ts";
 import { buildCostTable } from "./costs/cost-report.ts";
 import { explainDeletedTitles } from "./deleted-titles.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
@@ -35,6 +36,7 @@ import { statementTable, transactionsTable } from "./money-tables.ts";
 import { buildOwedTable } from "./owed-report.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { describeMissingBoxes } from "./silent-boxes.ts";
+import { narrowToSite } from "./site-filter.ts";
 import { buildSizeTable } from "./size-report.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
 import { buildTakingsTable } from "./takings-report.ts";
@@ -46,6 +48,7 @@ const statementBatchSize = 500;
 type Filter = Readonly<Partial<Record<"department" | "printer" | "activity" | "group", string>>>;
 
 export interface ReportQuery extends Filter, Partial<Period>, DeviceReportQuery {
+  readonly site?: string;
   /** Login of the user to report on. */
   readonly user?: string;
   readonly by?: ReportKey;
@@ -64,9 +67,28 @@ export interface ReportQuery extends Filter, Partial<Period>, DeviceReportQuery 
 export async function buildReportTable(
   context: ReportSources,
   name: ReportName,
-  query: ReportQuery,
+  { site, ...query }: ReportQuery,
   language: Language,
   after?: number,
+): Promise<ReportTable | Refusal> {
+  const sources = site === undefined ? context : narrowToSite(context, name, site);
+  if (isRefusal(sources)) return sources;
+  const table = await buildTable(sources, name, query, language, after);
+  if (isRefusal(table)) return table;
+  const notes = [...(table.comparison ? [table.comparison] : []), ...table.notes];
+  const title =
+    site === undefined
+      ? table.title
+      : `${table.title} · ${context.accounting.query({ name: "unit-title", kind: "site", unit: site })}`;
+  return { ...table, title, notes };
+}
+
+async function buildTable(
+  context: ReportSources,
+  name: ReportName,
+  query: ReportQuery,
+  language: Language,
+  after: number | undefined,
 ): Promise<ReportTable | Refusal> {
   const {
     user,
@@ -243,9 +265,8 @@ async function buildJobTable(
     by,
     ...(isCut && maxRows < Number.MAX_SAFE_INTEGER ? { maxLines: maxRows, ...defined({ skip }) } : {}),
   });
-  const before =
-    definition.compares &&
-    (await core.books.report({ ...sumsQuery, ...toTimeRange(core, previousPeriod(parts.period)), by }));
+  const earlier = definition.compares && (await readPreviousPeriod(core, parts, { ...sumsQuery, by }));
+  if (isRefusal(earlier)) return earlier;
   const lateQuery = definition.fewerThan === undefined ? buildLateQuery(result.upTo) : undefined;
   const late = lateQuery && (await core.books.lateJobs(lateQuery));
   const complete = definition.fewerThan === undefined ? undefined : await buildEmptyPrinterRows(core);
@@ -259,12 +280,12 @@ async function buildJobTable(
       dayOf: createDayMapper(core),
       nameOf: createNameLookup(core, by, parts.language),
       keyOf: createKeyLookup(core, by),
-      ...(before ? { before } : {}),
+      ...defined({ before: earlier?.before }),
       ...(late ? { late } : {}),
       ...(complete ? { complete } : {}),
     }),
   );
-  return isCut ? table : truncateTable(table, limit);
+  return isCut ? table : truncateTable({ ...table, ...defined({ comparison: earlier?.comparison }) }, limit);
 }
 
 const listDeviceTills = ({ accounting }: Core): Map<string, string> =>

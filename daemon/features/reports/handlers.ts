@@ -12,6 +12,7 @@ import { listChanges, listSignIns, readChanges, readSignIns } from "./audit/list
 import { exportEntries, summarizeEntries } from "./bookkeeping/entries.ts";
 import { changeBookkeeping, showBookkeeping } from "./bookkeeping/settings.ts";
 import { buildReportTable } from "./build-report.ts";
+import { showClasses } from "./class-report.ts";
 import { reportMediaTypes, streamReportFile } from "./files.ts";
 import { prepareReportFile } from "./long-report.ts";
 import { listReadings } from "./meter-readings.ts";
@@ -69,6 +70,10 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   "GET /api/v1/me/budget-statements/{number}/file": (context, { params, query, me, language }) =>
     exportStatement(context, { ...params, head: me.id }, { ...query, language }),
+
+  // Tells a teacher what their classes printed.
+
+  "GET /api/v1/me/classes": (context, { query, me }) => showClasses(context, me.id, query),
 
   // Serves the monthly statements of activities.
 

@@ -21,8 +21,8 @@ export type ColumnKind = ReportView["columns"][number]["kind"];
 export interface LineContext {
   /** The totals of the whole report. */
   readonly all: ReportSums;
-  /** The totals of the same report line in the previous period. */
-  readonly before: ReportSums;
+  /** The totals of the same report line in the previous period, if that is recorded. */
+  readonly before: ReportSums | undefined;
   readonly paper: PaperFactors;
 }
 
@@ -122,22 +122,22 @@ const sheets: ReportColumn = { head: "report.column.sheets", kind: "count", valu
 const pagesBefore: ReportColumn = {
   head: "report.column.total-before",
   kind: "count",
-  value: (_, { before }) => pages(before),
+  value: (_, { before }) => before && pages(before),
 };
 const change: ReportColumn = {
   head: "report.column.change",
   kind: "count",
-  value: (line, { before }) => pages(line) - pages(before),
+  value: (line, { before }) => before && pages(line) - pages(before),
 };
 const changeShare: ReportColumn = {
   head: "report.column.change-share",
   kind: "percent",
-  value: (line, { before }) => (pages(before) === 0 ? undefined : pages(line) / pages(before) - 1),
+  value: (line, { before }) => (before && pages(before) !== 0 ? pages(line) / pages(before) - 1 : undefined),
 };
 const chargedBefore: ReportColumn = {
   head: "report.column.charged-before",
   kind: "money",
-  value: (_, { before }) => before.charged,
+  value: (_, { before }) => before?.charged,
 };
 
 const lastPrint: ReportColumn = {

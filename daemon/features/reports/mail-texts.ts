@@ -37,7 +37,7 @@ export function buildReportMail(table: ReportTable, language: Language, site: st
         ? [period, ...listed, moreNote, ...table.notes].filter((text) => text !== "").join("\n\n")
         : rows.length === 0
           ? `${period}\n\n${say(language, table.by === "alert" ? "report.alert.none" : "report.empty")}`
-          : [period, "", ...sums].join("\n"),
+          : [period, ...(table.comparison ? [table.comparison] : []), "", ...sums].join("\n"),
     html: [
       `<!doctype html><html lang="${language}"><body><h1>${escapeHtml(title)}</h1><p>${escapeHtml(period)}</p>`,
       `<table cellpadding="6">${line(

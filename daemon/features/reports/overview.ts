@@ -1,13 +1,14 @@
 // Sums the pages and money of the last days, and this month's cost against the same month of last year. Days
 // are those of the local time zone.
 import type { Core } from "#core.ts";
-import { addDays, dateAt, daysBetween, firstDayOfNextSpan } from "#domain/calendar.ts";
+import { addDays, dateAt, daysBetween, firstDayOfNextSpan, periodOneYearEarlier } from "#domain/calendar.ts";
 import { costOf, type PaymentsQuery, pagesOf } from "#domain/reports/report.ts";
 import { sumBy } from "#domain/sum.ts";
 import { hourMs, minuteMs } from "#domain/time-units.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { lastDays } from "#runtime/days.ts";
 import { RecentResults } from "#runtime/recent-results.ts";
+import { isInLedger } from "./comparison.ts";
 import type { DayView, MonthView } from "./routes/overview.ts";
 
 /** How long a past day's sums are cached. They change only when rows for that day arrive late, or a payment is undone. */
@@ -57,15 +58,18 @@ export class Overview {
     const sums = await sumCosts(core, first, addDays(today, 1));
     const paidIn = await sumPaidIn(core, toTimeRange(core, { from: first, to: today }));
     const past = await this.#addUp(core, days.slice(0, days.indexOf(today)), pastDayCacheMs);
-    const monthBefore = `${Number(month.slice(0, 4)) - 1}${month.slice(4)}`;
-    const before = await this.#addUp(core, listDaysOf(monthBefore), lastYearCacheMs);
+    const now = { from: first, to: today };
+    const earlier = periodOneYearEarlier(now);
+    const before = await this.#addUp(core, listDaysOf(earlier.from.slice(0, 7)), lastYearCacheMs);
+    const isCompared = before.some((cost) => cost !== 0) && (await isInLedger(core, earlier));
     return {
       month,
       length: days.length,
       ...sums,
       paidIn,
       costs: [...past, sums.cost],
-      ...(before.some((cost) => cost !== 0) ? { costsBefore: before } : {}),
+      days: { now, before: earlier },
+      ...(isCompared ? { costsBefore: before } : {}),
     };
   }
 

@@ -1,7 +1,7 @@
 // Sets up the regular mailing of a report.
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   isReportMailNarrowed,
   mailedRoles,
@@ -24,6 +24,8 @@ export async function addReportMail(
   request: ReportMailRequest,
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<ReportMail | Refusal> {
+  if (request.site !== undefined && !core.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const unknown = await checkMeterName(core, request.printer);
   if (unknown) return unknown;
   if (isReportMailNarrowed(request)) {

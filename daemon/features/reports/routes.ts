@@ -3,6 +3,7 @@ import { activityStatementRoutes } from "./routes/activity-statements.ts";
 import { auditRoutes } from "./routes/audit.ts";
 import { bookkeepingRoutes } from "./routes/bookkeeping.ts";
 import { budgetStatementRoutes } from "./routes/budget-statements.ts";
+import { classRoutes } from "./routes/classes.ts";
 import { meterReadingRoutes } from "./routes/meter-readings.ts";
 import { overviewRoutes } from "./routes/overview.ts";
 import { reportFileRoutes } from "./routes/report-files.ts";
@@ -17,6 +18,7 @@ export const routes = {
   ...auditRoutes,
   ...bookkeepingRoutes,
   ...budgetStatementRoutes,
+  ...classRoutes,
   ...meterReadingRoutes,
   ...overviewRoutes,
   ...reportFileRoutes,

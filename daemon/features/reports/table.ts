@@ -123,7 +123,11 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
     key: key === "" ? "" : keyOf(key),
     name,
     values: columns.map(({ kind, value }) => {
-      const found = value(sums, { all, before: previous, paper: parts.paper } satisfies LineContext);
+      const found = value(sums, {
+        all,
+        before: before && previous,
+        paper: parts.paper,
+      } satisfies LineContext);
       return found === undefined ? null : kind === "date" ? parts.dayOf(found) : found;
     }),
   });

@@ -3,7 +3,7 @@
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { isWithinReach } from "#domain/access/role-permissions.ts";
-import { dateAt, firstDayOfSpan } from "#domain/calendar.ts";
+import { dateAt, type Period } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { nobody, type UserId } from "#domain/ids.ts";
 import type { Budget, BudgetStanding } from "#domain/limits/budget.ts";
@@ -25,7 +25,7 @@ import { describeBudgets } from "#http/budget-standings.ts";
 import { noSuchUser } from "#http/find-user.ts";
 import { findReach } from "#http/operator-scope.ts";
 import { userNameOf } from "#http/person-names.ts";
-import { findDayStart } from "#runtime/days.ts";
+import { completePeriod, toTimeRange } from "#http/report-period.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetUseView } from "./routes/budget-members.ts";
@@ -122,19 +122,20 @@ function listMembers(
 
 export async function showBudgetUse(
   core: Core,
-  { search = "", ...owner }: BudgetOwner & { readonly search?: string },
+  { search = "", kind, name, ...days }: BudgetOwner & Partial<Period> & { readonly search?: string },
   head?: UserId,
 ): Promise<BudgetUseView | Refusal> {
-  const standing = findBudget(core, owner, head);
+  const standing = findBudget(core, { kind, name }, head);
   if (isRefusal(standing)) return standing;
   const { accounting, books } = core;
-  const span = standing.budget.refill?.span ?? "year";
-  const calendar = core.accounting.query({ name: "calendar" });
-  const since = firstDayOfSpan(span, dateAt(todayOf(core), core.zone), calendar);
-  const { spenders, movements } = await books.budgetUse(
-    standing.account,
-    findDayStart(since, core.zone, calendar).at,
+  const period = completePeriod(
+    core,
+    days,
+    standing.budget.refill?.span ?? "year",
+    dateAt(todayOf(core), core.zone),
   );
+  if (isRefusal(period)) return period;
+  const { spenders, movements } = await books.budgetUse(standing.account, toTimeRange(core, period));
   const nameOf = (id: UserId): { name?: string } => {
     const user = accounting.query({ name: "user", id });
     return defined({ name: user?.name || undefined });
@@ -148,7 +149,8 @@ export async function showBudgetUse(
       splitSearchWords(search),
       (person) => paidFor.has(person.id) || isKnown(person),
     ),
-    since,
+    since: period.from,
+    until: period.to,
     spenders: spenders.map(({ user, amount }) => ({ ...nameOf(user), amount })),
     movements: movements.map(({ user, kind, ...movement }) =>
       kind === "charge" || kind === "refund"

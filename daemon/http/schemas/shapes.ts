@@ -343,3 +343,9 @@ export const activityOffer = {
     .exactOptional()
     .describe("The documents of those groups wait until they have an activity."),
 };
+
+/** The query's fields for a period that a reader may choose. */
+export const chosenDays = {
+  from: z.iso.date().exactOptional().describe("First and last day, inclusive."),
+  to: z.iso.date().exactOptional(),
+};

@@ -165,6 +165,7 @@ export const reportMailFields = {
   report: { audit: "word", words: "report", label: "report.choose" },
   printer: { audit: "name", label: "right.printer" },
   by: { audit: "word", words: "report.column", label: "report.mail.by" },
+  site: { audit: "name", label: "report.column.site" },
   department: { audit: "name", label: "report.column.department" },
   activity: { audit: "name", label: "report.column.activity" },
   group: { audit: "name", label: "report.column.group" },

@@ -44,6 +44,12 @@ export function groupsOf(view: KeyReader, user: Membership | undefined): readonl
   return all;
 }
 
+/** Whether a person is in a group of pupils, or of staff. Staff never count as pupils. */
+export function hasAudience(view: KeyReader, user: Membership, audience: Audience): boolean {
+  const links = readTable(view, "group-parents");
+  return groupsOf(view, user).some((group) => links.get(foldForSearch(group))?.audience === audience);
+}
+
 function findGroups(view: KeyReader, user: Membership): readonly string[] {
   const all = expandGroups(readNesting(view), user);
   if (all.length < 2) return all;

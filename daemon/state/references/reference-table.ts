@@ -286,6 +286,7 @@ export const coreReferences: ReferenceTable<CoreRecords> = {
     // Reports keep the names that jobs had, so a mail outlives its department, activity or group.
     fields: {
       printer: ends("device"),
+      site: ends("site"),
       department: "history",
       activity: "history",
       group: "history",

@@ -200,6 +200,7 @@ export const admin = {
   "admin.unclaimed.none": "No jobs without an owner.",
   "admin.unclaimed.none.hint": "Jobs sent under an unknown name will appear here.",
   "admin.ended.hint": "Jobs that were printed, deleted or refused.",
+  "admin.jobs.total": { one: "Total, {n} job", other: "Total, {n} jobs" },
   "admin.ended.none": "No finished jobs yet.",
   "admin.ended.none.hint": "Finished jobs will appear here with their price.",
   "admin.review.approve": "Mark as checked",

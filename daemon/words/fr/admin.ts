@@ -206,6 +206,7 @@ export const admin: Translation<typeof english> = {
   "admin.unclaimed.none": "Aucune impression sans propriétaire.",
   "admin.unclaimed.none.hint": "Les impressions envoyées sous un nom inconnu s'afficheront ici.",
   "admin.ended.hint": "Impressions terminées, supprimées ou refusées.",
+  "admin.jobs.total": { one: "Total, {n} impression", other: "Total, {n} impressions" },
   "admin.ended.none": "Aucune impression terminée.",
   "admin.ended.none.hint": "Les impressions terminées s'afficheront ici, avec leur prix.",
   "admin.review.approve": "Marquer comme vérifié",

@@ -52,6 +52,7 @@ export const myRouteCallers = {
   "GET /api/v1/me/push": "pm",
   "PUT /api/v1/me/push": "pm",
   "DELETE /api/v1/me/push": "pm",
+  "GET /api/v1/me/classes": "pm",
   "GET /api/v1/me/budget-statements": "pm",
   "GET /api/v1/me/budget-statements/{number}/file": "pm",
   "GET /api/v1/me/copier-code": "pm",

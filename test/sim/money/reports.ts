@@ -22,6 +22,9 @@ export function readReports(books: BooksFile, { start: from, end: to }: Period):
     suspended: listSuspendedRows(books, []),
     takings: sumTakings(books, from, to),
     payments: sumPayments(books, { from, to }).lines,
-    budgets: budgets.map((line) => ({ ...line, ...readBudgetUse(books, line.key as AccountId, from) })),
+    budgets: budgets.map((line) => ({
+      ...line,
+      ...readBudgetUse(books, line.key as AccountId, { from, to: Number.MAX_SAFE_INTEGER }),
+    })),
   };
 }

@@ -1,13 +1,15 @@
-// The home page of a director or a department's head: will the budgets last, and what has the year cost?
+// The home page of a director or a department's head: will the budgets last, and what has a period cost?
 
+import { Stack } from "@mantine/core";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
+import { PeriodPicker, usePeriodChoice, usePeriodPresets } from "#shared/period-picker.tsx";
 import { SectionLink } from "../parts/frame/section.tsx";
 import { Verdict } from "../parts/marks.tsx";
 import { reportUrl } from "../reports/report-address.ts";
 import { Trend } from "../reports/trend.tsx";
 import { BudgetTable, useBudgets } from "../who-may-what/budgets-page.tsx";
-import { useYearCosts } from "./queries.ts";
+import { useCosts } from "./queries.ts";
 
 const tones = { empty: "needs", "runs-out": "waiting", lasts: "ready", open: "ready" } as const;
 
@@ -40,17 +42,24 @@ export function BudgetVerdict() {
 export function HeadHome() {
   const { say } = useWords();
   const { budgets, within } = useBudgets().data ?? {};
-  const { data, error } = useYearCosts();
+  const { days, picker } = usePeriodChoice();
+  const { data, error } = useCosts(days);
+  const { chosen } = usePeriodPresets(data, picker.preferred);
   if (!budgets || within?.length === 0) return null;
   return (
     <>
       {data?.trend ? (
-        <Trend trend={data.trend} measure="cost" isSchoolYear />
+        <Stack gap="xs">
+          <div>
+            <PeriodPicker period={data} {...picker} />
+          </div>
+          <Trend trend={data.trend} measure="cost" isSchoolYear={chosen === "school-year"} />
+        </Stack>
       ) : (
         <Pending error={error} height={240} />
       )}
       {budgets.length > 0 && <BudgetTable budgets={budgets} isBrief />}
-      <SectionLink href={reportUrl("costs")}>
+      <SectionLink href={reportUrl("costs", days)}>
         {[say("home.month.report"), ...(within ?? [])].join(" · ")}
       </SectionLink>
     </>

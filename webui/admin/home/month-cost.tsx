@@ -8,7 +8,7 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { dateFormat, formatDay } from "#words/format.ts";
-import { localeOf } from "#words/languages.ts";
+import { describeYearChange, formatShare } from "#words/money/costs.ts";
 import { isWalkIn } from "#words/place-kinds.ts";
 import { Curve, type CurvePoint } from "../parts/curve.tsx";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
@@ -27,13 +27,11 @@ export function MonthCost() {
   const livesOnTakings = usePermissions()("money.shown") && kind !== undefined && isWalkIn(kind);
   const quotas = useApi("GET /api/v1/quotas", { enabled: usePermissions()("local.change") }).data?.quotas;
   if (!data) return <Pending error={error} height={300} />;
-  const { month, cost, pages, color, paidIn, costs, costsBefore } = data;
-  const before = costsBefore?.[costs.length - 1] ?? costsBefore?.at(-1) ?? 0;
+  const { month, cost, pages, color, paidIn, days, costsBefore } = data;
+  const before = costsBefore?.[Number(days.before.to.slice(-2)) - 1];
   const title = say("home.month", {
     month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(month)),
   });
-  const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
-    share.toLocaleString(localeOf(language), { style: "percent", signDisplay });
   const reportLink = (
     <SectionLink href={reportUrl(livesOnTakings ? "takings" : "costs")}>
       {say("home.month.report")}
@@ -46,18 +44,16 @@ export function MonthCost() {
           <>
             <Headline
               value={money(cost)}
-              change={
-                before > 0
-                  ? { percent: percent(cost / before - 1, "exceptZero"), sentence: say("home.month.against") }
-                  : undefined
-              }
+              change={describeYearChange(language, { now: cost, before, days }, money)}
             />
             <Curve title={title} points={listPoints(words, data)} unit="money" isCumulative height={168} />
           </>
         )}
         <Figures isBare>
           <Figure name={say("home.month.pages")} value={count(pages)} />
-          {pages > 0 && <Figure name={say("home.month.color")} value={percent(color / pages, "auto")} />}
+          {pages > 0 && (
+            <Figure name={say("home.month.color")} value={formatShare(language, color / pages)} />
+          )}
           {charges && <Figure name={say("home.month.paid-in")} value={money(paidIn)} />}
         </Figures>
         {(quotas ? quotas.length > 0 : !hidden.includes("who-may-what")) && (

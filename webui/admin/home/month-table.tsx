@@ -9,12 +9,12 @@ import { formatMonth } from "#words/format.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { rarely } from "../parts/queries.ts";
-import { useYearCosts } from "./queries.ts";
+import { useCosts } from "./queries.ts";
 
 export function MonthTable() {
   const { say, money, language } = useWords();
   const { data: books, error } = useApi("GET /api/v1/budget-statements", rarely);
-  const costs = useYearCosts();
+  const costs = useCosts();
   const { year, months: all = [] } = costs.data?.trend ?? {};
   const months = all.slice(0, all.findIndex(({ soFar }) => soFar) + 1).reverse();
   const answers = useQueries({

@@ -2,6 +2,7 @@
 import type { MonthView } from "#features/reports/routes/overview.ts";
 import type { Answer } from "#shared/api.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
+import type { Period } from "#words/periods.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { rarely, slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
@@ -37,5 +38,11 @@ export const monthQuery = apiQuery("GET /api/v1/overview/month", {
   refetchInterval: slowPollMs,
 });
 
-export const useYearCosts = () =>
-  useApi("GET /api/v1/reports/{report}", { params: { report: "costs" }, query: { limit: 1 }, ...rarely });
+/** Fetches the costs of some days, by default those of the year so far. */
+export const useCosts = (days: Partial<Period> = {}) =>
+  useApi("GET /api/v1/reports/{report}", {
+    params: { report: "costs" },
+    query: { ...days, limit: 1 },
+    keepsPrevious: true,
+    ...rarely,
+  });

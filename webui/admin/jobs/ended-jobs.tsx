@@ -40,7 +40,10 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
   const filters = useFilters(jobEnds);
   const narrowing = useReportFilters();
   const { saved } = narrowing.query;
-  const { data, error } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
+  const { data, error, totals } = useJobs(
+    which,
+    which === "ended" ? { ...narrowing.query, ...filters.query } : {},
+  );
   // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
   // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
   // without charging for them, and for those that the establishment pays.
@@ -62,7 +65,7 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
           <Hint>{say("admin.ended.hint")}</Hint>
           <Filters filters={filters} />
           <ReportFilterPills narrowing={narrowing} />
-          <JobTable {...table} />
+          <JobTable {...table} totals={totals} />
         </Stack>
       ) : (
         <Stack gap="xl">

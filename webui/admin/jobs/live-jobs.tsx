@@ -46,7 +46,7 @@ export function LiveJobsPage() {
   const aside = useAside();
   const { addressOf } = aside;
   const mayChange = usePermissions()("jobs.change");
-  const { data, error } = useJobs("waiting");
+  const { data, error, totals } = useJobs("waiting");
   // Asked for apart, so that they are listed however many jobs wait.
   const printing = useJobs("printing").data?.jobs ?? [];
   const [jobToDelete, setJobToDelete] = useState<JobView>();
@@ -63,6 +63,7 @@ export function LiveJobsPage() {
         which="waiting"
         columns={columns}
         rows={rows}
+        totals={totals}
         error={error}
         total={rows && data.total && rows.length + data.total - data.jobs.length}
         actions={(chosen, done) => <JobActions chosen={chosen.filter(isHeld)} done={done} />}

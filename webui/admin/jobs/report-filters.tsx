@@ -9,7 +9,7 @@ import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 
-const jobAttributes = ["department", "paidBy", "activity", "group", "format", "source"] as const;
+const jobAttributes = ["site", "department", "paidBy", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;
 
 export interface ReportFilterQuery
@@ -54,7 +54,7 @@ function describeFilter(
   { say, language }: Words,
   subject: (typeof filterNames)[number],
   value: string,
-  labelActivity: (name: string) => string,
+  titleOf: Readonly<Record<"activity" | "site", (name: string) => string>>,
 ): string {
   if (subject === "saved")
     return say("report.only", {
@@ -64,10 +64,11 @@ function describeFilter(
     return value === ""
       ? say("report.without.department")
       : say("report.only", {
-          name: value.replace(/^activity:(.*)/, (_, name: string) => labelActivity(name)),
+          name: value.replace(/^activity:(.*)/, (_, name: string) => titleOf.activity(name)),
         });
+  if (subject === "site") return say("report.only", { name: titleOf.site(value) });
   if (value === "" && subject !== "user") return say(`report.without.${subject}`);
-  if (subject === "activity") return say("report.only", { name: labelActivity(value) });
+  if (subject === "activity") return say("report.only", { name: titleOf.activity(value) });
   const key = `report.${subject}.${value}`;
   return say("report.only", { name: isKey(key) ? fill(language, key, {}) : value });
 }
@@ -76,7 +77,7 @@ function describeFilter(
 export function ReportFilterPills({ narrowing: { texts, clear } }: { readonly narrowing: ReportFilters }) {
   const words = useWords();
   const { say, calendarDay } = words;
-  const { titleOf } = useUnitNames("activity");
+  const titleOf = { activity: useUnitNames("activity").titleOf, site: useUnitNames("site").titleOf };
   const { from, to } = texts;
   const pills = [
     ...filterNames.flatMap((name) =>

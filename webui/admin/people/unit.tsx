@@ -151,16 +151,15 @@ function UnitTabs({ unit }: Props) {
               label: say("admin.page.printers"),
               panel: besideFacts(<SitePrinters unit={unit} />),
             },
-          !isSite &&
-            may("reports.see") && {
-              key: "use",
-              label: say("unit.use"),
-              panel: (
-                <Stack mt="md">
-                  <ReportExcerpt query={{ [kind]: name }} />
-                </Stack>
-              ),
-            },
+          may("reports.see") && {
+            key: "use",
+            label: say("unit.use"),
+            panel: (
+              <Stack mt="md">
+                <ReportExcerpt query={{ [kind]: name }} />
+              </Stack>
+            ),
+          },
           !isSite && {
             key: "limits",
             label: say(kind === "group" ? "unit.limits" : "quota.title"),

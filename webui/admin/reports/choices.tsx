@@ -7,11 +7,12 @@ import { useAddressParams } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { alertCauses } from "#words/choices.ts";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { ReportFilterSelect } from "./filter-select.tsx";
 import { answers } from "./report-address.ts";
 
 const subjects = ["department", "user", "printer", "activity", "group", "format"] as const;
-const filters = ["department", "printer", "activity", "group", "box", "cause"] as const;
+const filters = ["site", "department", "printer", "activity", "group", "box", "cause"] as const;
 const defaultThreshold = 100;
 
 /** The heading of the first column. Where a report can be regrouped, it chooses the rows. */
@@ -47,8 +48,10 @@ interface FilterProps {
 export function FilterButton({ name, query }: FilterProps) {
   const { say, printerName } = useWords();
   const { put } = useAddressParams();
+  const sites = useUnitNames("site");
   const describe = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
+    if (filter === "site") return sites.titleOf(value);
     const cause = filter === "cause" && alertCauses.find((each) => each === value);
     return cause ? say(`report.column.alert-${cause}`) : value;
   };
@@ -60,7 +63,8 @@ export function FilterButton({ name, query }: FilterProps) {
   const hasPerson = name === "statement" || name === "transactions" || user !== undefined;
   const hasThreshold = name === "rarely-used";
   const hasUnits = !hasThreshold && !answers(name, "money") && !answers(name, "devices");
-  if (!hasUnits && !hasThreshold && !hasPerson && active.length === 0) return null;
+  const hasSites = name !== "statement" && sites.choices.length > 1;
+  if (!hasUnits && !hasSites && !hasThreshold && !hasPerson && active.length === 0) return null;
   const inUse = [...active.map(({ label }) => label), user, below && `${say("report.below")} ${below}`];
   return (
     <Popover trapFocus returnFocus position="bottom-start" shadow="md" width={280}>
@@ -82,7 +86,7 @@ export function FilterButton({ name, query }: FilterProps) {
               {say("report.only", { name: label })}
             </Pill>
           ))}
-          {hasUnits && <ReportFilterSelect put={put} />}
+          {(hasUnits || hasSites) && <ReportFilterSelect put={put} hasSites={hasSites} hasUnits={hasUnits} />}
           {hasPerson && (
             <PersonSelect
               label={say("report.person")}

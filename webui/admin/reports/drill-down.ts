@@ -16,7 +16,7 @@ const optionalAttributes: ReadonlySet<string> = new Set([
   "format",
   "source",
 ]);
-const filterNames = ["department", "printer", "activity", "group", "user"] as const;
+const filterNames = ["site", "department", "printer", "activity", "group", "user"] as const;
 
 /**
  * Returns the URL of the list of jobs, ledger entries or faults that make up a report figure, or undefined if
@@ -38,7 +38,9 @@ export function buildDrillDownUrl(
   }
   if (by === "transaction") {
     const [kind = ""] = row.key.split(" ");
-    return isTotal ? undefined : `/admin/ledger?${new URLSearchParams({ kind, from, to })}`;
+    return isTotal || "site" in query
+      ? undefined
+      : `/admin/ledger?${new URLSearchParams({ kind, from, to })}`;
   }
   if (!isTotal && row.key === "" && !optionalAttributes.has(by)) return undefined;
   const filters = Object.fromEntries(

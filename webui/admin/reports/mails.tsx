@@ -67,14 +67,19 @@ export function ScheduledMailsPage() {
 type Choices = Pick<ReportMailView, (typeof mailedChoices)[number]>;
 
 /** Names a mail's rows and filters. */
-function useChoiceLabels({ by, printer, department, activity, group }: Choices): string[] {
+function useChoiceLabels({ by, site, printer, department, activity, group }: Choices): string[] {
   const { say, printerName } = useWords();
   const { titleOf } = useUnitNames("activity");
+  const sites = useUnitNames("site");
   return [
     ...(by ? [say("audit.fact", { name: say("report.mail.by"), value: say(`report.column.${by}`) })] : []),
-    ...[printer && printerName(printer), department, activity && titleOf(activity), group].flatMap((name) =>
-      name ? say("report.only", { name }) : [],
-    ),
+    ...[
+      site && sites.titleOf(site),
+      printer && printerName(printer),
+      department,
+      activity && titleOf(activity),
+      group,
+    ].flatMap((name) => (name ? say("report.only", { name }) : [])),
   ];
 }
 

@@ -40,4 +40,4 @@ export function reportUrl(name: ReportName, query: Readonly<Record<string, strin
 }
 
 /** The parameters of a report's address that its scheduled mail keeps. */
-export const mailedChoices = ["by", "printer", "department", "activity", "group"] as const;
+export const mailedChoices = ["by", "site", "printer", "department", "activity", "group"] as const;

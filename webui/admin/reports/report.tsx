@@ -9,6 +9,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
+import { PeriodPicker, usePeriodPresets } from "#shared/period-picker.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Crumbs, PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -18,7 +19,6 @@ import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 import { FilterButton, RowChooser } from "./choices.tsx";
 import { ExportMenu, ReportFiles } from "./files.tsx";
-import { PeriodPicker, usePeriodPresets } from "./period-picker.tsx";
 import classes from "./report.module.css";
 import {
   allReports,
@@ -121,10 +121,10 @@ function Report({ name }: { readonly name: ReportName }) {
           trend={trend}
           measure={view.measure}
           isSchoolYear={chosen === "school-year"}
-          days={data}
           budget={data.total.values[data.columns.findIndex(({ key }) => key === "budget") - 1] ?? undefined}
         />
       )}
+      {data?.comparison && !view && <Text mb="sm">{data.comparison}</Text>}
       {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))} />}
       {table && view ? (
         <Section title={say("report.detail")} aside={<ViewSegments views={views} view={view} />} isBare>
@@ -193,7 +193,10 @@ function ViewSegments({ views, view }: { readonly views: readonly TableView[]; r
   );
 }
 
-function ReportNotes({ report: { left, notes, zone, from, to } }: { readonly report: ReportView }) {
+function ReportNotes({ report }: { readonly report: ReportView }) {
+  const { left, zone, from, to, comparison } = report;
+  // The top of the page names the periods that are compared.
+  const notes = report.notes.filter((note) => note !== comparison);
   const { say, calendarDay } = useWords();
   const more = left === undefined ? [] : [say("report.mail.more", { n: left })];
   const period = say("report.period", { from: calendarDay(from), to: calendarDay(to) });

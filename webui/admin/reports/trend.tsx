@@ -9,26 +9,24 @@ import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Headline } from "../parts/record.tsx";
-import type { DayRange } from "./periods.ts";
 import classes from "./report.module.css";
 
 interface TrendProps {
   readonly trend: CostTrend;
   readonly measure: keyof Measures;
   readonly isSchoolYear: boolean;
-  readonly days?: DayRange;
   /** The total allocated to all budgets in this school year. */
   readonly budget?: number | undefined;
 }
 
-export function Trend({ trend: { period, year, months }, measure, isSchoolYear, days, budget }: TrendProps) {
+export function Trend({ trend: { days, period, year, months }, measure, isSchoolYear, budget }: TrendProps) {
   const { say, count, money, language, currency, calendarDay } = useWords();
   const isMoney = measure === "cost" || measure === "saved";
   const cents = (amount: number): string => formatCents(language, amount, currency);
   const round = (amount: number): string => formatRoundMoney(language, amount, currency);
   const format = isMoney ? cents : count;
   const { now, before } = period;
-  const change = describeYearChange(language, now[measure], before?.[measure], format);
+  const change = describeYearChange(language, { now: now[measure], before: before?.[measure], days }, format);
   const points = months.map(
     (each): CurvePoint => ({
       label: formatShortMonth(language, each.month),
@@ -49,9 +47,9 @@ export function Trend({ trend: { period, year, months }, measure, isSchoolYear, 
     [say("costs.per-page"), now.pages > 0 && money(Math.round(now.cost / now.pages / 10) * 10)],
   ] as const;
   const facts =
-    measure === "cost" || !days
+    measure === "cost"
       ? costFacts.filter(([, figure]) => figure)
-      : (["from", "to"] as const).map((end) => [say(`report.${end}`), calendarDay(days[end])] as const);
+      : (["from", "to"] as const).map((end) => [say(`report.${end}`), calendarDay(days.now[end])] as const);
   const title = say(`costs.title.${measure}`);
   return (
     <div className={classes.trend}>

@@ -154,7 +154,11 @@ function BudgetBody({ budget }: Props) {
               label: say("budget.members"),
               panel: besideTerms(use && <Members budget={budget} use={use} />),
             },
-            { key: "use", label: say("unit.use"), panel: besideTerms(use && <BudgetSpenders use={use} />) },
+            {
+              key: "use",
+              label: say("unit.use"),
+              panel: besideTerms(use && <BudgetSpenders budget={budget} routes={routes} use={use} />),
+            },
           ]}
         />
       </div>

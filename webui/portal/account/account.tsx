@@ -28,6 +28,7 @@ const AddCreditSection = lazySection(
 );
 const CopierCode = lazySection(() => import("./copier-code.tsx").then((file) => file.CopierCode), 0);
 const MyBudgets = lazySection(() => import("../credit/my-budgets.tsx").then((file) => file.MyBudgets), 0);
+const MyClasses = lazySection(() => import("../credit/my-classes.tsx").then((file) => file.MyClasses), 0);
 const ScanSettings = lazySection(() => import("../scan-settings.tsx").then((file) => file.ScanSettings), 0);
 const MyQuotas = lazySection(() => import("../credit/quotas.tsx").then((file) => file.MyQuotas), 0);
 const VoucherForm = lazySection(() => import("../credit/voucher.tsx").then((file) => file.VoucherForm), 160);
@@ -54,6 +55,7 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
       {(charges ? !(me && hasNoUseForCredit(me)) : Boolean(me?.own)) && <CreditSummary me={me} />}
       {charges && <AddCreditSection />}
       {!needsSecondFactor && <MyBudgets />}
+      {!needsSecondFactor && <MyClasses />}
       {!me?.offered && <MyQuotas />}
       {charges && me?.vouchers && (
         <CollapsibleSection title={say("voucher.use")} open>

@@ -5,6 +5,7 @@ import { IconX } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { BudgetUseView } from "#features/who-may-what/routes/budget-members.ts";
 import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
+import { formatPeriod } from "#words/periods.ts";
 import { formatRecent } from "#words/recent.ts";
 import { useAction } from "../actions.ts";
 import { callApi } from "../api.ts";
@@ -12,6 +13,7 @@ import { Form, SubmitButton, TextField } from "../forms/form.tsx";
 import { useWords, useZone } from "../languages/words.tsx";
 import { Hint, ProblemNotice } from "../layout/states.tsx";
 import { maxLengthOf } from "../limits.ts";
+import { PeriodPicker, usePeriodChoice } from "../period-picker.tsx";
 import { useApi } from "../queries.ts";
 import { describeShare } from "./budget-balance.tsx";
 
@@ -22,18 +24,38 @@ interface Props {
   readonly mayChangeMembers: boolean;
 }
 
+interface SpendersProps extends Pick<Props, "budget" | "routes"> {
+  /** What is shown until another period is chosen. */
+  readonly use: BudgetUseView;
+}
+
 export const useBudgetUse = ({ kind, name }: BudgetView, routes: Props["routes"]) =>
   useApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name } });
 
-export function BudgetSpenders({ use: { since, spenders } }: { readonly use: BudgetUseView }) {
-  const { say, money, calendarDay } = useWords();
+export function BudgetSpenders({ budget: { kind, name }, routes, use }: SpendersProps) {
+  const { say, money, language } = useWords();
+  const { days, picker } = usePeriodChoice();
+  const { data = use, error } = useApi(`GET ${routes}/{kind}/{name}/use`, {
+    params: { kind, name },
+    query: days,
+    enabled: days.from !== undefined,
+    keepsPrevious: true,
+  });
+  const { spenders } = data;
+  const period = { from: data.since, to: data.until };
+  const total = spenders.reduce((sum, { amount }) => sum + amount, 0);
   return (
-    <Part title={say("budget.spenders", { day: calendarDay(since) })}>
+    <Part title={say("budget.spenders.period", { period: formatPeriod(language, period) })}>
+      <div>
+        <PeriodPicker period={period} {...picker} />
+      </div>
+      <ProblemNotice error={error} />
       {spenders.length === 0 && <Text size="sm">{say("budget.spenders.none")}</Text>}
       {spenders.map(({ name = say("budget.somebody"), amount }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two people may have one name
         <Line key={index} label={name} value={money(amount)} />
       ))}
+      {spenders.length > 1 && <Line label={say("report.total")} value={<b>{money(total)}</b>} />}
     </Part>
   );
 }
@@ -47,7 +69,7 @@ export function BudgetUse(props: Props) {
   const somebody = say("budget.somebody");
   return (
     <>
-      <BudgetSpenders use={data} />
+      <BudgetSpenders {...props} use={data} />
       <BudgetMembers {...props} use={data} />
       {movements.length > 0 && (
         <Part title={say("budget.movements")}>

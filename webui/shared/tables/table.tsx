@@ -118,7 +118,13 @@ export function DataTable<Row>(props: TableProps<Row>) {
                   isUrgent={isUrgent?.(row) ?? false}
                 />
               ))}
-              {props.sumUp && <SumRow columns={shownColumns} cells={props.sumUp(found)} />}
+              {props.sumUp && (
+                <SumRow
+                  columns={shownColumns}
+                  cells={props.sumUp(found)}
+                  hasTicks={selection !== undefined}
+                />
+              )}
             </Table.Tbody>
           </Table>
         </section>
@@ -142,12 +148,15 @@ export function DataTable<Row>(props: TableProps<Row>) {
 function SumRow<Row>({
   columns,
   cells,
+  hasTicks,
 }: {
+  readonly hasTicks: boolean;
   readonly columns: readonly FullColumn<Row>[];
   readonly cells: Readonly<Record<string, ReactNode>>;
 }) {
   return (
     <tr className={classes.row}>
+      {hasTicks && <td className={classes.check} />}
       {columns.map(({ key, head, figures }, index) => (
         <td
           key={key}

@@ -312,6 +312,7 @@ export const jobRoutes = defineRoutes("jobs", {
       group: attributeFilter.describe(
         "Only ended jobs with this group, department, activity, format or source. An empty value selects jobs that lack the attribute.",
       ),
+      site: attributeFilter.describe("Only the ended jobs of this site's people."),
       department: attributeFilter,
       paidBy: attributeFilter.describe(
         "Only the ended jobs behind this row of the cost report by department.",
@@ -323,9 +324,20 @@ export const jobRoutes = defineRoutes("jobs", {
         .enum(savingFilters)
         .exactOptional()
         .describe("Only ended jobs on which money was saved, either by the given cause or by any cause."),
+      totals: queryBoolean.exactOptional().describe("Also sums all matching jobs, whatever the `limit`."),
       ...listQuery(["number", "title", "user", "state", "queue", "since"], "since"),
     }),
-    answer: z.object({ jobs: z.array(jobView), ...pageView }),
+    answer: z.object({
+      jobs: z.array(jobView),
+      ...pageView,
+      totals: z
+        .object({
+          impressions: z.int(),
+          impressionsColor: z.int(),
+          charged: moneyOut.exactOptional().describe("Only for ended jobs. Refunds are not taken off."),
+        })
+        .exactOptional(),
+    }),
   },
   "GET /api/v1/jobs/{job}": {
     summary: {

@@ -37,9 +37,13 @@ const maxNameLength = 28;
 
 export function layOutCosts(table: ReportTable, trend: CostTrend, language: Language): Block[] {
   const { currency } = table;
-  const { period, year } = trend;
+  const { period, year, days } = trend;
   const money = (amount: number): string => formatCents(language, amount, currency);
-  const change = describeYearChange(language, period.now.cost, period.before?.cost, money);
+  const change = describeYearChange(
+    language,
+    { now: period.now.cost, before: period.before?.cost, days },
+    money,
+  );
   const total = stack([
     paragraph(money(period.now.cost), { size: 28, isBold: true }),
     paragraph(change ? [{ text: change.percent, isBold: true }, { text: ` ${change.sentence}` }] : ""),
@@ -70,7 +74,10 @@ export function layOutCosts(table: ReportTable, trend: CostTrend, language: Lang
     ...(trend.months.some(({ finished, before }) => finished ?? before) ? curve : []),
     space(14),
     layOutRows(table, language),
-    ...table.notes.slice(-4).flatMap((note) => [space(5), paragraph(note, { color: quiet, size: 8 })]),
+    ...table.notes
+      .filter((note) => note !== table.comparison)
+      .slice(-4)
+      .flatMap((note) => [space(5), paragraph(note, { color: quiet, size: 8 })]),
   ];
 }
 

@@ -1,7 +1,7 @@
 // Builds the cost report, which shows each row's cost, its cost a year earlier, its remaining budget and who paid.
 // By department, a job stands under the budget that paid it.
 import type { Core } from "#core.ts";
-import { dateAt, periodOneYearEarlier } from "#domain/calendar.ts";
+import { dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { describeBudgetYear, forecastRunningOut } from "#domain/limits/budget-outlook.ts";
 import { type BudgetOwner, budgetOwnerOf, toBudgetName } from "#domain/limits/purse.ts";
@@ -20,7 +20,7 @@ import { toTimeRange } from "#http/report-period.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { toUpperStart } from "#words/format.ts";
 import { say } from "#words/index.ts";
-import { formatCents } from "#words/money/costs.ts";
+import { describeComparison, formatCents } from "#words/money/costs.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "../table.ts";
 import { computeCostTrend } from "./cost-trend.ts";
@@ -129,7 +129,6 @@ export async function buildCostTable(
   { from, to, ...filter }: Pick<SumsQuery, "from" | "to" | "only" | "byPayer" | "upTo">,
 ): Promise<ReportTable> {
   const { by, language, period, limit = maxLines } = parts;
-  const today = dateAt(core.clock.now(), core.zone);
   const lineLimit = Math.min(limit, maxLines);
   const result = await core.books.report({ ...filter, from, to, by, maxLines: lineLimit, order: "cost" });
   const trend = await computeCostTrend(core, period, filter);
@@ -137,12 +136,11 @@ export async function buildCostTable(
   const budgets = await readBudgets(core, parts, filter, listed);
   const idle = result.others ? [] : [...budgets.keys()].filter((key) => !listed.has(key));
   const lines = [...result.lines, ...idle.map((key) => ({ ...noSums, key }))];
-  const elapsed = period.from <= today && today < period.to ? { ...period, to: today } : period;
   const earlier =
     trend.period.before &&
     (await core.books.report({
       ...filter,
-      ...toTimeRange(core, periodOneYearEarlier(elapsed)),
+      ...toTimeRange(core, trend.days.before),
       by,
       keys: lines.map(({ key }) => key),
     }));
@@ -191,6 +189,7 @@ export async function buildCostTable(
     },
     bars: [0],
     notes: listNotes(parts, total, payers.length > 0),
+    ...(earlier ? { comparison: describeComparison(language, trend.days) } : {}),
     trend,
   };
 }

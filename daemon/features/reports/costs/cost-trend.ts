@@ -12,6 +12,7 @@ import {
 } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { minDaysForForecast } from "#domain/limits/budget-outlook.ts";
+import { elapsedPartOf, isRecorded } from "#domain/reports/comparison.ts";
 import {
   costOf,
   type PeriodsQuery,
@@ -22,9 +23,6 @@ import {
 import { sumBy } from "#domain/sum.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import type { CostTrend, Measures } from "../routes/reports.ts";
-
-/** A month or year counts as fully recorded if the ledger's first job is at most this many days into it. */
-const maxDaysBeforeFirstJob = 7;
 
 const toMeasures = (sums: ReportSums): Measures => ({
   cost: costOf(sums),
@@ -62,26 +60,20 @@ export async function computeCostTrend(
   filter: Omit<PeriodsQuery, "periods">,
 ): Promise<CostTrend> {
   const today = dateAt(core.clock.now(), core.zone);
-  const untilToday = ({ from, to }: Period): Period => ({
-    from,
-    to: from <= today && today < to ? today : to,
-  });
   const months = listMonths(period, core.accounting.query({ name: "calendar" }));
   const year = { from: months[0]?.from ?? period.from, to: months.at(-1)?.to ?? period.to };
-  const compared = [untilToday(period), untilToday(year), ...months];
+  const days = elapsedPartOf(period, today);
+  const compared = [days, elapsedPartOf(year, today), ...months];
   const { sums, firstJobAt } = await core.books.periodSums({
     ...filter,
     periods: compared
       .flatMap((each) => [each, periodOneYearEarlier(each)])
       .map((each) => toTimeRange(core, each)),
   });
-  const firstJobDay = firstJobAt === undefined ? today : dateAt(firstJobAt, core.zone);
+  const firstJobDay = firstJobAt === undefined ? undefined : dateAt(firstJobAt, core.zone);
   const [ofPeriod, ofYear, ...ofMonths] = compared.map((each, i) => {
-    const earlier = periodOneYearEarlier(each);
-    const allowedDays = Math.min(maxDaysBeforeFirstJob, daysBetween(earlier.from, earlier.to) / 4);
-    const isRecorded = firstJobAt !== undefined && daysBetween(earlier.from, firstJobDay) <= allowedDays;
     const [now, before] = sums.slice(2 * i, 2 * i + 2).map(toMeasures) as [Measures, Measures];
-    return { now, ...(isRecorded ? { before } : {}) };
+    return { now, ...(isRecorded(periodOneYearEarlier(each), firstJobDay) ? { before } : {}) };
   }) as [CostTrend["period"], CostTrend["period"], ...CostTrend["period"][]];
 
   const { now: yearNow, before: yearBefore } = ofYear;
@@ -101,6 +93,7 @@ export async function computeCostTrend(
       : yearNow[measure] +
         scale(measure) * (sumMonths("before", end, measure) - (yearBefore?.[measure] ?? 0));
   return {
+    days: { now: days, before: periodOneYearEarlier(days) },
     period: ofPeriod,
     year: {
       ...year,
@@ -113,7 +106,7 @@ export async function computeCostTrend(
       return {
         month: from.slice(0, 7),
         ...defined({
-          finished: isOver && to >= firstJobDay ? now : undefined,
+          finished: isOver && to >= (firstJobDay ?? today) ? now : undefined,
           soFar: !isOver && from <= today ? now : undefined,
           before,
           forecast:

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { defineRoutes } from "#http/route.ts";
 import { count, moneyOut, time } from "#http/schemas/shapes.ts";
+import { comparedDays } from "./reports.ts";
 
 const day = z
   .object({
@@ -24,10 +25,13 @@ const month = z.object({
   color: z.int(),
   paidIn: moneyOut,
   costs: z.array(moneyOut).describe("The running total of the cost for each day up to today."),
+  days: comparedDays,
   costsBefore: z
     .array(moneyOut)
     .exactOptional()
-    .describe("Like `costs`, for that month one year earlier. Absent if that month cost nothing."),
+    .describe(
+      "Like `costs`, for that month one year earlier. Absent if that month cost nothing, or if the ledger began later.",
+    ),
 });
 export type MonthView = z.output<typeof month>;
 

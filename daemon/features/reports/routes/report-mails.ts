@@ -16,6 +16,7 @@ const fields = {
   report: z.enum(mailedReports),
   printer: z.string().min(1).max(200).exactOptional().describe("The only device to report."),
   by: reportQuery.by,
+  site: reportQuery.site,
   department: reportQuery.department,
   activity: reportQuery.activity,
   group: reportQuery.group,

@@ -19,6 +19,11 @@ export const reportQuery = {
       "First and last day, inclusive. If absent, the report's default period applies, such as this month up to today.",
     ),
   to: z.iso.date().exactOptional(),
+  site: name
+    .exactOptional()
+    .describe(
+      "Covers what this site's administrator sees: its people, wherever they printed, and its tills and devices.",
+    ),
   department: name.exactOptional(),
   user: name.exactOptional().describe("Login of the user to report on."),
   printer: name.exactOptional(),
@@ -90,7 +95,12 @@ export type Measures = z.output<typeof measures>;
 const compared = z
   .object({ now: measures, before: measures.exactOptional() })
   .describe("`before` covers the same days one year earlier, and is absent if the ledger began later.");
+const days = z.object({ from: z.iso.date(), to: z.iso.date() });
+export const comparedDays = z
+  .object({ now: days, before: days })
+  .describe("The two periods that are compared. One that is still running ends today.");
 const trend = z.object({
+  days: comparedDays,
   period: compared,
   year: compared
     .extend({ from: z.iso.date(), to: z.iso.date(), forecast: measures.exactOptional() })
@@ -146,6 +156,10 @@ const reportView = z
     total: row,
     bars: z.array(z.int()).describe("Indexes of the values that are stacked in each row's bar chart."),
     notes: z.array(z.string()).describe("Sentences below the table."),
+    comparison: z
+      .string()
+      .exactOptional()
+      .describe("Names both periods, in a report that compares two. It is also the first of `notes`."),
     zone: z.string().describe("The time zone of its days."),
     currency: z.string(),
     upTo: z.int().describe("The number of the last ledger row that the report covers."),

@@ -119,7 +119,6 @@ export const overview = {
   "home.shortage.see": "See the count",
   "home.month": "[[Cost|Printing]] in {month}",
   "home.month.report": "See the report",
-  "home.month.against": "against this date last year",
   "home.month.pages": "Pages",
   "home.month.color": "In colour",
   "home.month.paid-in": "Takings",

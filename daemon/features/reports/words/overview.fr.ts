@@ -132,7 +132,6 @@ export const overview: Translation<typeof english> = {
   "home.shortage.see": "Voir le comptage",
   "home.month": "[[Coût|Impressions]] en {month}",
   "home.month.report": "Voir le rapport",
-  "home.month.against": "par rapport à l'an dernier",
   "home.month.pages": "Pages",
   "home.month.color": "En couleur",
   "home.month.paid-in": "Recettes",

@@ -1,7 +1,7 @@
 // API routes for a budget's members and what they spent: for operators, and for the budget's head.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { moneyOut, shareStanding, time, typedLogin } from "#http/schemas/shapes.ts";
+import { chosenDays, moneyOut, shareStanding, time, typedLogin } from "#http/schemas/shapes.ts";
 import { budgetParams, budgetView } from "./budgets.ts";
 
 const memberParams = budgetParams.extend({ login: typedLogin });
@@ -10,7 +10,8 @@ const personName = z
   .exactOptional()
   .describe("Absent if the person was erased, or is outside the caller's sites and departments.");
 
-const memberSearch = z.strictObject({
+const useQuery = z.strictObject({
+  ...chosenDays,
   search: z
     .string()
     .max(100)
@@ -24,10 +25,13 @@ const budgetUse = z
     hasMoreMembers: z.boolean().describe("True if there are too many members to list them all."),
     since: z.iso
       .date()
-      .describe("The first day of the current period of refills, or else of the school year."),
+      .describe(
+        "The first day. By default that of the current period of refills, or else of the school year.",
+      ),
+    until: z.iso.date().describe("The last day, by default today."),
     spenders: z
       .array(z.object({ name: personName, amount: moneyOut }))
-      .describe("Each person's charges less refunds, from the day in `since`."),
+      .describe("Each person's charges less refunds, from `since` to `until`."),
     movements: z
       .array(
         z.object({
@@ -54,7 +58,7 @@ export const budgetMemberRoutes = defineRoutes("me", {
     subject: "books",
     permission: "money.see",
     params: budgetParams,
-    query: memberSearch,
+    query: useQuery,
     answer: budgetUse,
   },
   "PUT /api/v1/budgets/{kind}/{name}/members/{login}": {
@@ -91,7 +95,7 @@ export const budgetMemberRoutes = defineRoutes("me", {
     who: "person",
     isForHeads: true,
     params: budgetParams,
-    query: memberSearch,
+    query: useQuery,
     answer: budgetUse,
   },
   "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": {

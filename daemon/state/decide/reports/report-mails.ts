@@ -4,6 +4,7 @@ import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isDeviceReport, isJobReport } from "#domain/reports/report.ts";
 import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "#domain/reports/report-mail.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -37,7 +38,8 @@ const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
  * ends.
  */
 function setReportMail(command: Command<"set-report-mail">, view: View): ReportMail | Refusal {
-  const { report, printer } = command.mail;
+  const { report, printer, site } = command.mail;
+  if (site !== undefined && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   if (
     printer !== undefined &&
     report !== "costs" &&

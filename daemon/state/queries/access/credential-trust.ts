@@ -25,12 +25,13 @@ import {
 } from "#state/access/trusted-credentials.ts";
 import { listGroupsWithRights, readRightsOf } from "#state/limits/rights.ts";
 import { budgetOf } from "#state/money/budgets.ts";
+import { listClassesManagedBy, type SchoolClass } from "#state/people/classes.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import { listUnitsManagedBy, readWholeNesting } from "#state/people/units.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
-import { ifUserInScope } from "../scope-rules.ts";
+import { emptyInScope, ifUserInScope } from "../scope-rules.ts";
 import { listTokensOf } from "./credentials.ts";
 import { listOperatorDelegations } from "./operators.ts";
 
@@ -44,6 +45,8 @@ export interface CredentialTrustQueries {
   };
   /** The departments and activities that a user heads, without those that are on hold. */
   "units-led-by": { input: { user: UserId }; answer: readonly BudgetOwner[] };
+  /** The classes that a user manages, without those that are on hold. */
+  "classes-led-by": { input: { user: UserId }; answer: readonly SchoolClass[] };
   /** Whether this user, or without one anybody, is the head of a budget. */
   "heads-budget": { input: { user?: UserId }; answer: boolean };
   /** Whether a personal address was made by somebody who could not give its owner's roles. */
@@ -77,6 +80,13 @@ export const credentialTrustQueries: QueryTable<CredentialTrustQueries> = {
       );
     },
     scope: { whole: "The scope of a head follows from it." },
+  },
+  "classes-led-by": {
+    answer: (state, { user: id }) => {
+      const user = state.get(keys.user(id));
+      return listClassesManagedBy(state, id).filter(({ unit }) => user && actsAsHead(state, user, unit));
+    },
+    scope: emptyInScope,
   },
   "heads-budget": {
     answer: (state, { user }) =>
@@ -122,6 +132,7 @@ function listUntrusted(state: StateReader, id: UserId): CredentialKind[] {
 /** Lists the credentials that do not open the user's roles, their right "Admin", or a unit that they head. */
 function listAgainstOwnPowers(state: StateReader, user: User): CredentialKind[] {
   const releasing = listReleaseCredentials(state, user);
+  const signingIn = listBrowserCredentials(state, user);
   return [
     ...(user.roles?.length ? listFailing(listRoleCredentials(state, user), rolesOf(user)) : []),
     ...(hasPermission(user, "jobs.release") ? listFailing(releasing, releasingFor(user)) : []),
@@ -130,6 +141,9 @@ function listAgainstOwnPowers(state: StateReader, user: User): CredentialKind[] 
       : []),
     ...listHeadedUnits(listUnitsManagedBy(state, user.id)).flatMap((unit) =>
       listFailing(listHeadCredentials(state, user, unit), heading(unit)),
+    ),
+    ...(signingIn.length === 0 ? [] : listClassesManagedBy(state, user.id)).flatMap(({ unit }) =>
+      listFailing(signingIn, heading(unit)),
     ),
   ];
 }
@@ -161,7 +175,6 @@ function listHeadCredentials(state: StateReader, user: User, unit: HeadedUnit): 
 const maxMembersChecked = 1_000;
 
 function listHolders(state: StateReader): User[] {
-  const units = listHeadedUnits([...state.scan("/q/unit/")]);
   const adminGroups = listGroupsWithRights(state).filter((group) => {
     const rights = readRightsOf(state, [group], "every");
     return listNamedPrinters(rights, ["admin"]).some(
@@ -170,7 +183,7 @@ function listHolders(state: StateReader): User[] {
   });
   const candidates = new Set([
     ...state.people.withRole(),
-    ...units.map(({ manager }) => manager),
+    ...[...state.scan("/q/unit/")].flatMap(({ manager }) => manager ?? []),
     ...adminGroups.flatMap((group) =>
       state.people.listSomeMembers(group, readWholeNesting(state), maxMembersChecked),
     ),

@@ -21,13 +21,15 @@ function boxWithPrints(times: readonly string[]) {
       upTo: 0,
     };
   };
-  return { core: { ...deps, books: { ...deps.books, report } }, queries };
+  const periodSums = async () => ({ sums: [], firstJobAt: Math.min(...times.map(Date.parse)) });
+  return { core: { ...deps, books: { ...deps.books, report, periodSums } }, queries };
 }
 
 test("the home page's monthly cost uses local days, includes free pages and compares with last year", async () => {
   const { core, queries } = boxWithPrints([
     "2027-02-28T23:30Z",
     "2027-03-03T09:00Z",
+    "2025-12-02T09:00Z",
     "2026-03-02T09:00Z",
     "2026-03-20T09:00Z",
   ]);

@@ -425,6 +425,7 @@ const establishmentSteps: readonly Step[] = [
         id: "m3",
         report: "costs",
         by: "user",
+        site: "North",
         department: "letters",
         activity: "trip",
         group: "staff",

@@ -52,7 +52,12 @@ function readSums(rows: readonly Row[], change = ""): readonly number[] {
   assert.deepEqual(unknown, noSums);
   assert.partialDeepStrictEqual(sumTakings(books, period.from, period.to), { mono, charged });
   assert.partialDeepStrictEqual(sumUserUsage(books, amelie, 0), { mono, charged: charged - budgets });
-  assert.equal(totalAmount(readBudgetUse(books, budgetAccount(letters), 0).spenders), budgets);
+  assert.equal(
+    totalAmount(
+      readBudgetUse(books, budgetAccount(letters), { from: 0, to: Number.MAX_SAFE_INTEGER }).spenders,
+    ),
+    budgets,
+  );
   const { lines } = computeTransactionsReport(books, period);
   const line = (name: string): number => lines.find(({ key }) => key === name)?.charged ?? 0;
   assert.equal(0 - line("charge revenue") - line("refund revenue"), charged);

@@ -4,8 +4,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportNames } from "#domain/reports/report.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { printJob, removeDirectory } from "#test/e2e/support/box-process.ts";
-import { readDownloadText, browserTestMs as timeout } from "#test/e2e/support/browser/browser.ts";
+import {
+  openBrowser,
+  openWindow,
+  password,
+  readDownloadText,
+  signInDirectly,
+  browserTestMs as timeout,
+} from "#test/e2e/support/browser/browser.ts";
 import { openConsole } from "#test/e2e/support/browser/console.ts";
 import { moveTo, shareConsole, withPreparation } from "#test/e2e/support/browser/shared-console.ts";
 import { releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJobs } from "#test/e2e/support/hall.ts";
@@ -43,7 +51,7 @@ test("a department's print appears in the report for its own period only", {
   await page.getByRole("link", { name: /^Coût des impressions/ }).click();
   await page.getByRole("heading", { name: "Coût depuis la rentrée" }).waitFor();
   await page.getByRole("row", { name: /^Physique \d+,\d\d\s€/ }).waitFor();
-  assert.equal(await page.getByText(/que l'an dernier/).count(), 0, "a first year has no comparison");
+  assert.equal(await page.getByText(/ que sur /).count(), 0, "a first year has no comparison");
   await page.getByRole("slider", { name: "Mois par mois" }).focus();
   await page
     .locator("[data-tip]")
@@ -121,6 +129,28 @@ test("a report is mailed monthly, and immediately on request", { skip, timeout }
   assert.match((await server.mail()).text, /\.pdf/);
   await page.getByRole("button", { name: "Ne plus envoyer" }).click();
   await page.getByText(/Chaque mois · PDF/).waitFor({ state: "detached" });
+});
+
+test("a teacher chooses the period of their class's pages in the portal", { skip, timeout }, async (t) => {
+  const { box } = await shared();
+  const call = (route: string, body: object) =>
+    mustRequest({ socketPath: `${box.data}/quoin.sock` }, route, body);
+  await call("POST users", { login: "prof" });
+  await call("PUT users/prof/password", { password });
+  await call("PUT groups/5A", { manager: "prof" });
+  await call("PATCH users/amelie", { groups: ["5A"] });
+  const window = await openWindow(t, await openBrowser(t), { size: "phone" });
+  const { page } = window;
+  await signInDirectly(window, box, "prof");
+  await page.goto(box.ready.http);
+  await page.getByRole("link", { name: "Compte" }).click();
+  await page.getByText("Pages imprimées par 5A").click();
+  await page.getByRole("row", { name: /^Amélie.* 3 1$/ }).waitFor();
+  await window.picture("portal-class", true);
+  await window.assertAccessible();
+  await page.getByRole("button", { name: /^Ce mois-ci|^Année/ }).click();
+  await page.getByRole("button", { name: "Mois dernier" }).click();
+  await page.getByRole("row", { name: "Total 0 0" }).waitFor();
 });
 
 test("clicking a department or a file format in a report opens the job list filtered to it", {

@@ -1,21 +1,37 @@
-// Chooses a report's period: a month, a term, a year, or any two dates.
+// Chooses a period: a month, a term, a year, or any two dates.
 import { Button, Divider, Popover } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconCalendar, IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { establishmentQuery } from "#shared/establishment-query.ts";
-import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
-import { useWords, useZone } from "#shared/languages/words.tsx";
-import { schoolCalendar, termKindOf } from "#words/calendar.ts";
-import { dateFormat } from "#words/format.ts";
-import { type DayRange, listPeriodPresets, type Preset } from "./periods.ts";
+import { useState } from "react";
+import {
+  formatPeriod,
+  listPeriodPresets,
+  type Period,
+  type Preset,
+  schoolCalendar,
+  termKindOf,
+} from "#words/periods.ts";
+import { establishmentQuery } from "./establishment-query.ts";
+import { useFields } from "./forms/fields.ts";
+import { Form, SubmitButton, TextField } from "./forms/form.tsx";
+import { useWords, useZone } from "./languages/words.tsx";
+
+/** The chosen days, with the name of their preset if they have one. */
+type PeriodChoice = Pick<Period, "from" | "to"> & { readonly period: string | undefined };
+
+/** Keeps a chosen period for a page that has none in its address. `days` is empty until one is chosen. */
+export function usePeriodChoice() {
+  const [choice, put] = useState<PeriodChoice>();
+  const days: Partial<Period> = choice ? { from: choice.from, to: choice.to } : {};
+  return { days, picker: { preferred: choice?.period, put } };
+}
 
 /**
  * Returns the preset periods that have begun in the site's time zone, and the name of the one that equals
  * `period`.
  */
-export function usePeriodPresets(period: DayRange | undefined, preferred: string | undefined) {
+export function usePeriodPresets(period: Period | undefined, preferred: string | undefined) {
   const zone = useZone();
   const today = new Intl.DateTimeFormat("en-CA", zone === undefined ? {} : { timeZone: zone }).format();
   const presets = listPeriodPresets(today, useQuery(establishmentQuery).data);
@@ -26,10 +42,10 @@ export function usePeriodPresets(period: DayRange | undefined, preferred: string
 }
 
 interface PeriodPickerProps {
-  readonly period: DayRange;
+  readonly period: Period;
   /** The name of the period that was chosen last. */
   readonly preferred: string | undefined;
-  readonly put: (change: Readonly<Record<string, string | undefined>>) => void;
+  readonly put: (choice: PeriodChoice) => void;
 }
 
 export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
@@ -43,11 +59,10 @@ export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
     if (kind === "term" && (term === 1 || term === 2 || term === 3)) return say(`costs.period.term-${term}`);
     return say(`costs.period.${kind === "term" ? "period" : kind}`, { number: term });
   };
-  const choose = ({ from, to }: DayRange, name?: string): void => {
+  const choose = ({ from, to }: Period, name?: string): void => {
     put({ from, to, period: name });
     close();
   };
-  const dates = dateFormat(language, { dateStyle: "medium" }, "UTC");
   const current = presets.find(({ name }) => name === chosen);
   return (
     <Popover opened={isOpen} onDismiss={close} trapFocus returnFocus position="bottom-start" shadow="md">
@@ -58,7 +73,7 @@ export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
           leftSection={<IconCalendar aria-hidden />}
           rightSection={<IconChevronDown size={16} aria-hidden />}
         >
-          {current ? labelOf(current) : dates.formatRange(Date.parse(period.from), Date.parse(period.to))}
+          {current ? labelOf(current) : formatPeriod(language, period)}
         </Button>
       </Popover.Target>
       <Popover.Dropdown>
@@ -81,13 +96,7 @@ export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
   );
 }
 
-function DatesForm({
-  period,
-  choose,
-}: {
-  readonly period: DayRange;
-  readonly choose: (days: DayRange) => void;
-}) {
+function DatesForm({ period, choose }: { readonly period: Period; readonly choose: (days: Period) => void }) {
   const { say } = useWords();
   const form = useFields(
     { from: period.from, to: period.to },
@@ -99,7 +108,7 @@ function DatesForm({
         <TextField
           key={end}
           type="date"
-          label={say(`report.${end}`)}
+          label={say(end === "from" ? "report.from" : "report.to")}
           required
           withAsterisk={false}
           min="1971-01-01"

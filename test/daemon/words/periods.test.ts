@@ -1,7 +1,7 @@
 // Tests the periods that the console's reports offer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { listPeriodPresets } from "#webui/admin/reports/periods.ts";
+import { listPeriodPresets } from "#words/periods.ts";
 
 const periodsOn = (today: string): string[] =>
   listPeriodPresets(today).map(({ name, from, to }) => `${name} ${from} ${to}`);

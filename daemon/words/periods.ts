@@ -1,13 +1,26 @@
-// The periods that reports offer, by the place's calendar.
+// Lists the periods that a reader can choose by the place's calendar, and names a period.
 import {
   addDays,
   type Calendar,
+  daysBetween,
   type Period,
   periodOn,
   schoolCalendar,
-} from "../../../daemon/words/calendar.ts";
+} from "#domain/calendar.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { dateFormat } from "./format.ts";
+import type { Language } from "./say.ts";
 
-export type DayRange = Period;
+export { type Period, schoolCalendar } from "#domain/calendar.ts";
+export { termKindOf } from "#domain/term-kind.ts";
+
+const toTime = (day: string): number => daysBetween("1970-01-01", day) * dayMs;
+
+/** Names a period, as in "1–9 Jan 2027". Thin spaces are widened, because not every font has them. */
+export const formatPeriod = (language: Language, { from, to }: Period): string =>
+  dateFormat(language, { dateStyle: "medium" }, "UTC")
+    .formatRange(toTime(from), toTime(to))
+    .replace(/[\u2009\u202f]/g, " ");
 
 export type Preset = Period &
   (
