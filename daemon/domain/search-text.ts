@@ -36,6 +36,18 @@ const apostrophe = /['‘’]/;
 /** Not part of `foldForSearch`, whose results are also stored as keys. */
 export const straightenApostrophes = (text: string): string => text.replaceAll(/[‘’]/g, "'");
 
+/**
+ * Returns a text that is the same however a name is typed: `5A`, `5 a` and `5-A`, or `2401` and a spreadsheet's
+ * `2401.0`. A gap between two digits counts, since `1-11` is not `11-1`.
+ */
+export const foldTyping = (text: string): string =>
+  foldForSearch(straightenApostrophes(text.replaceAll(/[´`ʼ]/g, "'")).normalize("NFKC"))
+    .replaceAll(/\p{Cf}/gu, "")
+    .trim()
+    .replace(/^(\d+)\.0+$/, "$1")
+    .replaceAll(/[\s\p{Pd}]+/gu, " ")
+    .replaceAll(/(?<=\D) (?=.)|(?<=.) (?=\D)/g, "");
+
 /** Whether a normalised text contains a normalised word or phrase. Curly and straight apostrophes match. */
 export const containsText = (text: string, wanted: string): boolean =>
   apostrophe.test(wanted)

@@ -4,7 +4,7 @@ export { isExternalHost } from "#domain/access/external-host.ts";
 export { firstPartOf } from "#domain/jobs/job-parts.ts";
 export { includesGroup } from "#domain/people/group-nesting.ts";
 export type { AnyFacts } from "#domain/refusal.ts";
-export { containsAllWords, containsText, foldForSearch } from "#domain/search-text.ts";
+export { containsAllWords, containsText, foldForSearch, foldTyping } from "#domain/search-text.ts";
 export { suggestUnusedName, toUrlName } from "#domain/unused-name.ts";
 export type { Key } from "./en.ts";
 export {

@@ -51,6 +51,7 @@ import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
 import { requestPasswordReset } from "./slips/password-reset.ts";
 import { previewSlips } from "./slips/plan.ts";
+import { withStoredUnitNames } from "./typed-units.ts";
 import { measureRemoval, removeUnit } from "./unit-removal.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, setUnit } from "./units.ts";
@@ -348,7 +349,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
         return refuse("upgrade-under-way");
       const expectedVersion = defined({ version });
       const change = {
-        ...fields,
+        ...withStoredUnitNames(context, fields),
         ...defined({
           enteredEmail: fields.email,
           suspension: suspension && { ...suspension, zone: context.zone },

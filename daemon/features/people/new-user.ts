@@ -10,6 +10,7 @@ import { uuidv7 } from "#runtime/random.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { userFields } from "#state/fields/people.ts";
 import type { userRoutes } from "./routes/users.ts";
+import { withStoredUnitNames } from "./typed-units.ts";
 
 type NewUser = Call<(typeof userRoutes)["POST /api/v1/users"]>["body"];
 
@@ -27,7 +28,7 @@ export async function addUser(
     by,
     user: uuidv7(clock.now(), random) as UserId,
     ...defaultPlaceOf(operator?.scope),
-    ...person,
+    ...withStoredUnitNames({ accounting }, person),
     displayName: name ?? person.login,
   });
 }

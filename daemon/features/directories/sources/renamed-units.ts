@@ -3,7 +3,8 @@
 // title and as `knownAs`, by which the source's people then find it.
 import type { Accounting } from "#accounting.ts";
 import type { LongWork } from "#domain/long-work.ts";
-import { type DoubtedUnit, doubtedUnitKinds, maxDoubts } from "#domain/people/user-source.ts";
+import { UnitSpellings } from "#domain/people/unit-spellings.ts";
+import { type DoubtedUnit, doubtedUnitKinds, maxDoubts, type Source } from "#domain/people/user-source.ts";
 import type { FoundPerson } from "./source-person.ts";
 import type { ChangedPerson, KnownPerson } from "./sync-plan.ts";
 
@@ -11,50 +12,87 @@ type Queries = Pick<Accounting, "query">;
 type Kind = DoubtedUnit["kind"];
 type Membership = Pick<FoundPerson["fields"], "department" | "groups">;
 
-/** For each kind of unit, the stored name that stands for a name in the source. */
-export type UnitNames = Readonly<Record<Kind, ReadonlyMap<string, string>>>;
+/** Returns the stored name that stands for a name in the source. */
+type UnitNames = (kind: Kind | "site", name: string) => string;
 
 const listUnits = ({ department, groups = [] }: Membership, kind: Kind): readonly string[] =>
   kind === "group" ? groups : department ? [department] : [];
 
-const toUnitNames = (list: (kind: Kind) => (readonly [string, string])[]): UnitNames => ({
-  department: new Map(list("department")),
-  group: new Map(list("group")),
-});
-
-/** A unit that was `answered` for is read by itself, because a rehearsal's lists lack what it has changed. */
-export const readUnitNames = (accounting: Queries, answered?: DoubtedUnit): UnitNames =>
-  toUnitNames((kind) =>
-    [
-      ...accounting.query({ name: "units", kind }),
-      answered?.kind === kind ? accounting.query({ name: "unit", kind, unit: answered.name }) : undefined,
-    ].flatMap((found) => (found?.unit.knownAs ? [[found.unit.knownAs, found.unit.name] as const] : [])),
-  );
+/**
+ * People type departments and sites, and in a list groups too, so other spellings of these are the same unit. A unit
+ * that was `answered` for is read by itself, because a rehearsal's lists lack what it has changed.
+ */
+export function* readUnitNames(
+  accounting: Queries,
+  source: Source,
+  answered?: DoubtedUnit,
+): LongWork<UnitNames> {
+  const units = [
+    ...(["site", ...doubtedUnitKinds] as const).flatMap((kind) => accounting.query({ name: "units", kind })),
+    answered && accounting.query({ name: "unit", kind: answered.kind, unit: answered.name }),
+  ].flatMap((found) => found?.unit ?? []);
+  const renamed = new Map<string, string>();
+  const spellings = new UnitSpellings();
+  for (const { kind, name, knownAs } of units) {
+    spellings.add({ kind, name });
+    if (knownAs) {
+      spellings.add({ kind, name: knownAs });
+      renamed.set(`${kind} ${knownAs}`, name);
+    }
+    yield;
+  }
+  return (kind, given) => {
+    const name = kind === "group" && source.kind !== "list" ? given : spellings.toName(kind, given);
+    return renamed.get(`${kind} ${name}`) ?? name;
+  };
+}
 
 /** Returns the very same person if none of their units has another name. */
-export function withUnitNames(person: FoundPerson, names: UnitNames): FoundPerson {
-  const { department, groups } = person.fields;
+export function withUnitNames(person: FoundPerson, toName: UnitNames): FoundPerson {
+  const { site, department, groups } = person.fields;
   const hasOther = (kind: Kind): boolean =>
-    listUnits(person.fields, kind).some((name) => names[kind].has(name));
-  if (!doubtedUnitKinds.some(hasOther)) return person;
+    listUnits(person.fields, kind).some((name) => toName(kind, name) !== name);
+  if (!doubtedUnitKinds.some(hasOther) && (!site || toName("site", site) === site)) return person;
   const fields = {
     ...person.fields,
-    ...(department && { department: names.department.get(department) ?? department }),
-    ...(groups && { groups: [...new Set(groups.map((name) => names.group.get(name) ?? name))] }),
+    ...(site && { site: toName("site", site) }),
+    ...(department && { department: toName("department", department) }),
+    ...(groups && { groups: [...new Set(groups.map((name) => toName("group", name)))] }),
   };
   return { ...person, fields };
 }
 
-/** How many people leave a unit, and how many of them come to each other one. */
+/** Says whether somebody comes to a unit that is new. Only a whole reading shows if it is an old one, renamed. */
+export function* namesNewUnit(accounting: Queries, changed: readonly ChangedPerson[]): LongWork<boolean> {
+  for (const kind of doubtedUnitKinds) {
+    const seen = new Set<string>();
+    for (const { person } of changed) {
+      for (const unit of listUnits(person.fields, kind)) {
+        if (!seen.has(unit) && !accounting.query({ name: "unit", kind, unit })) return true;
+        seen.add(unit);
+      }
+      yield;
+    }
+  }
+  return false;
+}
+
+/** How many people leave a unit for another, how many leave the source, and how many come to each other unit. */
 interface Departures {
   people: number;
+  leavers: number;
   readonly to: Map<string, number>;
+}
+
+interface Reading {
+  readonly changed: readonly ChangedPerson[];
+  readonly known: ReadonlyMap<string, KnownPerson>;
+  readonly vanished: readonly KnownPerson[];
 }
 
 function* countDepartures(
   accounting: Queries,
-  changed: readonly ChangedPerson[],
-  known: ReadonlyMap<string, KnownPerson>,
+  { changed, known, vanished }: Reading,
 ): LongWork<Record<Kind, Map<string, Departures>>> {
   const departures = { department: new Map<string, Departures>(), group: new Map<string, Departures>() };
   for (const { person } of changed) {
@@ -65,12 +103,19 @@ function* countDepartures(
       const [before, now] = [listUnits(user, kind), listUnits({ ...user, ...person.fields }, kind)];
       const gained = now.filter((name) => !before.includes(name));
       for (const lost of before.filter((name) => !now.includes(name))) {
-        const from = departures[kind].get(lost) ?? { people: 0, to: new Map<string, number>() };
+        const from = departures[kind].get(lost) ?? { people: 0, leavers: 0, to: new Map<string, number>() };
         departures[kind].set(lost, from);
         from.people += 1;
         for (const name of gained) from.to.set(name, (from.to.get(name) ?? 0) + 1);
       }
     }
+    yield;
+  }
+  for (const { user: id } of vanished) {
+    const user = accounting.query({ name: "user", id }) ?? {};
+    for (const kind of doubtedUnitKinds)
+      for (const from of listUnits(user, kind).flatMap((name) => departures[kind].get(name) ?? []))
+        from.leavers += 1;
     yield;
   }
   return departures;
@@ -82,17 +127,16 @@ function* countDepartures(
  */
 export function* findDoubtedUnits(
   accounting: Queries,
-  changed: readonly ChangedPerson[],
-  known: ReadonlyMap<string, KnownPerson>,
+  reading: Reading,
   open: readonly DoubtedUnit[] = [],
 ): LongWork<DoubtedUnit[]> {
-  const departures = yield* countDepartures(accounting, changed, known);
+  const departures = yield* countDepartures(accounting, reading);
   const doubts = open.filter(({ kind, name, now }) => departures[kind].get(name)?.to.has(now));
   for (const kind of doubtedUnitKinds) {
     const find = (unit: string) => accounting.query({ name: "unit", kind, unit });
-    const candidates = [...departures[kind]].flatMap(([name, { people, to }]) => {
+    const candidates = [...departures[kind]].flatMap(([name, { people, leavers, to }]) => {
       const isAsked = doubts.some((doubt) => doubt.kind === kind && doubt.name === name);
-      if (isAsked || people < (find(name)?.members ?? 0)) return [];
+      if (isAsked || people + leavers < (find(name)?.members ?? 0)) return [];
       const [likeliest] = [...to].filter(([now]) => !find(now)).sort(([, a], [, b]) => b - a);
       return likeliest && likeliest[1] > Math.max(1, people / 2)
         ? [{ kind, name, now: likeliest[0], people: likeliest[1] }]
@@ -113,11 +157,10 @@ export function* findDoubtedUnits(
 
 /** Keeps people in the units that are in doubt. Without a digest, the next run reads them again. */
 export function holdBack(changed: readonly ChangedPerson[], doubts: readonly DoubtedUnit[]): ChangedPerson[] {
-  const names = toUnitNames((kind) =>
-    doubts.flatMap((doubt) => (doubt.kind === kind ? [[doubt.now, doubt.name] as const] : [])),
-  );
+  if (doubts.length === 0) return [...changed];
+  const names = new Map(doubts.map(({ kind, name, now }) => [`${kind} ${now}`, name]));
   return changed.map((each) => {
-    const person = withUnitNames(each.person, names);
+    const person = withUnitNames(each.person, (kind, name) => names.get(`${kind} ${name}`) ?? name);
     return person === each.person ? each : { ...each, person, digest: "" };
   });
 }

@@ -9,7 +9,7 @@ import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts"
 import type { ListFiles } from "./list-files.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { resemblesPresentPerson } from "./remade-entries.ts";
-import { readUnitNames, withUnitNames } from "./renamed-units.ts";
+import { namesNewUnit, readUnitNames, withUnitNames } from "./renamed-units.ts";
 import { listOpenDoubts } from "./source-doubts.ts";
 import { type OpeningDeps, type OpenSource, openList, openSource } from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
@@ -47,8 +47,9 @@ export interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
 export const maxProblems = 1_000;
 
 /**
- * Changes do not show a deletion. So everybody is read where an entry may have been deleted and made again, or has
- * the card of another.
+ * Changes show neither a deletion nor the renaming of what people are in. So everybody is read where an entry may have
+ * been deleted and made again, has the card of another, or is in a new unit. A run that leaves a question open leaves
+ * no marker, since only a whole reading can settle it.
  */
 export async function compareSource(
   parts: RunParts,
@@ -58,14 +59,15 @@ export async function compareSource(
   const { accounting } = parts;
   const { name } = source;
   if (request.full || !readsChanges(source)) return readAndCompare(parts, source, request);
-  if (!request.answered && !listOpenDoubts(accounting, name).some(({ kind }) => kind === "person")) {
+  if (request.since && !request.answered && listOpenDoubts(accounting, name).length === 0) {
     const changes = await readAndCompare(parts, source, request);
     if (isSourceProblem(changes) || changes.isWhole) return changes;
     const reading = { source: name, known: changes.known, changed: changes.comparison.changed };
-    const mayHideDeletion =
+    const needsEverybody =
+      (await finishInTurns(namesNewUnit(accounting, reading.changed))) ||
       (await finishInTurns(hasCardOfAnother(parts, name, changes))) ||
       (await finishInTurns(resemblesPresentPerson(parts, reading)));
-    if (!mayHideDeletion) return changes;
+    if (!needsEverybody) return changes;
   }
   return readAndCompare(parts, source, { ...request, full: true });
 }
@@ -93,7 +95,7 @@ async function readAndCompare(
   const { accounting, secrets, files, signal } = parts;
   const isEntry = answered?.kind === "person";
   const { known, units } = await loadKnownUsers(parts, source.name, isEntry ? [answered.name] : []);
-  const names = readUnitNames(accounting, isEntry ? undefined : answered);
+  const names = await finishInTurns(readUnitNames(accounting, source, isEntry ? undefined : answered));
   const comparison = new SourceComparison(known, (person) => digestPerson(secrets, person));
   const opened = await (source.kind === "list"
     ? openList(parts, files, { source: source.name, options: listOptions.parse(source.options), known, same })

@@ -85,7 +85,7 @@ export async function planRun(
   );
 
   const openUnits = open.filter((doubt) => doubt.kind !== "person");
-  const renamed = await finishInTurns(findDoubtedUnits(accounting, changed, known, openUnits));
+  const renamed = await finishInTurns(findDoubtedUnits(accounting, { changed, known, vanished }, openUnits));
   const units = renamed.filter(isOpen);
   const successors = new Set(kept.map(({ successor }) => successor.id));
   const applied = changed.filter(({ isNew, person }) => !isNew || !successors.has(person.id));

@@ -191,7 +191,7 @@ export const units = {
   "site.printer.added": "{printer} is now at {site}.",
   "admin.own-account": "My account: {name}",
   "unit.input.new": "New: created when you save.",
-  "unit.input.alike": "“{name}” already exists. Choose it, or saving creates a second one.",
+  "unit.input.alike": "“{name}” already exists. Choose it.",
   "affiliation.student": "Students",
   "affiliation.faculty": "Faculty",
   "affiliation.staff": "Staff",

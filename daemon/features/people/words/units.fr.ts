@@ -200,7 +200,7 @@ export const units: Translation<typeof english> = {
   "site.printer.added": "{printer} est maintenant à {site}.",
   "admin.own-account": "Mon compte : {name}",
   "unit.input.new": "Nouveau : créé à l'enregistrement.",
-  "unit.input.alike": "« {name} » existe déjà. Choisissez ce nom pour éviter un doublon.",
+  "unit.input.alike": "« {name} » existe déjà. Choisissez ce nom.",
   "affiliation.student": "Étudiants",
   "affiliation.faculty": "Enseignants-chercheurs",
   "affiliation.staff": "Personnel administratif",

@@ -8,7 +8,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { defined } from "#words/defined.ts";
-import { foldForSearch } from "#words/index.ts";
+import { foldTyping } from "#words/index.ts";
 import { useClassChoices } from "../class-groups.ts";
 import type { UnitKind } from "../unit-kinds.ts";
 import { useUnitNames } from "../unit-names.ts";
@@ -30,7 +30,7 @@ interface UnitInputProps extends FieldState, Bound<string> {
 export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind, value);
-  const name = choices.find((each) => foldForSearch(each) === foldForSearch(value.trim()));
+  const name = choices.find((each) => foldTyping(each) === foldTyping(value));
   const newHint = name === undefined ? say("unit.input.new") : say("unit.input.alike", { name });
   return (
     <Autocomplete

@@ -11,6 +11,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import type { SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import { deriveUserId } from "#features/directories/sources/person-id.ts";
 import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
 import { hasTooManyLeavers } from "#features/directories/sources/sync-plan.ts";
 import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
@@ -550,4 +551,82 @@ test("people move once the new department is said to be another, and at once if 
   assert.equal(named("b")?.department, "Admissions");
   const unit = { kind: "department", name: "Registry", isSame: true } as const;
   assert.ok(isRefusal(await runs.run(school, { by, full: true, answer: unit })), "nothing is asked any more");
+});
+
+test("a department that is typed another way stays the same one, without a question", async (t) => {
+  const { read, list, named } = await setUpDepartments(t);
+  const run = await read(`${list("REGISTRY")}\nf;registry`);
+  assert.deepEqual(
+    [run.doubts, named("a")?.department, named("f")?.department],
+    [undefined, "Registry", "Registry"],
+  );
+});
+
+test("a renamed department is asked about although one of its people leaves at the same time", async (t) => {
+  const { read, list } = await setUpDepartments(t);
+  const { doubts } = await read(list("Admissions").replace("a;Admissions\n", ""));
+  assert.partialDeepStrictEqual(doubts, [{ name: "Registry", now: "Admissions", people: 2 }]);
+});
+
+/** A directory with twelve people in the unit Science, which has a budget, and one who changed last. */
+async function setUpDirectory(t: TestContext) {
+  const site = await setUp(t);
+  const people = `ou=people,${baseOf(school)}`;
+  const toEntry = (uid: string, unit: string, year = 2020): string =>
+    [
+      `dn: uid=${uid},ou=${unit},${people}`,
+      `objectClass: inetOrgPerson\nuid: ${uid}\ncn: ${uid}\nsn: ${uid}`,
+      `entryUUID: ${deriveUserId(school, uid)}\nmodifyTimestamp: ${year}0101000000Z\n`,
+    ].join("\n");
+  const build = (unit: string, members: string, changed = "") => {
+    const more = [
+      ...["Office", unit].map((ou) => `dn: ou=${ou},${people}\nobjectClass: organizationalUnit\nou: ${ou}\n`),
+      toEntry("z", "Office", 2021),
+      ...[...members].map((uid) => toEntry(uid, unit, uid === changed ? 2022 : 2020)),
+    ];
+    return { [school]: { people: [], more: more.join("\n") } };
+  };
+  const server = await startSlapd(build("Science", "abcdefghijkl"));
+  t.after(() => server[Symbol.asyncDispose]());
+  const options = {
+    address: server.secure,
+    authority: server.certificate,
+    preset: "openldap",
+    base: people,
+    account: readerOf(school),
+    attributes: { department: "dn:ou" },
+  };
+  const source = { name: school, kind: "directory", options, secret: readerPassword } as const;
+  await site.accounting.execute({ name: "set-source", by, source });
+  const sync = async (full: boolean): Promise<SourceRun> => {
+    const begun = await site.runs.run(school, { by, full });
+    return isRefusal(begun) ? assert.fail(begun.refused) : site.ended(begun);
+  };
+  await sync(true);
+  const owner = { kind: "department", name: "Science" } as const;
+  await site.accounting.execute({ name: "set-budget", by, owner, change: { pays: true } });
+  return { ...site, sync, change: (...to: Parameters<typeof build>) => server.replace(build(...to)) };
+}
+
+test("a reading of changes that meets one person of a renamed unit, or a newcomer there, asks about the unit", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
+  for (const [members, changed] of [
+    ["abcdefghijkl", "a"],
+    ["abcdefghijklm", "m"],
+  ] as const) {
+    const { sync, change, named } = await setUpDirectory(t);
+    assert.equal((await sync(false)).counts?.read, 1);
+    await change("Laboratory", members, changed);
+    assert.partialDeepStrictEqual((await sync(false)).doubts, [{ name: "Science", now: "Laboratory" }]);
+    assert.equal(named(changed)?.department, "Science");
+  }
+});
+
+test("a reading of changes does not drop the question about many leavers", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
+  const { sync, change } = await setUpDirectory(t);
+  await change("Science", "ab");
+  assert.deepEqual([(await sync(true)).awaits, (await sync(false)).awaits], [10, 10]);
 });
