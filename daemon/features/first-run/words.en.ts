@@ -171,6 +171,7 @@ export const firstRun = {
   "first-run.list": { one: "Your list has {n} person", other: "Your list has {n} people" },
   "first-run.list.made": "It has no logins, so here is one for each person.",
   "first-run.list.kind": "Public or staff?",
+  "first-run.list.kind.hint": "Choose one to go on. If the file holds both, bring it as two lists.",
   "first-run.list.pupils": "The public",
   "first-run.list.staff": "Staff",
   "first-run.list.group": "In the group “{group}”.",

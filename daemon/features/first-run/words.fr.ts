@@ -175,6 +175,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.list": { one: "Votre liste compte {n} personne", other: "Votre liste compte {n} personnes" },
   "first-run.list.made": "Elle n'a pas d'identifiants : en voici un pour chaque personne.",
   "first-run.list.kind": "Public ou personnel ?",
+  "first-run.list.kind.hint":
+    "Choisissez pour continuer. Si le fichier mêle les deux, faites-en deux listes.",
   "first-run.list.pupils": "Du public",
   "first-run.list.staff": "Du personnel",
   "first-run.list.group": "Dans le groupe « {group} ».",

@@ -44,12 +44,14 @@ const countPeople = ({ added, changed, unchanged }: ImportPreview): number => ad
 export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Props) {
   const { say } = useWords();
   const [chosen, choose] = useState<Kind>();
-  const kind = isStaffOnly ? "staff" : (chosen ?? "pupils");
-  const { group } = school[kind];
+  const kind = isStaffOnly ? "staff" : chosen;
+  const { group } = school[kind ?? "pupils"];
   const importing = useListImport(list, group);
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
   const heads = preview?.columns.map(({ head }) => head);
-  if (heads && !chosen) choose(guessListKind(list instanceof File ? list.name : "", heads));
+  const guessed =
+    heads && guessListKind(list instanceof File ? list.name : "", heads, preview?.departments ?? []);
+  if (guessed && !chosen) choose(guessed);
   // If a later request fails, a retry skips the import, so that the list is imported once and one undo
   // reverts it.
   const imported = useRef<ImportResult>(undefined);
@@ -57,7 +59,7 @@ export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Pr
     async (withSlips: boolean): Promise<ListOutcome> => {
       imported.current ??= await importing.run();
       const { logins } = imported.current;
-      await saveUnit("group", group, { audience: kind });
+      await saveUnit("group", group, { audience: kind ?? "pupils" });
       const outcome = { imported: imported.current };
       if (!withSlips) return outcome;
       return giveSlips(logins).then(
@@ -67,7 +69,7 @@ export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Pr
     },
     finish,
   );
-  const isBlocked = !preview || !importing.isReady || countPeople(preview) === 0 || isPending;
+  const isBlocked = !preview || !kind || !importing.isReady || countPeople(preview) === 0 || isPending;
   return (
     <WizardStep
       title={preview ? say("first-run.list", { n: countPeople(preview) }) : say("first-run.person")}
@@ -114,6 +116,7 @@ export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Pr
               change={(value) => imported.current ?? choose(value)}
             />
           )}
+          {preview && !kind && <Hint>{say("first-run.list.kind.hint")}</Hint>}
           <ListReview importing={importing} />
           {preview && <RefusedRows rows={preview.refused} count={preview.refusedInAll} />}
           <Hint>{say("first-run.list.later")}</Hint>

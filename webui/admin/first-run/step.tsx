@@ -56,7 +56,9 @@ export function WizardStep({ title, hint, head, back, skip, links, note, actions
   );
 }
 
-interface ChoicesProps<Value extends string> extends Bound<Value> {
+interface ChoicesProps<Value extends string> extends Pick<Bound<Value>, "change"> {
+  /** Undefined until one is chosen. */
+  readonly value: Value | undefined;
   readonly label: string;
   readonly choices: readonly { readonly value: Value; readonly label: string; readonly hint: string }[];
 }
@@ -67,7 +69,7 @@ export function Choices<Value extends string>({ label, choices, value, change }:
     <Radio.Group
       label={label}
       labelProps={{ fz: 16, fw: 600, mb: 8 }}
-      value={value}
+      value={value ?? null}
       onChange={(chosen) => change(chosen as Value)}
     >
       <div className={classes.choices}>
