@@ -6,7 +6,8 @@ import { toComparableName } from "#domain/people/person-names.ts";
 import type { User } from "#domain/people/user.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
 import { askBeforeAdding, type CheckedPlan } from "./doubted-additions.ts";
-import { addTo, maxCandidates, sharesWord } from "./person-matching.ts";
+import { sharesWord } from "./lookalikes.ts";
+import { addTo, maxCandidates } from "./person-matching.ts";
 import { type IdentityChoices, listUsersInScope, type RowToCheck } from "./row-identities.ts";
 import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 

@@ -17,6 +17,7 @@ import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
 import { type Language, say } from "#words/index.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
+import { listCommonGroups } from "./classmates.ts";
 import {
   buildImportPreview,
   describeImportResult,
@@ -24,7 +25,6 @@ import {
   maxShownRows,
 } from "./import-view.ts";
 import { rememberList, requireColumns } from "./importer.ts";
-import { commonShare } from "./kept-groups.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import { importMoneyFile, type MoneyImportResult } from "./moving/money-import.ts";
 import { recognizeFile } from "./moving/recognition.ts";
@@ -287,9 +287,6 @@ const describeMoneyImport = (
 /** In a larger department, only this many people are compared. */
 const maxCompared = 100;
 
-/** With fewer people than this, the department's usual groups cannot be inferred. */
-const minCompared = 3;
-
 /**
  * Lists the groups that nearly everybody else in the user's department is in. Returns none if the user is in
  * one of them, because somebody then chose the user's groups on purpose.
@@ -307,14 +304,7 @@ function listMissingGroups({ accounting }: Core, user: User): string[] {
       limit: maxCompared,
     })
     .users.filter(({ id }) => id !== user.id);
-  if (others.length < minCompared) return [];
-  const members = Map.groupBy(
-    others.flatMap(({ groups = [] }) => groups),
-    (group) => group,
-  );
-  const common = [...members].flatMap(([group, { length }]) =>
-    length >= commonShare * others.length ? [group] : [],
-  );
+  const common = listCommonGroups(others);
   const missing = subtractGroups(common, accounting.query({ name: "groups-of", member: user }));
   return missing.length === common.length ? missing : [];
 }

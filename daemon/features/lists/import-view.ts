@@ -94,7 +94,7 @@ export const describeImportResult = <Result extends ImportResult>(
   refused: describeRefusedRows(language, "import.why", refused, { ...context, limit: refused.length }),
 });
 
-const maxNamedNewcomers = 20;
+const maxNamedPeople = 20;
 
 function describeCredit({ sums, due, already, overlap }: CreditFigures): CreditView {
   const corrected = due.flatMap(({ login, before, amount }) =>
@@ -108,11 +108,14 @@ function describeCredit({ sums, due, already, overlap }: CreditFigures): CreditV
     credited: due.length,
     ...(corrected.length > 0 ? { corrected: corrected.slice(0, maxShownRows) } : {}),
     bookedAlready: already.slice(0, maxShownRows).map(({ user: _user, ...row }) => row),
-    ...(isMixed ? { creditedNewcomers: [...new Set(newcomers)].slice(0, maxNamedNewcomers) } : {}),
+    ...(isMixed ? { creditedNewcomers: [...new Set(newcomers)].slice(0, maxNamedPeople) } : {}),
   };
 }
 
 const checkOrder = ["doubt", "chosen", "namesake", "by-name"];
+
+const nameFirst = (names: readonly string[]): ReadingView["absent"] =>
+  names.length === 0 ? undefined : { n: names.length, names: names.slice(0, maxNamedPeople) };
 
 function describeReading(
   { accounting }: Pick<Core, "accounting">,
@@ -132,6 +135,9 @@ function describeReading(
     recalled,
     keptGroups,
     newUnits,
+    formerNames,
+    absent,
+    withoutGroup,
   }: ListReading,
   newcomers: readonly PersonRow[],
 ): ReadingView {
@@ -151,6 +157,7 @@ function describeReading(
   const made = newcomers
     .slice(0, maxShownRows)
     .map(({ row, login, name = login, department }) => ({ row, login, name, ...defined({ department }) }));
+  const ungrouped = newcomers.flatMap(({ row, login, name = login }) => (withoutGroup.has(row) ? name : []));
   return {
     headerRow,
     ...defined({ layout }),
@@ -163,6 +170,8 @@ function describeReading(
     ...(recalled && { recalled: { at: recalled.at, unknown: [...recalled.unknown] } }),
     ...(keptGroups.length > 0 ? { keptGroups: [...keptGroups] } : {}),
     ...(newUnits.length > 0 ? { newUnits: newUnits.slice(0, maxShownRows) } : {}),
+    ...(formerNames.length > 0 ? { formerNames: formerNames.slice(0, maxShownRows) } : {}),
+    ...defined({ absent: nameFirst(absent), withoutGroup: nameFirst(ungrouped) }),
     ...(shown.length > 0 ? { toCheck: shown } : {}),
     ...(needsColumns ? { needsColumns } : loginsFrom ? { loginsFrom, made, toCheck: shown } : {}),
   };

@@ -95,8 +95,6 @@ export type ImportChoices = CreditSource &
   ReadingChoices & {
     /** The reason shown on the users' account statements. */
     readonly reason: string;
-    /** Set for a school year's list, whose unknown people are newcomers also if it gives them credit. */
-    readonly listsEverybody?: true;
   };
 
 export interface ImportUndoResult {

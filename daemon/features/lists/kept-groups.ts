@@ -1,12 +1,15 @@
-// Decides which groups a list leaves to its people although its column of groups lacks them.
+// Decides which groups a list leaves to its people although its column of groups lacks them, and which
+// ones its newcomers join.
 import { includesGroup, type Membership, subtractGroups } from "#domain/people/group-nesting.ts";
 import type { RememberedList } from "#domain/people/remembered-list.ts";
 import type { User } from "#domain/people/user.ts";
 import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
+import { commonShare, findClassGroups, type SitePeople } from "./classmates.ts";
 import type { ListedUnits } from "./listed-units.ts";
+import { hasField } from "./reading/columns.ts";
 import type { RecalledList } from "./reading/recalled-list.ts";
-import type { ImportPlan, KnownPeople, PersonRow } from "./user-import-plan.ts";
+import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 
 export interface GroupChoices {
   readonly group?: string | undefined;
@@ -14,6 +17,8 @@ export interface GroupChoices {
   readonly keep?: readonly string[] | undefined;
   /** Whether the choices for an earlier list with these headings apply. */
   readonly recall?: boolean | undefined;
+  /** The product that exported the list. Its people come with the rights that they had there, and no others. */
+  readonly from?: string;
 }
 
 export interface KeptGroup {
@@ -24,8 +29,7 @@ export interface KeptGroup {
   readonly joining: number;
 }
 
-/** Newcomers join a kept group if this share of the list's other people is in it. */
-export const commonShare = 0.9;
+type GroupsOf = (member: Membership) => readonly string[];
 
 export class KeptGroups {
   /** What to remember for the next list. */
@@ -37,15 +41,17 @@ export class KeptGroups {
   readonly #kept: readonly string[];
   /** The groups that some row names. The list itself says who is in them. */
   readonly #listed = new Set<string>();
+  readonly #hasColumn: boolean;
   readonly #staying = new Map<string, Set<string>>();
   readonly #joining = new Map<string, Set<string>>();
 
-  private constructor(units: ListedUnits, earlier: RememberedList | undefined, choices: GroupChoices) {
+  private constructor(units: ListedUnits, { list, earlier }: RecalledList, choices: GroupChoices) {
     const { group, recall } = choices;
     const keep = choices.keep?.map((name) => units.toName("group", name));
     const given = (earlier?.givenGroups ?? []).filter((name) => !keep || includesGroup(keep, name));
     this.#units = units;
     this.#choices = choices;
+    this.#hasColumn = hasField(list, "groups");
     // A script that passes `group` or `keep` decides the groups itself, so no earlier one is kept for it.
     this.#given =
       keep || (group && !recall)
@@ -58,12 +64,9 @@ export class KeptGroups {
     };
   }
 
-  static async of(
-    { list, earlier }: RecalledList,
-    units: ListedUnits,
-    choices: GroupChoices,
-  ): Promise<KeptGroups> {
-    const groups = new KeptGroups(units, earlier, choices);
+  static async of(recalled: RecalledList, units: ListedUnits, choices: GroupChoices): Promise<KeptGroups> {
+    const { list } = recalled;
+    const groups = new KeptGroups(units, recalled, choices);
     if (groups.#given.length + groups.#kept.length === 0) return groups;
     for await (const row of inTurns(list.rows))
       for (const name of cellsOfField(list, row, "groups").flatMap((cell) => cell.split(/[,;|]/)))
@@ -73,11 +76,7 @@ export class KeptGroups {
   }
 
   /** Returns the row with the groups that its account keeps. */
-  complete(
-    row: PersonRow,
-    user: User | undefined,
-    groupsOf: (member: Membership) => readonly string[],
-  ): PersonRow {
+  complete(row: PersonRow, user: User | undefined, groupsOf: GroupsOf): PersonRow {
     if (!user || !(row.groups || row.department)) return row;
     const { groups: own = [] } = user;
     const after = { groups: row.groups ?? own, department: row.department ?? user.department };
@@ -96,27 +95,47 @@ export class KeptGroups {
     return { ...row, groups: isSame ? own : groups };
   }
 
-  /**
-   * Puts the newcomers into the kept groups that their fellows are in. Lists of pupils and of staff may have the same
-   * headings, so most of the list must be known.
-   */
-  async addNewcomers(plan: ImportPlan, people: KnownPeople): Promise<ImportPlan> {
-    const { recall, keep, group } = this.#choices;
-    const known = [...plan.changed.map(({ to }) => to), ...plan.same];
-    if (!(recall || keep) || group || plan.added.length === 0 || known.length < plan.added.length)
-      return plan;
-    const memberships = await mapInTurns(known, ({ login }) => people.byLogin(login)?.groups);
-    const common = [...this.#given, ...this.#kept].filter(
-      (name) =>
-        !this.#listed.has(name) &&
-        memberships.filter((groups) => includesGroup(groups, name)).length >= commonShare * known.length,
-    );
+  /** Puts the newcomers into the groups of their class, and into the kept groups of the list's other people. */
+  async addNewcomers(plan: ImportPlan, people: SitePeople, groupsOf: GroupsOf): Promise<ImportPlan> {
+    const { from = "list" } = this.#choices;
+    if (plan.added.length === 0) return plan;
+    const ofList = await this.#listCommon(plan, people);
+    const ofClass = from === "list" ? await findClassGroups(plan, people) : () => [];
     const added = await mapInTurns(plan.added, (row) => {
-      const joining = this.#listMissing(row).filter((name) => common.includes(name));
+      const missing = this.#listMissing(row).filter((name) => !this.#listed.has(name));
+      const usual = ofClass(row);
+      const joining = this.#isOneOfClass(row, usual, groupsOf) ? this.#listJoinable(usual, missing) : [];
+      joining.push(...subtractGroups(missing, joining).filter((name) => ofList.includes(name)));
       for (const name of joining) note(this.#joining, name, row);
       return joining.length === 0 ? row : { ...row, groups: [...(row.groups ?? []), ...joining] };
     });
     return { ...plan, added };
+  }
+
+  /** A list of staff may name the class that each of them teaches. */
+  #isOneOfClass({ department }: PersonRow, groups: readonly string[], groupsOf: GroupsOf): boolean {
+    const { group } = this.#choices;
+    return !group || includesGroup(groupsOf({ department, groups }), group);
+  }
+
+  /** A column of groups says itself who is in what, so only the kept groups are added to it. */
+  #listJoinable(usual: readonly string[], missing: readonly string[]): string[] {
+    const { keep, group } = this.#choices;
+    return usual.filter((name) =>
+      this.#hasColumn || keep ? includesGroup(missing, name) : !includesGroup([name], group ?? ""),
+    );
+  }
+
+  /** Lists of pupils and of staff may have the same headings, so most of the list must be known. */
+  async #listCommon(plan: ImportPlan, people: SitePeople): Promise<string[]> {
+    const { recall, keep, group } = this.#choices;
+    const known = [...plan.changed.map(({ to }) => to), ...plan.same];
+    if (!(recall || keep) || group || known.length < plan.added.length) return [];
+    const memberships = await mapInTurns(known, ({ login }) => people.byLogin(login)?.groups);
+    return [...this.#given, ...this.#kept].filter(
+      (name) =>
+        memberships.filter((groups) => includesGroup(groups, name)).length >= commonShare * known.length,
+    );
   }
 
   list(): KeptGroup[] {

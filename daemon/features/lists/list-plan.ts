@@ -15,8 +15,10 @@ import { dateOrders } from "#runtime/sheets/cells.ts";
 import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
 import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
+import { listAbsent, type SitePeople } from "./classmates.ts";
 import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
 import { type FormerAccount, skipLeavers } from "./former-accounts.ts";
+import { type FormerNames, readFormerNames } from "./former-names.ts";
 import { addGroupToPlan } from "./join-group.ts";
 import { type GroupChoices, type KeptGroup, KeptGroups } from "./kept-groups.ts";
 import { type CardChoices, settleCredentials } from "./listed-credentials.ts";
@@ -25,7 +27,12 @@ import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } f
 import { loginOrigins } from "./reading/import-fields.ts";
 import { type ListSheet, readListSheet } from "./reading/list-sheet.ts";
 import { recallList, toRememberedColumns } from "./reading/recalled-list.ts";
-import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
+import {
+  type IdentityChoices,
+  identifyRows,
+  listUsersInScope,
+  type RowIdentities,
+} from "./row-identities.ts";
 import {
   type CredentialNote,
   type ImportPlan,
@@ -47,6 +54,11 @@ export interface ReadingChoices
     GroupChoices,
     CardChoices {
   readonly sheet?: number | undefined;
+  /**
+   * Set for a school year's list. Whom it lacks is a leaver, and its unknown people are newcomers also if it gives
+   * them credit.
+   */
+  readonly listsEverybody?: true;
 }
 
 /** How a list was read. */
@@ -67,6 +79,11 @@ export interface ListReading
   readonly recalled?: { readonly at: number; readonly unknown: readonly string[] };
   readonly keptGroups: readonly KeptGroup[];
   readonly newUnits: readonly NewUnit[];
+  readonly formerNames: FormerNames["assumed"];
+  /** The names of the people whom the list lacks, although it has most of their class. */
+  readonly absent: readonly string[];
+  /** The rows of the newcomers who are in no group, at a site that has groups. */
+  readonly withoutGroup: ReadonlySet<number>;
 }
 
 export interface ListPlan {
@@ -114,7 +131,6 @@ export async function planList(
   const remembered = isSource ? [] : accounting.query({ name: "remembered-lists" });
   const recalled = recallList(found, remembered, secrets.mac, reading);
   const { list: whole, earlier, unknown } = recalled;
-  const { sheets, sheet } = found;
   const units = await ListedUnits.read(accounting);
   const settled = settleChoices(asked, earlier);
   const group = units.toName("group", asked.group ?? "");
@@ -125,13 +141,16 @@ export async function planList(
   const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
   const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
   const groupsOf = (member: Membership) => accounting.query({ name: "groups-of", member });
+  const byLogin = (login: string) => accounting.query({ name: "user-by-login", login });
+  const findUser = (row: SheetRow) => byLogin(findLogin(list, byRow, row));
+  const { reused, assumed } = await readFormerNames(list, units.spellings, findUser);
   const people: KnownPeople = {
     complete: (row) => {
       const user = people.byLogin(row.login);
-      const settled = settleCredentials(deps, units.withNames(row), user, asked);
+      const settled = settleCredentials(deps, units.withNames(row, reused), user, asked);
       return placeInReach(deps, kept.complete(settled, user, groupsOf));
     },
-    byLogin: (login) => accounting.query({ name: "user-by-login", login }),
+    byLogin,
     ...findHolders(deps, isSource),
   };
   const unchecked = await planImport(list, people, currency, byRow);
@@ -140,12 +159,11 @@ export async function planList(
     ? { plan: unchecked }
     : await skipLeavers(accounting, unchecked, identities.toCheck, choices);
   const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
-  const joining = { group, people };
-  const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
-  const keptEnds = await listKeptEnds(knownRows, people);
-  const { columns, layout, headerRow, unreadEnds } = whole;
-  const joined =
-    group === "" ? await kept.addNewcomers(plan, people) : await addGroupToPlan(plan, joining, groupsOf);
+  const { columns, headerRow } = whole;
+  const site: SitePeople = { byLogin, listAll: () => listUsersInScope(accounting), now: identityDeps.now };
+  // A source gives its people only the groups that it names.
+  const grouped = isSource ? plan : await kept.addNewcomers(plan, site, groupsOf);
+  const joined = group === "" ? grouped : await addGroupToPlan(grouped, { group, people }, groupsOf);
   const hasChoices = asked.recall || asked.fields || asked.keep || group !== "";
   const toRemember = {
     ...toRememberedColumns(recalled, secrets.mac, asked),
@@ -159,25 +177,48 @@ export async function planList(
     ...(hasChoices && headerRow > 0 ? { toRemember } : {}),
     amounts: await listAmounts(list, plan, currency),
     reading: {
-      unused: findUnused(found, [whole]),
-      sheets,
-      sheet,
+      ...describeSheet(found, whole),
       ...identities,
       mentioned,
-      layout,
-      headerRow,
-      unreadEnds,
       needsColumns,
-      keptEnds,
-      renamed: await listRenamed(plan),
+      ...(await describeKnownPeople(plan, people)),
       ...leavers,
-      credentials: await listNotes(knownRows, people),
       ...(earlier && asked.recall ? { recalled: { at: earlier.at, unknown } } : {}),
       keptGroups: kept.list(),
       newUnits: await units.findNew([...joined.added, ...joined.changed.map(({ to }) => to)]),
+      formerNames: assumed,
+      absent: isSource || asked.listsEverybody ? [] : await listAbsent(plan, site, mentioned),
+      withoutGroup: new Set(units.hasGroups() ? await listWithoutGroup(joined, groupsOf) : []),
     },
   };
 }
+
+function describeSheet(found: ListSheet, list: ImportedList) {
+  const { sheets, sheet } = found;
+  const { layout, headerRow, unreadEnds } = list;
+  return { unused: findUnused(found, [list]), sheets, sheet, layout, headerRow, unreadEnds };
+}
+
+async function describeKnownPeople(
+  plan: ImportPlan,
+  people: KnownPeople,
+): Promise<Pick<ListReading, "keptEnds" | "renamed" | "credentials">> {
+  const rows = [...plan.changed.map(({ to }) => to), ...plan.same];
+  return {
+    keptEnds: await listKeptEnds(rows, people),
+    renamed: await listRenamed(plan),
+    credentials: await listNotes(rows, people),
+  };
+}
+
+/** Returns the login that was found for a row, or else the one in its cell. A refused row has none. */
+function findLogin(list: ImportedList, byRow: RowIdentities["byRow"], row: SheetRow): string {
+  const identity = byRow.get(row.row) ?? { login: cellsOfField(list, row, "login")[0] ?? "" };
+  return "login" in identity ? normalizeLogin(identity.login) : "";
+}
+
+const listWithoutGroup = ({ added }: ImportPlan, groupsOf: (member: Membership) => readonly string[]) =>
+  flatMapInTurns(added, (row) => (row.groups?.length || groupsOf(row).length > 0 ? [] : [row.row]));
 
 const listRenamed = ({ changed }: ImportPlan) =>
   flatMapInTurns(changed, ({ user: { login, name }, to }) =>

@@ -2,76 +2,69 @@
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import { everyActivity, type Unit, type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { toUnitKey, UnitSpellings } from "#domain/people/unit-spellings.ts";
+import { foldForSearch, foldTyping } from "#domain/search-text.ts";
 import { inTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
 export type NewUnit = Pick<Unit, "kind" | "name">;
 
-/** A group is one group whatever its capitals and accents. */
-const toKey = (kind: UnitKind, name: string): string =>
-  `${kind} ${kind === "group" ? foldForSearch(name) : name}`;
-
 export class ListedUnits {
-  readonly #byName = new Map<string, Unit>();
-  readonly #byCode: ReadonlyMap<string, Unit>;
-  readonly #byTitle: ReadonlyMap<string, readonly Unit[]>;
+  readonly spellings = new UnitSpellings<Unit>();
+  readonly #groups: Unit[] = [];
+  readonly #byCode = new Map<string, Unit>();
+  readonly #byTypedCode = new Map<string, Unit>();
 
   /** A large site has thousands of each kind, so each kind is read in a turn of its own. */
   static async read(accounting: Pick<Accounting, "query">): Promise<ListedUnits> {
-    const units: Unit[][] = [];
+    const units = new ListedUnits();
     for (const kind of unitKinds) {
       await yieldToEventLoop();
-      units.push(accounting.query({ name: "units", kind }).map(({ unit }) => unit));
+      for await (const { unit } of inTurns(accounting.query({ name: "units", kind }))) units.#add(unit);
     }
-    return new ListedUnits(units.flat());
+    return units;
   }
 
-  private constructor(units: readonly Unit[]) {
-    for (const unit of units) this.#byName.set(toKey(unit.kind, unit.name), unit);
-    this.#byCode = new Map(
-      units.flatMap((unit) => (unit.code ? [[foldForSearch(unit.code), unit] as const] : [])),
-    );
-    this.#byTitle = Map.groupBy(
-      units.filter(({ title }) => title),
-      ({ kind, title = "" }) => `${kind} ${foldForSearch(title)}`,
-    );
+  #add(unit: Unit): void {
+    this.spellings.add(unit);
+    if (unit.kind === "group") this.#groups.push(unit);
+    if (!unit.code) return;
+    this.#byCode.set(foldForSearch(unit.code), unit);
+    this.#byTypedCode.set(foldTyping(unit.code), unit);
   }
 
-  /**
-   * An activity's code comes first, then a unit's stored name, as scripts send it, then a title that only one has.
-   * An accent may be saved as a character of its own, which looks the same and must not make a second unit.
-   */
+  /** An activity's code comes first, then a unit's stored name, as scripts send it, then a title or another spelling. */
   toName(kind: UnitKind, listed: string): string {
-    const named = this.#byName.get(toKey(kind, listed));
-    if (named && named.code === undefined) return listed;
-    const coded = kind === "activity" && this.#byCode.get(foldForSearch(listed));
-    if (coded) return coded.name;
-    if (named) return listed;
-    const composed = listed.normalize("NFC");
-    if (this.#byTitle.size === 0 || this.#byName.has(toKey(kind, composed))) return composed;
-    const [unit, another] = this.#byTitle.get(`${kind} ${foldForSearch(listed)}`) ?? [];
-    return unit && !another ? unit.name : composed;
+    const stored = this.spellings.findStored(kind, listed);
+    if (kind !== "activity" || (stored && stored.code === undefined))
+      return this.spellings.toName(kind, listed);
+    const coded =
+      this.#byCode.get(foldForSearch(listed)) ?? stored ?? this.#byTypedCode.get(foldTyping(listed));
+    return coded?.name ?? this.spellings.toName(kind, listed);
   }
 
   titleOfGroup(name: string): string {
-    return this.#byName.get(toKey("group", name))?.title ?? name;
+    return this.spellings.findStored("group", name)?.title ?? name;
   }
 
   /** Lists the groups of pupils and of staff, as the first run sets them up. */
   listAudienceGroups(): string[] {
-    return [...this.#byName.values()].flatMap(({ name, audience }) =>
+    return this.#groups.flatMap(({ name, audience }) =>
       audience === "pupils" || audience === "staff" ? name : [],
     );
   }
 
-  /** Returns the row with the stored name of each unit. */
-  withNames(row: PersonRow): PersonRow {
+  hasGroups = (): boolean => this.#groups.length > 0;
+
+  /** Returns the row with the stored name of each unit. `reused` has those of the names that were given again. */
+  withNames(row: PersonRow, reused: ReadonlyMap<string, string>): PersonRow {
+    const toName = (kind: UnitKind, listed: string): string =>
+      reused.get(toUnitKey(kind, listed)) ?? this.toName(kind, listed);
     const toNames = (kind: UnitKind, listed: readonly string[] | undefined) =>
-      listed && [...new Set(listed.map((each) => this.toName(kind, each)))];
+      listed && [...new Set(listed.map((each) => toName(kind, each)))];
     const names = {
-      site: row.site && this.toName("site", row.site),
-      department: row.department && this.toName("department", row.department),
+      site: row.site && toName("site", row.site),
+      department: row.department && toName("department", row.department),
       groups: toNames("group", row.groups),
       activities: toNames("activity", row.activities),
     };
@@ -81,8 +74,8 @@ export class ListedUnits {
   async findNew(rows: readonly PersonRow[]): Promise<NewUnit[]> {
     const found = new Map<string, NewUnit>();
     const note = (kind: UnitKind, name: string | undefined): void => {
-      const key = toKey(kind, name ?? "");
-      if (name && !this.#byName.has(key) && !found.has(key)) found.set(key, { kind, name });
+      const key = toUnitKey(kind, name ?? "");
+      if (name && !this.spellings.findStored(kind, name) && !found.has(key)) found.set(key, { kind, name });
     };
     for await (const { site, department, groups = [], activities = [] } of inTurns(rows)) {
       note("site", site);

@@ -10,7 +10,8 @@ import {
 } from "#domain/people/person-names.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { inTurns } from "#runtime/event-loop.ts";
-import type { KeyKind, ListedPerson } from "./listed-people.ts";
+import { hasLeft, type KeyKind, type ListedPerson } from "./listed-people.ts";
+import { indexLookalikes, sharesWord } from "./lookalikes.ts";
 
 export type Match =
   | { readonly kind: "known" | "by-name" | "chosen"; readonly user: User }
@@ -31,10 +32,10 @@ export class AccountIndex {
   readonly #byName = new Map<string, User[]>();
   readonly #byWord = new Map<string, User[]>();
   readonly #classSizes = new Map<string | undefined, number>();
-  readonly #now: number;
+  readonly now: number;
 
   constructor(now: number) {
-    this.#now = now;
+    this.now = now;
   }
 
   add(user: User): void {
@@ -48,7 +49,9 @@ export class AccountIndex {
 
   withKey = (key: string | undefined): readonly User[] => this.#byKey.get(key ?? "") ?? [];
 
-  hasEnded = (user: User): boolean => !isUserActive(user, this.#now);
+  listAll = (): User[] => [...this.#byName.values()].flat();
+
+  hasEnded = (user: User): boolean => !isUserActive(user, this.now);
 
   sizeOfClass = ({ department }: User): number => this.#classSizes.get(department) ?? 0;
 
@@ -88,9 +91,6 @@ const keyOf = ({ listKeys = [] }: User, kind: KeyKind): string | undefined =>
 
 const differsIn = (kind: KeyKind, { keys }: ListedPerson, user: User): boolean =>
   keys[kind] !== undefined && (keyOf(user, kind) ?? keys[kind]) !== keys[kind];
-
-export const sharesWord = (a: string, b: string): boolean =>
-  listNameWords(a).some((word) => listNameWords(b).includes(word));
 
 /** Says whether the account has the person's name with their birth date, or their national number. */
 export const isProvenBy = (person: ListedPerson, user: User): boolean =>
@@ -141,6 +141,7 @@ export async function matchPeople(
   for await (const group of inTurns(namesakes.values())) matcher.matchByName(group);
   matcher.doubtCoincidences(people);
   for await (const person of inTurns(open())) matcher.settleRest(person);
+  await matcher.doubtLookalikes(people);
   return matcher.matches;
 }
 
@@ -289,6 +290,40 @@ class Matcher {
       holder && !this.#taken.has(holder.id) && !holder.enteredEmail && !keyOf(holder, "address");
     const candidates = isPossible ? [holder] : this.#listRenamed(person);
     this.matches.set(person.row, candidates.length > 0 ? { kind: "doubt", candidates } : { kind: "new" });
+  }
+
+  /** Asks about each newcomer who resembles an account that the list lacks, unless a number or birth date differs. */
+  async doubtLookalikes(people: readonly ListedPerson[]): Promise<void> {
+    const { accounts, decided } = this.#parts;
+    const newcomers = people.filter(
+      (person) =>
+        this.matches.get(person.row)?.kind === "new" &&
+        !decided.has(person.row) &&
+        !hasLeft(person, accounts.now),
+    );
+    if (newcomers.length === 0) return;
+    const listLookalikes = await indexLookalikes(
+      accounts.listAll().filter((user) => !this.#taken.has(user.id) && !accounts.hasEnded(user)),
+      people.flatMap(({ row, department }) => {
+        const match = this.matches.get(row);
+        return match && "user" in match ? [{ user: match.user, department }] : [];
+      }),
+    );
+    for await (const person of inTurns(newcomers)) {
+      const candidates = listLookalikes(person).filter((user) => !this.#isProvenOther(person, user));
+      if (candidates.length > 0)
+        this.matches.set(person.row, { kind: "doubt", candidates: candidates.slice(0, maxCandidates) });
+    }
+  }
+
+  /** `matchByName` has judged the namesakes. An address proves nothing here, since it changes with the surname. */
+  #isProvenOther(person: ListedPerson, user: User): boolean {
+    return (
+      toComparableName(user.name) === toComparableName(person.name) ||
+      differsIn("national", person, user) ||
+      differsIn("number", person, user) ||
+      (differsIn("birth", person, user) && !hasBirthDateOf(person, user))
+    );
   }
 
   #give({ row }: ListedPerson, user: User, kind: "known" | "by-name"): void {

@@ -325,6 +325,29 @@ test("a class gets 2.00 each after a preview, and neither gifts nor carried-over
   await box.quoin("ledger", "verify");
 });
 
+test("a list's newcomers join their class's group, and the preview names who gets none and who is missing", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const file = join(box.data, "class.csv");
+  const pupils = ["abel", "bea", "carl", "dora"].map((login) => `${login};CM2 B`);
+  await writeFile(file, ["Identifiant;Classe;Groupes", ...pupils.map((row) => `${row};Cycle 3`)].join("\n"));
+  await box.quoin("import", file);
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  const next = ["Identifiant;Classe", ...pupils.slice(1), "emma;cm2b", "fred;CP"];
+  await page.getByLabel("Ou collez une liste").fill(next.join("\n"));
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("1 nouvelle personne entre dans le groupe Cycle 3").waitFor();
+  await page.getByText("1 personne manque dans la liste et garde son compte").click();
+  await page.getByRole("alert", { name: "1 nouvelle personne n'est dans aucun groupe" }).waitFor();
+  await picture("admin-import-newcomers");
+  await assertAccessible();
+  await page.getByRole("button", { name: "Ne pas ajouter" }).click();
+  await page.getByRole("alert", { name: "2 nouvelles personnes ne sont dans aucun groupe" }).waitFor();
+});
+
 test("one page imports PaperCut's exports in any order, exports the site, and reads that file", {
   skip,
   timeout,

@@ -1,11 +1,12 @@
 // The panel "What this changes" for a list of people, with the remedy of keeping people in a group.
 import { Button } from "@mantine/core";
-import { IconArrowRight, IconPlus } from "@tabler/icons-react";
+import { IconArrowRight, IconEqual, IconPlus } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { HarmView } from "#http/schemas/consequences.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ConsequenceLine, Consequences, TakenRemedy } from "../parts/review/consequences.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
+import { joinNames } from "./listed-people.tsx";
 
 export function ListConsequences({
   preview,
@@ -19,6 +20,8 @@ export function ListConsequences({
     groupTitles = {},
     keptGroups = [],
     newUnits = [],
+    formerNames = [],
+    absent,
     changed,
     credited = 0,
     unchanged,
@@ -45,7 +48,7 @@ export function ListConsequences({
         group,
       })}
       summary={staying > 0 && joining > 0 ? say("import.keep.joining", { n: joining, group }) : undefined}
-      label={say("import.keep.change")}
+      label={say(staying > 0 ? "import.keep.change" : "import.keep.change.joining")}
       giveUp={() => keep(kept.filter((each) => each !== name))}
     />
   ));
@@ -74,6 +77,14 @@ export function ListConsequences({
           summary={units.map(({ name }) => name).join(", ")}
         />
       ))}
+      {formerNames.map((names) => (
+        <ConsequenceLine key={names.name} Icon={IconArrowRight} sentence={say("import.former-name", names)} />
+      ))}
+      {absent && (
+        <ConsequenceLine Icon={IconEqual} sentence={say("import.absent", { n: absent.n })}>
+          <p>{joinNames(absent)}</p>
+        </ConsequenceLine>
+      )}
       {children}
     </Consequences>
   );

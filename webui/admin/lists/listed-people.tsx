@@ -18,6 +18,9 @@ const scrolling = { mah: 260, style: { overflowY: "auto" } } as const;
 const describePerson = ({ name, department }: Pick<RowToCheck, "name" | "department">): string =>
   department ? `${name}, ${department}` : name;
 
+export const joinNames = ({ n, names }: NonNullable<ImportPreview["absent"]>): string =>
+  `${names.join(", ")}${n > names.length ? " …" : "."}`;
+
 export function ListedPeople(props: ReadingProps) {
   const { say, count } = useWords();
   const { toCheck = [], made = [], added } = props.preview;
@@ -76,9 +79,14 @@ function Warning({ title, children }: { readonly title?: string; readonly childr
 
 function AccountWarnings(props: ReadingProps) {
   const { say } = useWords();
-  const { renamed, keptEnds, ending, endingInAll = 0 } = props.preview;
+  const { renamed, keptEnds, ending, endingInAll = 0, withoutGroup } = props.preview;
   return (
     <>
+      {withoutGroup && (
+        <Warning title={say("import.withoutGroup", { n: withoutGroup.n })}>
+          {joinNames(withoutGroup)} {say("import.withoutGroup.hint")}
+        </Warning>
+      )}
       {renamed && (
         <Warning title={say("import.renamed", { n: renamed.length })}>
           {renamed.map(({ login, before, after }) => `${before} → ${after} (${login})`).join(", ")}.{" "}

@@ -1,7 +1,7 @@
 // Finds the department or activity that each row of a list stands for: by its code, and else by its name. Pure.
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import type { Unit, UnitView } from "#domain/people/organisational-unit.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { foldForSearch, foldTyping } from "#domain/search-text.ts";
 import { type AccountList, type SharedAccount, toUnitName } from "./shared-accounts.ts";
 
 interface Match {
@@ -11,8 +11,8 @@ interface Match {
   readonly name: string;
 }
 
-/** A spreadsheet drops the leading zeros of a code. */
-const withoutZeros = (code: string): string => code.replace(/^0+(?=\d+$)/, "");
+/** A spreadsheet drops the leading zeros of a code, and may add decimals. */
+const withoutZeros = (code: string): string => code.replace(/^0*(\d+?)(?:\.0+)?$/, "$1");
 
 const findOnly = (units: readonly Unit[] | undefined): Unit | undefined =>
   units?.length === 1 ? units[0] : undefined;
@@ -26,7 +26,7 @@ export function* matchAccounts(
   const listed = new Set(codes?.map(foldForSearch));
   const codeOf = ({ code = "" }: Unit): string => foldForSearch(code);
   const byName = new Map(units.map((unit) => [foldForSearch(unit.name), unit]));
-  yield;
+  const byTypedName = new Map(yield* mapInSteps(units, (unit) => [foldTyping(unit.name), unit] as const));
   const coded = units.filter(({ code }) => code !== undefined);
   const byCode = new Map(coded.map((unit) => [codeOf(unit), unit]));
   const unlisted = coded.filter((unit) => !listed.has(codeOf(unit)));
@@ -37,7 +37,7 @@ export function* matchAccounts(
     ({ name }) => foldForSearch(name.split(" / ")[0] ?? ""),
   );
   const findCandidates = ({ code, name, key }: SharedAccount): readonly (Unit | undefined)[] => {
-    if (code === undefined) return [byName.get(foldForSearch(name))];
+    if (code === undefined) return [byName.get(foldForSearch(name)) ?? byTypedName.get(foldTyping(name))];
     const folded = foldForSearch(code);
     const uncoded = [key, toUnitName(code), `${code} / ${name}`, name].map((each) =>
       byName.get(foldForSearch(each)),

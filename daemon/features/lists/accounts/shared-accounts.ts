@@ -209,7 +209,7 @@ export function* parseAccountList(
     (each): AccountRemark =>
       naming.needsCode && each.why === "name-twice" ? { ...each, why: "code-twice" } : each,
   );
-  const codes = codeField && whole.rows.flatMap((row) => cellsOfField(table, row, codeField).map(unwrapCode));
+  const codes = codeField && whole.rows.flatMap((row) => cellsOfField(table, row, codeField).map(readCode));
   const problems = new Map(refused.map(({ row, why }) => [row, why]));
   const amounts = yield* mapInSteps(table.rows, (row) =>
     readRowAmount(table, row, currency, problems.get(row.row)),
@@ -283,7 +283,7 @@ function* withoutUnusableCells(
   table: ImportTable<AccountField>,
   former: Fields,
 ): LongWork<ImportTable<AccountField>> {
-  const toCode = (cell: string): string => foldForSearch(unwrapCode(cell));
+  const toCode = (cell: string): string => foldForSearch(readCode(cell));
   const byCode = Map.groupBy(table.rows, (row) => toCode(cellsOfField(table, row, "code")[0] ?? ""));
   const isUsable = (cell: string, i: number): boolean => {
     const field = table.columns[i]?.field;
@@ -323,6 +323,9 @@ function findCodeField(table: ImportTable<AccountField>): "code" | "name" | unde
   return isNamedByPart && holdsCodes(accounts) ? "name" : undefined;
 }
 
+/** A program that takes the code 2401 for a number writes it as `2401.0`. */
+const readCode = (cell: string): string => unwrapCode(cell).replace(/^(\d+)\.0+$/, "$1");
+
 /** Removes commas and equals signs, which are separators in name lists and group prices. */
 export const toUnitName = (text: string): string => text.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
 
@@ -354,7 +357,7 @@ function parseNames(
   { codeField, needsCode, isKeyCode }: Naming,
 ): AccountNames | Omit<AccountRemark, "row"> {
   const hasLetters = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
-  const typedCode = codeField ? unwrapCode(cell(codeField)) : "";
+  const typedCode = codeField ? readCode(cell(codeField)) : "";
   const code = hasLetters(typedCode) ? typedCode : undefined;
   if (!hasLetters(cell("name")) && !code) return { why: "unnamed", what: "" };
   const isBare = cell("users") + cell("groups") + cell("enabled") === "";

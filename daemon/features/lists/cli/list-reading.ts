@@ -83,6 +83,11 @@ export function formatReading({ say, table, language }: Context, shown: Shown): 
     formatRowsToCheck(say, shown),
     shown.consequences?.lines[0] && listConsequences(language, shown.consequences),
     formatUnits(say, shown),
+    shown.formerNames?.map((names) => say("import.former-name", names)),
+    (["withoutGroup", "absent"] as const).map((key) => {
+      const { n = 0, names = [] } = shown[key] ?? {};
+      return n > 0 && `${say(`import.${key}`, { n })}: ${names.join(", ")}${n > names.length ? " …" : ""}`;
+    }),
     renamed && say("import.renamed", { n: renamed.length }),
     renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),
     formatCredentials(say, shown),

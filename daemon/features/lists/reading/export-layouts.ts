@@ -36,7 +36,7 @@ const headsByField: Readonly<Partial<Record<ImportField, string>>> = {
   birthDate:
     "neele nele nele neeele datedenaissance datenaissance datenaiss naissance ddn birthdate dateofbirth birthday dob",
   lastDay:
-    "sortie datesortie datededepart datedesortie datedefin datefin findevalidite enddate expirydate leavingdate",
+    "sortie datesortie datededepart datedesortie datedefin datefin findevalidite enddate expirydate dateexpiry leavingdate",
   active: "accountenabled enabled active actif compteactif status etat newstatus",
   off: "blockcredential blocksignin disabled suspended blocked inactive inactif desactive bloque suspendu sorti radie bloquerlesinformationsdidentification",
 };

@@ -1,4 +1,4 @@
-// The headers of school registers such as SIMS, Arbor and PowerSchool, also beside logins. The sources are named in
+// The headers of school registers such as SIMS, Arbor, PowerSchool and Moodle, also beside logins. The sources are named in
 // `test/daemon/features/lists/register-heads.test.ts`. Pure.
 import { findFieldOf, normalizeHeader } from "#runtime/sheets/cells.ts";
 import type { ColumnFields, ImportField } from "./import-fields.ts";
@@ -7,13 +7,18 @@ const headsByField = {
   firstName: "forename legalforename preferredforename legalfirstname prenom1",
   lastName: "legalsurname preferredsurname legallastname",
   name: "lastfirst",
-  department: "reg reggroup registrationgroup tutorgroup registrationformsthisacademicyear homeroom",
+  department:
+    "form formgroup reg reggroup registrationgroup tutorgroup registrationformsthisacademicyear homeroom",
+  groups: "group# cohort#",
   card: "cardno",
   id: "adno admno admissionno admissionnumber admissionsnumber arborstudentid managementsystemid upn",
 };
 
-export const findRegisterField = (head: string): ImportField | undefined =>
-  findFieldOf(headsByField, normalizeHeader(head));
+/** In `headsByField`, `#` stands for any number. */
+export function findRegisterField(head: string): ImportField | undefined {
+  const name = normalizeHeader(head);
+  return findFieldOf(headsByField, name) ?? findFieldOf(headsByField, name.replace(/\d+$/, "#"));
+}
 
 const nameFields: ReadonlySet<ImportField> = new Set(["firstName", "lastName", "name"] as const);
 
@@ -34,7 +39,9 @@ export function addRegisterFields(
   const fields = found.map((field, i) => (field && hasSurname && names[i] === "name" ? "name" : field));
   for (const [i, cell] of head.entries()) {
     const field = findRegisterField(cell);
-    if (!field || fields[i] || fields.includes(field) || (onlyNames && !nameFields.has(field))) continue;
+    if (!field || fields[i] || (onlyNames && !nameFields.has(field))) continue;
+    // A person has several groups, each in a numbered column.
+    if ((field === "groups" ? found : fields).includes(field)) continue;
     const isNeedless = field === "firstName" ? !hasSurname : field === "name" && hasSurname;
     if (!isNeedless) fields[i] = field;
   }

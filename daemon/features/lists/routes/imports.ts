@@ -102,7 +102,7 @@ export const importQuery = z.strictObject({
     .transform((text) => text.split("|").filter((name) => name !== ""))
     .exactOptional()
     .describe(
-      "Groups that nobody leaves, separated by `|`. Absent: those that an import gave to a list with these headings.",
+      "Groups that nobody leaves, separated by `|`. Absent: those that an import gave to a list with these headings. If given, newcomers join no other group of their class.",
     ),
   recall: z
     .stringbool()

@@ -46,6 +46,8 @@ export const readingQuery = {
 
 const person = { name: z.string(), department: z.string().exactOptional() };
 
+const namedPeople = z.object({ n: z.int(), names: z.array(z.string()) });
+
 export const readingAnswer = {
   layout: z.enum(exportLayouts).exactOptional().describe("The product whose export was recognised."),
   headerRow: z.int().exactOptional(),
@@ -94,6 +96,20 @@ export const readingAnswer = {
     .array(z.object({ kind: z.enum(unitKinds), name: z.string() }))
     .exactOptional()
     .describe("The first thousand sites, groups, departments and activities that the list creates."),
+  formerNames: z
+    .array(z.object({ name: z.string(), title: z.string() }))
+    .exactOptional()
+    .describe(
+      "Former names of departments and groups that the list uses, with the title of the unit that they mean.",
+    ),
+  absent: namedPeople
+    .exactOptional()
+    .describe(
+      "The people whom the list lacks, although it has most of their class or group. Names the first 20.",
+    ),
+  withoutGroup: namedPeople
+    .exactOptional()
+    .describe("The newcomers who are in no group. Names the first 20."),
   loginsFrom: z.enum(loginOrigins).exactOptional(),
   made: z
     .array(z.object({ row: z.int(), login: z.string(), ...person }))

@@ -30,6 +30,17 @@ export const listReading: Translation<typeof english> = {
     one: "{n} nouvelle personne entre dans le groupe {group}",
     other: "{n} nouvelles personnes entrent dans le groupe {group}",
   },
+  "import.keep.change.joining": "Ne pas ajouter",
+  "import.withoutGroup": {
+    one: "{n} nouvelle personne n'est dans aucun groupe",
+    other: "{n} nouvelles personnes ne sont dans aucun groupe",
+  },
+  "import.withoutGroup.hint": "Les pages offertes et les droits dépendent des groupes.",
+  "import.absent": {
+    one: "{n} personne manque dans la liste et garde son compte",
+    other: "{n} personnes manquent dans la liste et gardent leur compte",
+  },
+  "import.former-name": "Dans la liste, « {name} » désigne « {title} »",
   "import.new.site": { one: "{n} nouveau site", other: "{n} nouveaux sites" },
   "import.new.group": { one: "{n} nouveau groupe", other: "{n} nouveaux groupes" },
   "import.new.department": { one: "{n} nouveau département", other: "{n} nouveaux départements" },

@@ -1,29 +1,8 @@
 // Tests over the API that a list which comes again is read as before, and takes away nothing that Quoin gave.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Unit } from "#domain/people/organisational-unit.ts";
-import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
-
-async function openSchool() {
-  const it = await startTestApi();
-  const { accounting } = it.box.deps;
-  const send = async (path: string, ...lines: string[]) => {
-    const file = { raw: lines.join("\n"), headers: { "content-type": "application/octet-stream" } };
-    const { status, json, text } = await requestApi(it.web, "POST", `/api/v1/${path}`, file);
-    assert.equal(status, 200, text);
-    return json;
-  };
-  const user = (login: string) => accounting.query({ name: "user-by-login", login });
-  return {
-    it,
-    send,
-    user,
-    groupsOf: (...logins: string[]) => logins.map((login) => user(login)?.groups?.join() ?? ""),
-    setUnit: (unit: Unit) =>
-      accounting.execute({ name: "set-unit", by: { kind: "operator", name: "cli" }, unit }),
-    [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
-  };
-}
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { openSchool } from "./school-fixture.ts";
 
 const head = "Login;Groups";
 

@@ -7,6 +7,8 @@
 // - Arbor: the columns that scripts and tests in public repositories read from its exports.
 // - PowerSchool: the fields of its table Students (ps-compliance.powerschool-docs.com/pssis-az/latest/
 //   student-setup-student-teacher-extract), and a public script for Home_Room.
+// - Moodle: the fields group1 and cohort1 of its upload of users (dualcode.atlassian.net/wiki, "Upload users").
+// - Koha: the header row in the help page of its patron import (git.koha-community.org, import_borrowers.tt).
 // - Pronote and SIECLE: the header lines in the tests of public programs that read their exports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -49,6 +51,17 @@ test("the headers of SIMS, Arbor, PowerSchool, Pronote and SIECLE choose their f
     ["Nom de famille;Prénom 1;INE;Division", "ROUX;Léa;150000001AA;6A", "lastName;firstName;id;department"],
   ] as const)
     assert.equal(readFields(head, row), fields, head);
+});
+
+test("Form is the class, Moodle's numbered columns are groups, and Koha's expiry is the last day", () => {
+  assert.equal(readFields("Surname;Forename;Form", "Ash;Ann;7A"), "lastName;firstName;department");
+  const moodle = ["username;course1;group1;group2;cohort1", "ann;Maths;Set 1;Set 2;Y7"] as const;
+  assert.equal(readFields(...moodle, { recall: true }), "login;;groups;groups;groups");
+  assert.equal(readFields(...moodle), "login;;;;", "a script has always seen them ignored");
+  const koha = ["cardnumber;surname;firstname;dateexpiry;userid", "23529000;Ash;Ann;2030-06-30;"] as const;
+  assert.equal(readFields(...koha), "card;lastName;firstName;lastDay;");
+  const withLogins = parseUserList(toRows(koha[0], `${koha[1]}ann`), { currency: "GBP" });
+  assert.deepEqual(withLogins.unreadEnds, ["dateexpiry"]);
 });
 
 test("a surname is not taken for the whole name beside a column of first names", () => {

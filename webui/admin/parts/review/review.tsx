@@ -63,7 +63,7 @@ export function useReview(): Review {
     let planned = input;
     let taken: Remedy | undefined;
     const withQuery = (query: object | undefined): typeof input =>
-      ({ ...input, query: { ...(input as RequestParts).query, ...query } }) as typeof input;
+      ({ ...(input as RequestParts), query: { ...(input as RequestParts).query, ...query } }) as typeof input;
     const previewWith = (successor: string) => fetchPreview(route, withQuery({ successor }));
     let view = await fetchPreview(route, planned).catch((error: unknown) => {
       if (words.successorField && error instanceof Problem && error.code === "still-in-use") return error;

@@ -181,3 +181,13 @@ test("a synchronised list without numbers asks about a new surname, and the acco
   assert.deepEqual([user("md")?.id, user("md")?.name], [before?.id, "Marie Martin"]);
   assert.deepEqual((await send(next)).rows, []);
 });
+
+test("a synchronised list without logins asks about a longer surname, and closes nobody meanwhile", async () => {
+  await using school = await openSchool();
+  const { send, user } = school;
+  await send(["Nom;Prénom", "ROUX;Léa", "NOIR;Zoé"]);
+  const next = ["Nom;Prénom", "ROUX-BLANC;Léa", "NOIR;Zoé"];
+  assert.partialDeepStrictEqual(await send(next), { counts: [0, 0, 0], rows: ["2"] });
+  await send(next, "same=2=lea.roux");
+  assert.equal(user("lea.roux")?.name, "Léa ROUX-BLANC");
+});
