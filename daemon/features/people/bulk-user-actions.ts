@@ -18,6 +18,7 @@ import { finishInTurns } from "#runtime/event-loop.ts";
 import type { Command } from "#state/commands.ts";
 import { closeUser } from "./account-closing.ts";
 import type { UserAct } from "./routes/user-acts.ts";
+import { withStoredUnitNames } from "./typed-units.ts";
 
 /**
  * Applies an action to each of the given users. Each user's command gets its own id, so that a repeated
@@ -26,9 +27,10 @@ import type { UserAct } from "./routes/user-acts.ts";
 export function actOnUsers(
   core: Core,
   users: readonly UserId[],
-  action: UserAct,
+  typed: UserAct,
   { by, id, language }: ActRequest,
 ): Promise<BulkResultView> {
+  const action = withStoredDepartment(core, typed);
   const find = (user: UserId): User | undefined => core.accounting.query({ name: "user", id: user });
   const act = async (userId: UserId): Promise<Refusal | undefined> => {
     const user = find(userId);
@@ -46,14 +48,18 @@ export function actOnUsers(
 export async function measureUserAct(
   core: Core,
   users: readonly string[],
-  action: UserAct,
+  typed: UserAct,
 ): Promise<ActSize | undefined> {
+  const action = withStoredDepartment(core, typed);
   if ("amount" in action) return creditSize(action.amount, users.length);
   if (action.act === "limit" && !action.limited)
     return { kind: "unlimited", people: users.length, unlimited: true };
   if (action.act === "close") return { kind: "close", people: users.length };
   return finishInTurns(measureGroupJoin(core, users, (user) => profileChangeOf(user, action)));
 }
+
+const withStoredDepartment = (core: Core, action: UserAct): UserAct =>
+  action.act === "department" ? withStoredUnitNames(core, action) : action;
 
 /** The total credit that an action moves, over all its users. */
 export const amountOfUserAct = (users: readonly string[], action: UserAct): number =>

@@ -8,7 +8,7 @@ import type { BoxId, SourceName } from "#domain/ids.ts";
 import { labelActivity } from "#domain/people/activity.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { foldForSearch } from "#domain/search-text.ts";
+import { foldForSearch, foldTyping } from "#domain/search-text.ts";
 import { withUser } from "#http/find-user.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { unitFields } from "#state/fields/people.ts";
@@ -77,14 +77,14 @@ function findNamesake(
   change: UnitChange,
 ): Unit | undefined {
   const { title, code } = { ...before, ...change };
-  const shown = foldForSearch(title || name);
-  if (code || (before && foldForSearch(before.title ?? name) === shown)) return undefined;
+  const shown = foldTyping(title || name);
+  if (code || (before && foldTyping(before.title ?? name) === shown)) return undefined;
   return listAllUnits(core, kind).find(
     ({ unit }) =>
       unit.name !== (before?.name ?? name) &&
       unit.code === undefined &&
       (change.title !== undefined || unit.title !== undefined) &&
-      foldForSearch(unit.title ?? unit.name) === shown,
+      foldTyping(unit.title ?? unit.name) === shown,
   )?.unit;
 }
 

@@ -24,7 +24,7 @@ const listUnits = ({ department, groups = [] }: Membership, kind: Kind): readonl
  */
 export function* readUnitNames(
   accounting: Queries,
-  source: Source,
+  sourceKind: Source["kind"],
   answered?: DoubtedUnit,
 ): LongWork<UnitNames> {
   const units = [
@@ -42,13 +42,16 @@ export function* readUnitNames(
     yield;
   }
   return (kind, given) => {
-    const name = kind === "group" && source.kind !== "list" ? given : spellings.toName(kind, given);
+    const name = kind === "group" && sourceKind !== "list" ? given : spellings.toName(kind, given);
     return renamed.get(`${kind} ${name}`) ?? name;
   };
 }
 
 /** Returns the very same person if none of their units has another name. */
-export function withUnitNames(person: FoundPerson, toName: UnitNames): FoundPerson {
+export function withUnitNames<Person extends Pick<FoundPerson, "fields">>(
+  person: Person,
+  toName: UnitNames,
+): Person {
   const { site, department, groups } = person.fields;
   const hasOther = (kind: Kind): boolean =>
     listUnits(person.fields, kind).some((name) => toName(kind, name) !== name);

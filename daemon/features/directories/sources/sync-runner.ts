@@ -9,6 +9,7 @@ import type { Money } from "#domain/money/money.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { lacksRight, rememberSender, type TermsChange } from "#features/lists/index.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { RunProgress, SameGroups } from "../routes/sources.ts";
 import {
@@ -25,6 +26,7 @@ import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
+import { readUnitNames, withUnitNames } from "./renamed-units.ts";
 import {
   applyComparison,
   type ChangeRequest,
@@ -231,11 +233,12 @@ export class SourceRuns {
       : await openList(this.#deps, this.#files, { ...list, known }).then((opened) =>
           isSourceProblem(opened) ? [] : opened.pages,
         );
+    const names = await finishInTurns(readUnitNames(accounting, "list"));
     const due: Money[] = [];
     const changes: TermsChange[] = [];
     for await (const page of pages)
       for (const { person, waiting } of page) {
-        if (waiting) changes.push({ after: waiting });
+        if (waiting) changes.push({ after: withUnitNames({ fields: waiting }, names).fields });
         const amount = person?.credit;
         const user = known.get(person?.id ?? "")?.user;
         if (amount !== undefined && amount > 0 && !(user && findBooking(creditId(source, user))))
@@ -243,7 +246,7 @@ export class SourceRuns {
         if (person)
           changes.push({
             before: user && accounting.query({ name: "user", id: user }),
-            after: person.fields,
+            after: withUnitNames(person, names).fields,
           });
       }
     return { credits: due, changes };

@@ -29,7 +29,7 @@ async function openClasses() {
   };
 }
 
-test("names that differ only as typing does are one department, in a list and on a person's page", async () => {
+test("names that differ only as typing does are one department, in a list, on a person's page and in an action", async () => {
   await using school = await openClasses();
   const rows = ["a;5a", "b;5 A", "c;5–A", "d;L'Été", "e;l’ete", "f;1-11", "g;11-1"];
   const { newUnits } = await school.send("imports", head, ...rows);
@@ -37,7 +37,12 @@ test("names that differ only as typing does are one department, in a list and on
   assert.equal(newUnits.length, 3);
   await requestApi(school.it.web, "POST", "/api/v1/users", { body: { login: "eve", department: "5-a" } });
   await requestApi(school.it.web, "PATCH", "/api/v1/users/ann", { body: { department: "math" } });
-  assert.deepEqual(school.classesOf("eve", "ann"), ["5A", "MATH"]);
+  const act = { users: [school.user("dan")?.id], what: { act: "department", department: "5 a" } };
+  await requestApi(school.it.web, "POST", "/api/v1/users/acts", {
+    body: act,
+    headers: { "idempotency-key": "move-dan-to-5a" },
+  });
+  assert.deepEqual(school.classesOf("eve", "ann", "dan"), ["5A", "MATH", "5A"]);
 });
 
 test("the code 2401.0 is 2401, in a list of activities and in one of people", async () => {
