@@ -31,7 +31,7 @@ const typedSteps: Readonly<Record<string, (page: Page, run: FirstRun) => Promise
   },
   async person(page, { people }) {
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Choose a file")]);
-    await chooser.setFiles({ name: "people.csv", mimeType: "text/csv", buffer: Buffer.from(people) });
+    await chooser.setFiles({ name: "pupils.csv", mimeType: "text/csv", buffer: Buffer.from(people) });
     await Promise.all([page.waitForEvent("download"), press(page, /^Create \d+ accounts/)]);
   },
 };
