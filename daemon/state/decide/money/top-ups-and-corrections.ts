@@ -1,7 +1,7 @@
 // Decides payments, corrections and grants made by an administrator or at a till.
 
 import { defined } from "#domain/defined.ts";
-import { type TillName, type UserId, userAccount } from "#domain/ids.ts";
+import { type TillName, type UserId, undoIdOf, userAccount } from "#domain/ids.ts";
 import type { Account } from "#domain/money/account.ts";
 import { noteCorrection, type Pocket, splitCorrection } from "#domain/money/correction.ts";
 import { haveSameExpiry, isGrantExpired, listRemainingGrants, sumOfGrants } from "#domain/money/grant.ts";
