@@ -36,6 +36,15 @@ export function refuseIfSuspended(user: Suspendable, now: number): Refusal<"acco
   );
 }
 
+/** The same without the reason, for a refusal that others read too, such as a job's. */
+export function refuseIfOwnerSuspended(
+  owner: Suspendable,
+  now: number,
+): Refusal<"account-suspended"> | undefined {
+  const suspension = suspensionOf(owner, now);
+  return suspension && refuse("account-suspended", defined({ on: suspension.lastDay }));
+}
+
 /** A scanner that asks nobody to sign in cannot refuse a scan, so the box withholds it. Earlier scans stay available. */
 export function refuseIfScanWithheld(
   owner: Suspendable,

@@ -7,6 +7,7 @@ import { type JobPhase, phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { finishAtOnce } from "#domain/long-work.ts";
 import { money } from "#domain/money/money.ts";
+import { refuseIfSuspended } from "#domain/people/suspension.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { hourMs } from "#domain/time-units.ts";
@@ -279,7 +280,9 @@ function describeWaitingJob(writer: Writer, title: string, job: Job, n: number):
   if (!place)
     return join([say(language, "mail.print.taken", { title }), say(language, "portal.printers.none")]);
   const printer = place.title ?? place.printer;
-  const refusal = refusalAt(place);
+  // The job's own refusal lacks the reason of a suspension.
+  const suspended = refuseIfSuspended(writer.user, context.clock.now());
+  const refusal = suspended ? refusalSentence(language, suspended, context.currency) : refusalAt(place);
   const ways = refusal ? listJobWays(context, job, place.printer as PrinterName, language) : [];
   const changes = ways.flatMap(({ change, label }) => (change ? label : []));
   const alternatives = others

@@ -19,7 +19,7 @@ import { computeRuleSavings } from "#domain/limits/rule-trial.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { refuseIfBlocked } from "#domain/people/patron.ts";
-import { refuseIfSuspended } from "#domain/people/suspension.ts";
+import { refuseIfOwnerSuspended } from "#domain/people/suspension.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import type { Feature } from "#domain/printers/printer-capabilities.ts";
 import {
@@ -317,7 +317,7 @@ function payerOf(view: TimedReader, job: Job, queue: Queue): User | ReleaseRefus
     return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
   // Like a `never`, a suspension also binds a sender who is only named.
-  const suspended = refuseIfSuspended(user, view.at);
+  const suspended = refuseIfOwnerSuspended(user, view.at);
   if (queue.mode === "tracked" && !proven) return suspended;
   if (!user || !isUserActive(user, view.at)) return refuse("account-closed");
   return suspended ?? refuseIfBlocked(user) ?? user;

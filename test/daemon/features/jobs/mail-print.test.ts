@@ -155,6 +155,15 @@ test("the reply to a mailed job says that the quota is too small, and what could
   assert.match(text, /CV\.pdf.*2 pages.*1 page left.*you can choose: Print the first page/);
 });
 
+test("the reply to a mailed job says why its owner is suspended", async () => {
+  await using answers = await startSmtpServer();
+  const fake = boxWithAmelie(answers.port);
+  const change = { suspension: { reason: "Flyers", zone: "UTC" } };
+  fake.world.must({ name: "change-user", by: operator, user: amelie, change });
+  await printMail(fake.deps, await composeMail(letter, true), undefined, resolver);
+  assert.match((await answers.mail()).text.replaceAll(/=\n/g, ""), /CV\.pdf.*suspended\. Reason: Flyers/);
+});
+
 for (const startsWithTls of [false, true])
   test(`the SMTP listener ${startsWithTls ? "starts with" : "offers"} TLS, picks up a new certificate, and can require TLS`, async (t) => {
     const making = { clock: systemClock, random: systemRandom };

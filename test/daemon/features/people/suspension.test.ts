@@ -142,3 +142,14 @@ test("the reason is not shown for a card without its PIN, nor to a delegate, and
   assert.match(JSON.stringify(world.rows), /account-suspended/);
   assert.ok(!JSON.stringify(world.rows).includes(reason));
 });
+
+test("a technician reads in a job that its owner is suspended, but not why", async () => {
+  await using site = await startSchool();
+  await site.suspend({ reason });
+  const technician = await signInBrowser(site.it, "theo", ["technician"]);
+  for (const path of ["jobs", `jobs/${site.job.id}`]) {
+    const shown = JSON.stringify(await must(technician, `GET /${path}`));
+    assert.match(shown, /account is suspended/, path);
+    assert.ok(!shown.includes(reason), path);
+  }
+});
