@@ -1,5 +1,6 @@
 // Finds jobs and the print room's orders for the search.
 import { findJobsByNumber, findLiveJob, resolveJobId } from "#features/jobs/index.ts";
+import { userNameOf } from "#http/person-names.ts";
 import { jobRef } from "#http/schemas/shapes.ts";
 import { say } from "#words/index.ts";
 import { createOrderSearch } from "#words/printing/order-search.ts";
@@ -14,11 +15,13 @@ export const findJobs: Finder = (core, text, { language }) => {
   if (!ref || "id" in ref) return [];
   const id = "number" in ref ? findJobsByNumber(core, ref)[0] : resolveJobId(core, ref);
   if (!id) return [];
-  const ownerId = findLiveJob(core, ref)?.sender.user ?? books.endedJob(id)?.user;
-  const owner = ownerId && accounting.query({ name: "user", id: ownerId });
+  const ownerId = findLiveJob(core, ref)?.sender.user;
+  const owner = ownerId
+    ? accounting.query({ name: "user", id: ownerId })?.name
+    : userNameOf(core, books.endedJob(id) ?? {}).userName;
   const number = "number" in ref ? text : ref.watermark;
   const title = say(language, "number" in ref ? "admin.job" : "admin.find.watermark", { number });
-  return [{ kind: "job", id: number, title, detail: owner?.name ?? "", isExact: true }];
+  return [{ kind: "job", id: number, title, detail: owner ?? "", isExact: true }];
 };
 
 export const findOrders: Finder = ({ accounting }, text, { language }) => {

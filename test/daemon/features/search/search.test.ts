@@ -239,3 +239,16 @@ test("a read-only key reads the description of the API, and a key that may not i
   const refused = await requestApi(await createKey(it, "counting"), "GET", "/api/openapi.json");
   assert.deepEqual([refused.status, refused.json.code], [403, "not-authorized"]);
 });
+
+test("a job whose login has expired is found without its owner's name", async () => {
+  await using it = await startDesk();
+  const { accounting, books } = it.box.deps;
+  const job = it.box.hold("Essay", accounting.query({ name: "user-by-login", login: "carter" })?.id);
+  await mustRequest(it.socket, `DELETE jobs/${job.id}`);
+  const readName = async () =>
+    (await search(it.web, String(job.number))).find(({ kind }) => kind === "job")?.detail;
+  assert.equal(await readName(), "Kim Carter");
+  const row = books.endedJob(job.id);
+  Object.assign(books, { endedJob: () => ({ ...row, login: "" }) });
+  assert.equal(await readName(), "");
+});
