@@ -4,11 +4,14 @@
 export const neutralizeFormula = (typed: string): string =>
   /^[=+\-@\t\r]/.test(typed) ? `'${typed}` : typed;
 
-/** Takes the apostrophe of `neutralizeFormula` away again. */
-export const restoreFormula = (cell: string): string => cell.replace(/^'(?=[=+\-@])/, "");
+/** A spreadsheet that expects semicolons ignores the quotes of a file with commas, and begins a cell at these places. */
+const innerFormula = /(?<=[;\r\n])(?="*[=+\-@])/g;
+
+/** Takes the apostrophes of `escapeCsvCell` away again. */
+export const restoreFormula = (cell: string): string => cell.replaceAll(/(?<=^|[;\r\n])'(?="*[=+\-@])/g, "");
 
 /** Escapes a text cell, so that a spreadsheet reads it as text. */
 export function escapeCsvCell(typed: string): string {
-  const inert = neutralizeFormula(typed);
+  const inert = neutralizeFormula(typed).replaceAll(innerFormula, "'");
   return /[";,\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
 }

@@ -26,7 +26,7 @@ async function startSite(): Promise<ServedBox> {
     ["POST /imports?creditAs=offered&creditUntil=2098-06-30", "Login;Amount\numa;5\nzelda;1"],
     ["POST /imports?creditAs=offered&creditUntil=2099-06-30&again=next", "Login;Amount\numa;5"],
     ["PATCH /users/uma", { overdraft: 30_000 }],
-    ["PATCH /users/max", { groups: manyGroups, comment: "two\nlines", release: "manual" }],
+    ["PATCH /users/max", { groups: manyGroups, comment: 'two;=1+1;"@A1\n-lines', release: "manual" }],
     ["PATCH /users/zelda", { endsAt: Date.UTC(2098, 6, 1) }],
     ["PATCH /users/tom", { suspension: { reason: "Unpaid", lastDay: "2098-06-30" } }],
     ["DELETE /users/gone"],
@@ -104,6 +104,7 @@ test("an export describes each of its files, names leavers with their money, and
   for (const name of Object.keys(files)) assert.ok(readme.includes(`\n${name}\r\n`), name);
   assert.match(files["other-people.csv"] ?? "", /\r\ngone,Gone Roy,,left,3\.00,0\.00,/);
   assert.match(files["people.csv"] ?? "", /\r\nzelda,"'=Zelda ""Z"", 1",/);
+  assert.ok(files["people.csv"]?.includes(`,"two;'=1+1;'""@A1\n'-lines",`), "a French spreadsheet cuts at ;");
   assert.match(files["prices.csv"] ?? "", /\r\ndefault,0\.05,0\.20,0\.0450,0\.18,0\.10,0\.3333,/);
   const rows = (files["ledger-1.jsonl"] ?? "").trim().split("\n");
   assert.equal(JSON.parse(rows.at(-1) ?? "").act, "site exported");
