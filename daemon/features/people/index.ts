@@ -21,6 +21,7 @@ export type { CardReading } from "./card-enrolment-from-web.ts";
 export { lookUpCard, recordCardLookup } from "./card-lookup.ts";
 export { handlers } from "./handlers.ts";
 export { isLeaversAddress } from "./leavers-address.ts";
+export { measureLinks } from "./nested-groups.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
 export { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";

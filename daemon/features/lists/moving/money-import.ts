@@ -5,10 +5,12 @@ import { addDays } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { listTariffKeys, pricedSizes } from "#domain/jobs/charges/size-price.ts";
+import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
+import { measureLinks } from "#features/people/index.ts";
 import { savePrice } from "#features/printers/index.ts";
 import type { ActSize } from "#http/approvals/request-size.ts";
 import { findJsonExcess } from "#runtime/formats/json-limits.ts";
@@ -70,6 +72,8 @@ class MoneyImport {
   readonly #reason: string;
   readonly #done = { prices: 0, units: 0, budgets: 0, budgetMoney: 0, freeCredit: 0 };
   readonly #refused: MoneyImportResult["refused"][number][] = [];
+  /** What people gain because their groups are put inside others. */
+  readonly #gainsByLinks: ActSize[] = [];
 
   constructor(context: Context, by: Actor, reason: string) {
     this.#context = context;
@@ -84,13 +88,16 @@ class MoneyImport {
     await forEachConcurrently(budgets, (budget) => this.#openBudget(budget), 1);
     await forEachConcurrently(people, (person) => this.#completePerson(person));
     const { budgetMoney, freeCredit } = this.#done;
-    const promised = sumBy(budgets, ({ refill }) => Math.max(0, refill?.amount ?? 0));
+    const calendar = this.#context.accounting.query({ name: "calendar" });
+    const promised =
+      sumBy(budgets, ({ refill }) => Math.max(0, yearlyAmount(refill, calendar))) +
+      sumBy(this.#gainsByLinks, ({ amount = 0 }) => amount);
     const overdrafts = sumBy(people, ({ overdraft = 0 }) => Math.max(0, overdraft));
     const size: ActSize = {
       kind: "import",
       people: people.length,
       amount: money(budgetMoney + freeCredit + promised + overdrafts),
-      ...(budgets.some(({ unlimited }) => unlimited) && { unlimited: true }),
+      ...([...budgets, ...this.#gainsByLinks].some(({ unlimited }) => unlimited) && { unlimited: true }),
     };
     return { ...this.#done, refused: this.#refused, size };
   }
@@ -115,6 +122,8 @@ class MoneyImport {
       ...fields,
       ...defined({ manager: manager === undefined ? manager : this.#findUser(manager) }),
     };
+    const gain = kind === "group" ? measureLinks(this.#context, name, fields) : undefined;
+    if (gain) this.#gainsByLinks.push(gain);
     if (this.#accept(name, await accounting.execute({ name: "set-unit", by: this.#by, unit })))
       this.#done.units++;
   }

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { type ServedBox, startFurnishedApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
-import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { writeMoneyFile } from "#test/fixtures/money-file.ts";
 
 const manyGroups = Array.from({ length: 12 }, (_, n) => `A directory's long group ${n}`);
 const logins = ["ann", "tom", "zelda", "uma", "max"];
@@ -136,3 +137,31 @@ test("a money file that is cut short, or in another currency, is refused whole",
     assert.match((await ask(empty.socket, "POST /imports/money", file)).text, sentence);
   assert.deepEqual((await must(empty.socket, "GET /budgets")).budgets, []);
 });
+
+const refill = { way: "add", amount: 10_000, span: "week" };
+for (const [what, part] of [
+  [
+    "a small refill that adds up over a year",
+    {
+      budgets: [{ kind: "department", name: "Art", balance: 0, pays: true, refill, added: [], removed: [] }],
+    },
+  ],
+  [
+    "a group inside one with much free credit",
+    { units: [{ kind: "group", name: "Clay", parents: ["Rich"] }] },
+  ],
+  [
+    "a group inside one that the site pays for",
+    { units: [{ kind: "group", name: "Clay", parents: ["Free"] }] },
+  ],
+] as const)
+  test(`a money file with ${what} waits for a second administrator`, async () => {
+    await using site = await startWithTwoAdministrators();
+    await must(site.it.web, "PATCH /users/ann", { groups: ["Clay"] });
+    await must(site.it.web, "PUT /grants/Rich", { amount: 400_000, span: "month" });
+    await must(site.it.web, "PUT /payers/group/Free", { pays: "establishment" });
+    await site.switchOnApprovals();
+    const file = JSON.stringify({ ...JSON.parse(writeMoneyFile()), budgets: [], ...part });
+    assert.match((await ask(site.boss, "POST /imports/money", file)).json.code ?? "done", /^approval-/);
+    await must(site.boss, "POST /imports/money", writeMoneyFile());
+  });
