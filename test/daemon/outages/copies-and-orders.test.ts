@@ -75,6 +75,39 @@ test("copies beyond the credit at a cut-off box are owed, and no print follows t
   await assertHealed(place, -10_000);
 });
 
+const suspension = { reason: "Flyers", zone: "UTC" };
+
+test("a suspension holds at a cut-off box, cannot be lifted there, and ends there on its last day", async (t) => {
+  const place = await openBox(t);
+  const lastDay = dateAt(place.cluster.clock.now(), "UTC");
+  await place.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { suspension: { ...suspension, lastDay } },
+  });
+  await place.cut();
+  await place.accept("j1", 1);
+  const lifted = await place.ask({ name: "change-user", by, user: amelie, change: { suspension: null } });
+  assert.partialDeepStrictEqual(lifted, { refused: "box-cut-off" });
+  assert.partialDeepStrictEqual(await place.release("j1"), { refused: "account-suspended" });
+  place.cluster.clock.advance(dayMs);
+  await place.settle(await place.reserve("j1"), 1);
+  await assertHealed(place, 49_500);
+});
+
+test("what a box printed and copied before it learnt of a suspension is charged", async (t) => {
+  const place = await openBox(t);
+  await place.cut();
+  await place.cluster.must({ name: "change-user", by, user: amelie, change: { suspension } });
+  await place.accept("j1", 1);
+  await place.settle(await place.reserve("j1"), 1);
+  await place.must(makeCopies("c1", 10));
+  await assertHealed(place, 44_500);
+  await place.accept("j2", 1);
+  assert.partialDeepStrictEqual(await place.release("j2"), { refused: "account-suspended" });
+});
+
 test("a cut-off box does not spend the part of its allowance that copies took before the cut", async (t) => {
   const place = await openBox(t);
   await place.cluster.must({ ...makeCopies("c1", 96), recalled: true });

@@ -19,6 +19,21 @@ for (const [what, key, record] of [
   test(`an erasure does not change ${what}`, () =>
     assert.deepEqual(withoutNames(record, key, erase), record));
 
+test("an erased person leaves the message about their gift, and the reason of somebody's suspension", () => {
+  const names = hashUserIdentifiers("box", {
+    user,
+    logins: ["amartin"],
+    names: ["Ann Martin"],
+    ambiguous: [],
+  });
+  const eraseAnn = createRecordEraser(new ErasedPeople([{ user, at: 1, marks: { ...names, since: 0 } }]), 0);
+  for (const [key, record] of [
+    ["/q/message/roy", [{ facts: { givenBy: "Ann Martin" } }]],
+    ["/q/user/roy", { suspension: { reason: "Used the card of Ann Martin" } }],
+  ] as const)
+    assert.doesNotMatch(JSON.stringify(withoutNames(record, key, eraseAnn)), /Martin/, key);
+});
+
 test("the same word leaves a printer's notice", () => {
   assert.deepEqual(withoutNames({ notice: "Ask info" }, "/q/printer/hall", erase), { notice: "Ask …" });
 });
