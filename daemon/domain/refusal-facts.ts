@@ -95,6 +95,7 @@ export interface RefusalFacts extends ExtraFacts {
     old?: Flag;
     partly?: Flag;
     spent?: Flag;
+    corrected?: Flag;
     undone?: Flag;
   };
   "changed-meanwhile": Partial<Thing>; // someone else changed the record since the caller read it

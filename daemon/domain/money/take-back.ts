@@ -51,6 +51,21 @@ export function findUndoneRows(rows: readonly MoneyRow[]): ReadonlyMap<string, M
 const isOppositeGift = (undo: MoneyRow, gift: MoneyRow): boolean =>
   amountOf(undo) === -amountOf(gift) && undo.grants?.[0]?.next === gift.grants?.[0]?.next;
 
+/**
+ * Whether a later correction that still stands has taken free credit of the kind that this row gave. `rows` are a
+ * person's latest, newest first.
+ */
+export function isCorrectedSince(row: MoneyRow, rows: readonly MoneyRow[]): boolean {
+  const undone = findUndoneRows(rows);
+  return rows
+    .slice(0, rows.indexOf(row))
+    .filter((each) => movementOfRow(each) === "correction" && amountOf(each) < 0)
+    .filter(({ id, corrects }) => !corrects && !undone.has(id))
+    .some(({ grants = [] }) =>
+      grants.some((taken) => row.grants?.some((given) => haveSameExpiry(taken, given))),
+    );
+}
+
 /** The opposite of a row, as far as the person still has what it gave. */
 export interface Mirror {
   /** The change of the balance. */

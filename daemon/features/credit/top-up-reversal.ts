@@ -15,7 +15,7 @@ import {
 } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
-import { canTakeBack, findUndoneRows } from "#domain/money/take-back.ts";
+import { canTakeBack, findUndoneRows, isCorrectedSince, mirrorRow } from "#domain/money/take-back.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
@@ -75,6 +75,9 @@ async function takeBackRow(
   // The command itself answers a repeat of this request.
   const undo = findUndoneRows(rows).get(row);
   if (undo && undo.id !== rowId(id, 0)) return refuse("cannot-undo", { undone: 1 });
+  // What a correction took would count as spent, and come back with that correction's own undo.
+  if (booked && !undo && isCorrectedSince(booked, rows) && lacksFreeCredit(core, booked))
+    return refuse("cannot-undo", { corrected: 1 });
   const after = booked && rows.find((each) => each.user === user)?.legs[0]?.n;
   return core.accounting.execute({
     name: "take-back-top-up",
@@ -84,6 +87,12 @@ async function takeBackRow(
     row,
     ...defined({ after }),
   });
+}
+
+function lacksFreeCredit({ accounting }: Core, row: MoneyRow): boolean {
+  const holder = accounting.query({ name: "user", id: row.user })?.joinedTo ?? row.user;
+  const held = accounting.query({ name: "user-credit", user: holder });
+  return held !== undefined && mirrorRow(row, held).spentFree > 0;
 }
 
 const rowsPerRead = 200;

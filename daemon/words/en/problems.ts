@@ -272,6 +272,8 @@ export const problems = {
     "Nothing was undone: somebody whom this change concerns has been erased since.",
   "refused.cannot-undo.old": "This change is too old to be undone.",
   "refused.cannot-undo.spent": "Nothing was undone: this free credit has been spent or has ended.",
+  "refused.cannot-undo.corrected":
+    "A correction has taken some of this free credit since. Undo that correction first.",
   "refused.cannot-undo.undone": "This entry has already been undone.",
   "refused.cannot-undo.partly": "Only a part was undone. The audit log shows which part.",
   "refused.changed-meanwhile": "Somebody else just changed this. Check it, then save again.",

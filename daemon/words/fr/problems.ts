@@ -293,6 +293,8 @@ export const problems: Translation<typeof english> = {
   "refused.cannot-undo.erased": "Rien n'a été annulé : une personne concernée a été effacée depuis.",
   "refused.cannot-undo.old": "Cette modification est trop ancienne pour être annulée.",
   "refused.cannot-undo.spent": "Rien n'a été annulé : ce crédit offert est dépensé ou a expiré.",
+  "refused.cannot-undo.corrected":
+    "Une correction a repris une partie de ce crédit offert. Annulez d'abord cette correction.",
   "refused.cannot-undo.undone": "Cette écriture est déjà annulée.",
   "refused.cannot-undo.partly": "Seule une partie a été annulée. Le journal d'audit dit laquelle.",
   "refused.changed-meanwhile":

@@ -165,6 +165,7 @@ export const refusalRules = {
       old: ["old"],
       partly: ["partly"],
       spent: ["spent"],
+      corrected: ["corrected"],
       undone: ["undone"],
     },
   },

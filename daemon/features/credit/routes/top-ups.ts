@@ -8,7 +8,12 @@ import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
 const params = z.object({ login: typedLogin });
 
 const reversal = z.strictObject({
-  key: z.string().min(8).max(128).exactOptional().describe("The Idempotency-Key of the request to undo."),
+  key: z
+    .string()
+    .min(8)
+    .max(128)
+    .exactOptional()
+    .describe("The Idempotency-Key of the payment or correction to undo."),
   row: z
     .string()
     .min(1)

@@ -28,7 +28,7 @@ import { takeBackWriteOff } from "./write-offs.ts";
 
 export interface TakeBackCommands {
   /**
-   * Reverses the payment without a till, the gift or the correction that the command `payment` booked. The command's
+   * Reverses the payment without a till, or the correction, that the command `payment` booked. The command's
    * id is derived from that command's, so this happens only once. A named list reverses only a `part` of a payment,
    * which follows the amount reversed `before`, and has ids of its own.
    *
@@ -80,8 +80,7 @@ function takeBackRequest(command: Command, view: View, request: CommandId): Take
   const movement = movementOfRow(paid);
   const amount = paid.legs[0]?.amount ?? 0;
   const isByHand = canTakeBack(paid, { isLast: false, isClosed: false });
-  if (isByHand && !part && (movement === "grant" || movement === "correction"))
-    return bookMirror(command, view, paid, "overdraft");
+  if (isByHand && !part && movement === "correction") return bookMirror(command, view, paid, "overdraft");
   if (movement !== "top-up" || amount <= 0) return notFound("receipt", payment);
   const { before, amount: reversed } = part ?? { before: 0, amount };
   if (before < 0 || reversed <= 0 || before + reversed > amount) return badInput("amount", "positive");

@@ -48,8 +48,8 @@ async function startWithPia() {
 
 test("a gift is taken back after later entries, once, and leaves the person's own money", async () => {
   await using pia = await startWithPia();
-  await pia.book("grants", 200_000);
-  await pia.book("adjustments", -30_000, { pocket: "free" });
+  const { until } = (await pia.book("grants", 200_000)).json;
+  await must(pia.it.socket, "POST /gifts/reversals", { users: [pia.id], amount: 30_000, until, reason });
   await pia.book("top-ups", 10_000);
   const gift = await pia.rowOf(200_000);
   assert.deepEqual(gift.undo, { own: 0, free: -170_000, spentOwn: 0, spentFree: 30_000 });
@@ -62,11 +62,31 @@ test("a gift is taken back after later entries, once, and leaves the person's ow
 test("a gift of which nothing is left is not offered for an undo, and the refusal says why", async () => {
   await using pia = await startWithPia();
   await pia.book("grants", 20_000);
-  await pia.book("adjustments", -20_000, { pocket: "free" });
+  pia.skip(400 * dayMs);
   const gift = await pia.rowOf(20_000);
   assert.equal(gift.undoFor, undefined);
   assert.match((await pia.undo(gift)).detail, /spent or has ended/);
 });
+
+for (const holder of ["pia", "heir"])
+  test(`a gift that was corrected is taken from ${holder} only after that correction is undone`, async () => {
+    await using pia = await startWithPia();
+    const { socket } = pia.it;
+    await pia.book("grants", 200_000, {}, "key-of-gift");
+    await pia.book("adjustments", -180_000);
+    const [gift, correction] = [await pia.rowOf(200_000), await pia.rowOf(-180_000)];
+    if (holder === "heir") {
+      await must(socket, "POST /users", { login: holder });
+      await must(socket, "POST /users/pia/join", { into: holder });
+    }
+    assert.match((await pia.undo(gift)).detail, /Undo that correction first/);
+    const byKey = { key: "key-of-gift", users: [pia.id], reason };
+    assert.deepEqual((await must(socket, "POST /top-ups/reversals", byKey)).done, []);
+    for (const row of [correction, gift])
+      assert.deepEqual(await pia.undo(row), { done: [pia.id], failed: [] });
+    const { own, balance } = await must(socket, `GET /users/${holder}`);
+    assert.deepEqual([own, balance], [112_000, 112_000]);
+  });
 
 test("what was undone by its request's key, or by its amount, is not taken back again", async () => {
   await using pia = await startWithPia();

@@ -170,7 +170,12 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
     body: { amount: money(200_000), reason: "Projet" },
     once: "gift-of-pia",
   };
-  await box.client.call("POST /api/v1/users/{login}/grants", gift);
+  const { until: lastDay } = await box.client.call("POST /api/v1/users/{login}/grants", gift);
+  const users = [(await fetchUser(box, "pia")).id];
+  await box.client.call("POST /api/v1/gifts/reversals", {
+    body: { users, amount: money(30_000), until: lastDay, reason: "Reprise" },
+    once: "part-of-gift",
+  });
   const { page } = await consoleOn("/admin/accounts/pia?tab=statement");
   const form = page.getByRole("dialog");
   const send = async (name: string | RegExp): Promise<void> => {
@@ -187,10 +192,12 @@ test("a gift is undone on its line, a correction asks which money it takes, and 
   await form.getByRole("radio", { name: /Crédit offert/ }).check();
   await send(/Corriger de/);
   const undo = say("fr", "payouts.undo");
-  await page
-    .getByRole("row", { name: /Projet/ })
-    .getByRole("button", { name: undo })
-    .click();
+  const openUndo = (name: RegExp) =>
+    page.getByRole("row", { name }).getByRole("button", { name: undo }).click();
+  await openUndo(/Erreur de saisie/);
+  await send(undo);
+  await page.reload();
+  await openUndo(/Projet/);
   assert.match(await form.getByText(/pas reprise/).innerText(), /3,00/);
   await send(undo);
   assert.partialDeepStrictEqual(await fetchUser(box, "pia"), { own: 112_000, balance: 112_000 });
