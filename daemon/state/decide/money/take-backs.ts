@@ -144,7 +144,7 @@ function postOpposite(
   terms: CorrectionTerms,
 ): TakenBack | Refusal {
   const movement = movementOfRow(row);
-  if (movement === "correction") return postCorrection(request, view, terms);
+  if (movement === "correction") return postCorrection(request, view, { ...terms, chargedAt: row.at });
   if (movement === "grant") return moveCredit(request, view, { movement, ...terms });
   const [before, after] = movement === "pay-out" ? [request.amount, 0] : [0, -request.amount];
   const vat = taxReversal(view, { user: row.user, payment: row.id, before, after });

@@ -185,6 +185,8 @@ function bookCorrection(command: Command<"adjust">, view: View): { balance: Mone
 export interface CorrectionTerms {
   readonly names: Pick<MoneyRow, "grants" | "corrects">;
   readonly limit: DebitLimit;
+  /** When the correction was booked that this one undoes. The debt that it made may have been written off since. */
+  readonly chargedAt?: number;
 }
 
 /** Books a correction whose part of free credit is decided, and keeps count of what corrections have taken. */

@@ -123,6 +123,18 @@ test("a correction takes the money that it names, and its undo returns each part
   assert.deepEqual(await pia.pockets(), [252_000, 200_000]);
 });
 
+test("undoing a correction whose debt was written off reverses the write-off", async () => {
+  await using pia = await startWithPia();
+  const { socket } = pia.it;
+  await must(socket, "PATCH /users/pia", { limited: false });
+  await pia.book("adjustments", -200_000);
+  const people = [{ id: pia.id, amount: 88_000 }];
+  await must(socket, "POST /debts/settlements", { people, how: "written-off", reason });
+  await pia.undo(await pia.rowOf(-200_000));
+  assert.deepEqual(await pia.pockets(), [112_000, 0]);
+  assert.deepEqual(pia.it.box.world.breaches(), []);
+});
+
 test("a gift to an account that was joined since is taken from its heir, whose history hides the joining", async () => {
   await using pia = await startWithPia();
   const { socket } = pia.it;
