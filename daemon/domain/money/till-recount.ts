@@ -19,7 +19,7 @@ export interface BookedCount {
 
 /** What a correction adds to a count. */
 export interface Recount extends BookedCount {
-  /** The line of a later difference, by which the change of `left` was already booked. */
+  /** The line of the next difference or count, by which the change of `left` was already booked. */
   readonly foundAt?: number;
 }
 
@@ -46,8 +46,9 @@ export const usualLeftOf = (booked: BookedCount, counted: Amounts): Money =>
   booked.left === booked.counted.cash ? counted.cash : money(Math.min(booked.left, counted.cash));
 
 /**
- * If the count left less in the drawer than was booked, the next cashier has found that much missing, or will. So a
- * later difference in that direction is amended too. `later` are the till's rows after the count, oldest first.
+ * If the count left more or less in the drawer than was booked, that went into the difference of whoever counted next,
+ * which is amended too. An opening without a difference may not have been counted. `later` are the till's rows after
+ * the count, oldest first.
  */
 export function planRecount(
   booked: BookedCount,
@@ -56,7 +57,7 @@ export function planRecount(
 ): Recount {
   const left = money(right.left - booked.left);
   const found = later.find(
-    ({ till }) => till.act === "difference" && !till.corrects && (till.forms?.cash ?? 0) * left > 0,
+    ({ till }) => till.act === "counted" || (till.act === "difference" && !till.corrects),
   );
   const counted = subtractAmounts(right.counted, booked.counted);
   return { line: booked.line, counted, left, ...(found && { foundAt: found.till.line }) };

@@ -94,6 +94,7 @@ test("a count of 500.00 for 50.00 is corrected by an administrator, again if nee
   assert.equal(await refusalOf({}, carl), 403);
   for (const change of [{ corrects: payment }, { reason: undefined }, { left: 60 * euro }, { card: -1 }])
     assert.equal(await refusalOf(change), 400);
+  await till.post("count", { ...body, cash: 5 * euro });
   await till.post("count", { ...body, cash: 60 * euro });
   assert.deepEqual(missing(), [10 * euro]);
   for (const _click of [1, 2]) await till.post("count", body);
@@ -110,12 +111,13 @@ test("a corrected count leaves a till as a right count would have", async () => 
     paid: amount,
     right: fc.tuple(amount, amount, fc.constantFrom(0, euro)),
     wrong: fc.tuple(amount, amount, fc.constantFrom(0, euro)),
+    wrongAgain: fc.tuple(amount, amount, fc.constantFrom(0, euro)),
     daysLater: fc.nat(2),
   });
   let serial = 0;
-  const agrees = fc.asyncProperty(story, async ({ paid, right, wrong, daysLater }) => {
+  const agrees = fc.asyncProperty(story, async ({ paid, right, wrong, wrongAgain, daysLater }) => {
     const toCount = ([left, deposit, cheque]: typeof right) => ({ cash: left + deposit, left, cheque });
-    const live = async (typed: typeof right) => {
+    const live = async (typed: typeof right, ...corrections: (typeof right)[]) => {
       const till = await addTill(it, `desk${serial++}`);
       await till.post("opening", { float: 10 * euro });
       await till.pay(paid);
@@ -124,11 +126,12 @@ test("a corrected count leaves a till as a right count would have", async () => 
         await till.post("opening", { float: right[0] });
         await till.post("count", { cash: right[0] });
       }
-      await till.post("count", { ...toCount(right), corrects: (await till.counts())[0]?.id, reason });
+      for (const each of corrections)
+        await till.post("count", { ...toCount(each), corrects: (await till.counts())[0]?.id, reason });
       const differences = (await till.counts()).map(({ difference }) => difference);
       return [(await till.view()).held, till.handedOver(), differences];
     };
-    assert.deepEqual(await live(wrong), await live(right));
+    assert.deepEqual(await live(wrong, wrongAgain, right), await live(right));
   });
   await fc.assert(agrees, { numRuns: 8 });
 });
