@@ -17,6 +17,11 @@ async function listRecipients({ accounting }: Core, { to }: Gift): Promise<reado
   return finishInTurns(accounting.query({ name: "member-ids", unit: to }));
 }
 
+/** Replaces a unit by its present members, so that a gift which is finished later goes to the people who were meant. */
+export async function withListedRecipients(core: Core, order: GiftOrder): Promise<GiftOrder> {
+  return { ...order, to: { users: [...(await listRecipients(core, order))] } };
+}
+
 const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
   "users" in to ? new Set(to.users).size : accounting.query({ name: "member-count", unit: to });
 

@@ -12,7 +12,7 @@ import { correctMistakes, countCorrectable, sumVat, toMistakeView } from "./book
 import { bookForEach, sumBookings } from "./bulk-booking.ts";
 import { checkNewCredit } from "./credit-booking.ts";
 import { searchEntries } from "./entry-search.ts";
-import { measureGift, offerGift, priceGift, takeBackGift } from "./gifts.ts";
+import { measureGift, offerGift, priceGift, takeBackGift, withListedRecipients } from "./gifts.ts";
 import { measureGrantRaise } from "./grant-approval-size.ts";
 import { buildPlansView, grantCredit, removeGrantPlan, saveGrantPlan } from "./grants.ts";
 import { listPayOuts } from "./leaver-credit-list.ts";
@@ -130,8 +130,12 @@ export const handlers: Handlers<typeof routes, CreditContext> = {
   "POST /api/v1/gifts": {
     measure: (core, { body }) => measureGift(core, body),
     amount: (core, { body }) => measureGift(core, body).amount ?? 0,
-    handle: (core, call) =>
-      runResumably(core, "POST /api/v1/gifts", call, (context) => offerGift(context, call.body, call)),
+    handle: async (core, call) => {
+      const body = await withListedRecipients(core, call.body);
+      return runResumably(core, "POST /api/v1/gifts", { ...call, body }, (context) =>
+        offerGift(context, body, call),
+      );
+    },
   },
 
   "POST /api/v1/gifts/reversals": {

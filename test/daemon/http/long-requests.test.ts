@@ -135,6 +135,21 @@ test("payments that were cut are a task until the box has finished them, once fo
   assert.deepEqual([listBalances(it, users), await listTasks(it)], [[10_000], []]);
 });
 
+test("a gift to a class that was cut is finished for those who were in it", async () => {
+  await using it = await startFurnishedApi();
+  const pupils = addPupils(it, 50);
+  const [first, later] = [pupils.slice(0, 40), pupils.slice(40)];
+  await post(it.web, "users/acts", { users: first, what: move }, "key-of-class");
+  const gift = { to: { kind: "department", name: "4A" }, amount: 10_000, reason: "trip" };
+  assert.equal(await cut(it, 20, "gifts", gift), "interrupted");
+  await post(it.web, "users/acts", { users: later, what: move }, "key-of-newcomers");
+  await finish(it);
+  assert.deepEqual(
+    [listBalances(it, first), listBalances(it, later), await listTasks(it)],
+    [[10_000], [0], []],
+  );
+});
+
 test("an action that fails at its first command is not carried out behind its sender's back", async () => {
   await using it = await startFurnishedApi();
   const users = addPupils(it, 40);
