@@ -8,6 +8,7 @@ import { listTariffKeys, pricedSizes } from "#domain/jobs/charges/size-price.ts"
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
+import { listOwnIds } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { measureLinks } from "#features/people/index.ts";
@@ -187,10 +188,12 @@ class MoneyImport {
     const { id: formerId, login, overdraft, suspension, freeCredit } = listed;
     const { accounting, findBooking, zone } = this.#context;
     const user = this.#findUser(login);
-    // The site that made the file has this credit already.
-    if (!user || user === formerId) return;
-    const header = { by: this.#by, user };
+    if (!user) return;
     const before = accounting.query({ name: "user", id: user });
+    const ownIds = listOwnIds(before ?? { id: user });
+    // The site that made the file has this credit already.
+    if (ownIds.includes(formerId as UserId)) return;
+    const header = { by: this.#by, user };
     if (suspension && !before?.suspension) {
       const change = { suspension: { ...suspension, zone } };
       this.#accept(login, await accounting.execute({ name: "change-user", ...header, change }));
@@ -201,12 +204,12 @@ class MoneyImport {
         await accounting.execute({ name: "change-user", ...header, change: { overdraft } }),
       );
     for (const [lastDay, gifts] of Map.groupBy(freeCredit, (gift) => gift.lastDay)) {
-      const id = `opening.quoin-free.${user}.${lastDay}` as CommandId;
-      if (findBooking(id)) continue;
+      const idOf = (owner: UserId) => `opening.quoin-free.${owner}.${lastDay}` as CommandId;
+      if (ownIds.some((owner) => findBooking(idOf(owner)))) continue;
       const gift = { amount: money(sumBy(gifts, ({ amount }) => amount)), next: addDays(lastDay, 1), zone };
       const outcome = await accounting.execute({
         name: "grant-credit",
-        id,
+        id: idOf(user),
         ...header,
         ...gift,
         reason: this.#reason,

@@ -126,6 +126,18 @@ test("a site that is given its own export books no money twice", async () => {
   assert.deepEqual(await describeSite(site), before);
 });
 
+test("free credit that has passed to a joined account is not read back again", async () => {
+  await using site = await startSite();
+  await using empty = await startTestApi();
+  const { "people.csv": people = "", "money.json": money = "" } = await exportFiles(site);
+  await must(empty.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
+  await must(empty.socket, "POST /imports/money", money);
+  for (const { socket } of [site, empty]) {
+    await must(socket, "POST /users/uma/join", { into: "max" });
+    assert.equal((await must(socket, "POST /imports/money", money)).freeCredit, 0);
+  }
+});
+
 test("a money file that is cut short, or in another currency, is refused whole", async () => {
   await using site = await startSite();
   await using empty = await startTestApi();
