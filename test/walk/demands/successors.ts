@@ -74,8 +74,10 @@ export const successors: Demand = {
       if (!isDone(answer)) return;
       removed.delete(`${path} ${name}`);
       const twin = `twin-${site.box.core.accounting.revision}`;
+      // Two groups may not have the same title, so a title that the request gives is not compared.
+      const title = action.body?.title ? { title: twin } : undefined;
       const twinInput = action.params
-        ? { params: { [parameter]: twin } }
+        ? { params: { [parameter]: twin }, ...(title && { body: { ...action.body, ...title } }) }
         : { body: { ...action.body, login: twin } };
       if (action.body?.makeDefault || !isDone(await site.insist({ ...action, ...twinInput }))) return;
       const below = routeNames.filter(
@@ -88,7 +90,9 @@ export const successors: Demand = {
             name,
             twin,
           );
-        const [old, fresh] = [await read(name), await read(twin)];
+        const [old, fresh] = [await read(name), await read(twin)].map((view) =>
+          title && view ? { ...view, ...title } : view,
+        );
         if (!isDeepStrictEqual(old, fresh))
           complain(
             `${route ?? path} shows an old name otherwise than a fresh one`,

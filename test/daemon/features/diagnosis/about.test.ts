@@ -1,6 +1,5 @@
 // Tests the API's information about the box and its packages, and the backup download.
 import assert from "node:assert/strict";
-import { tmpdir } from "node:os";
 import { test } from "node:test";
 import { listInstalledPackages } from "#features/diagnosis/packages.ts";
 import own from "#package.json" with { type: "json" };
@@ -11,7 +10,7 @@ test("the about route returns the box's name, Node version, licence and data dir
   const { json } = await requestApi(it.web, "GET", "/api/v1/about");
   assert.deepEqual(
     [json.name, json.node, json.license, json.data],
-    ["corridor", process.versions.node, own.license, tmpdir()],
+    ["corridor", process.versions.node, own.license, it.box.deps.data],
   );
   assert.ok(json.disk.free > 0 && json.disk.free <= json.disk.total);
   assert.match(json.ipp, /^ipp:\/\/127\.0\.0\.1:8631\//);

@@ -40,9 +40,12 @@ export const setUpTrials: Trials = {
   "PUT /groups/{name}": async (side) => {
     const clubs = [`${side.site}-club`];
     await side.asOwner(`PATCH users/${side.colleague}`, { groups: clubs, activities: clubs });
-    return { ...ofClub(side), body: { title: "Club", parents: ["pupils"] } };
+    return { ...ofClub(side), body: { title: `Club of ${ofClub(side).params.name}`, parents: ["pupils"] } };
   },
-  "PUT /activities/{name}": (side) => ({ ...ofClub(side), body: { title: "Club" } }),
+  "PUT /activities/{name}": (side) => ({
+    ...ofClub(side),
+    body: { title: `Club of ${ofClub(side).params.name}` },
+  }),
   "POST /departments/{name}/group": ({ department }) => ({ params: { name: department } }),
   "PUT /grants/{group}": (side) => ({ ...ofClub(side), body: { amount: 100 } }),
   "PUT /rights/{group}": (side) => ({
