@@ -162,7 +162,7 @@ export const problems = {
   "refused.run-over": "A newer run has replaced this one.",
   "refused.run-under-way": "This directory is being read already. Wait until it's done.",
   "refused.already-exists": "That name is taken.",
-  "refused.already-exists.named": "That name is taken: there is already a {kind} “{name}”.",
+  "refused.already-exists.named": "That name is taken by the {kind} “{name}”.",
   "refused.backup-under-way": "Another backup is in progress. Try again in a moment.",
   "refused.backup-unusable": "This file can't be restored. Choose another backup.",
   "refused.backup-unusable.detail": "This file can't be restored: {detail}.",

@@ -34,7 +34,7 @@ test("the command line exits with 0 on success, 1 on refusal and 2 on misuse, wi
   const again = await at("user", "add", "ann");
   assert.deepEqual(
     [again.code, again.stdout, again.stderr],
-    [1, "", "quoin: That name is taken: there is already a user “ann”.\n"],
+    [1, "", "quoin: That name is taken by the user “ann”.\n"],
   );
   assert.equal((await at("topup", "ann", "five", "--reason", "r")).code, 2);
   const choice = await runQuoinInProcess([

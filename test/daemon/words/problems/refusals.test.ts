@@ -255,3 +255,11 @@ test("a missing right is not worded like advice to print in black", () => {
   assert.equal(tell("print"), "This account isn't allowed to print on “Staff copier”.");
   assert.equal(tell("print-color"), "This account lacks the right “Print in colour” on “Staff copier”.");
 });
+
+test("a name that is taken is said without an article that depends on the kind", () => {
+  const describe = (kind: "activity" | "api-key" | "group") =>
+    refusalSentence("en", refuse("already-exists", { kind, name: "Club" }), "EUR");
+  assert.equal(describe("activity"), "That name is taken by the activity “Club”.");
+  assert.equal(describe("api-key"), "That name is taken by the API key “Club”.");
+  assert.equal(describe("group"), "That name is taken by the group “Club”.");
+});
