@@ -1,10 +1,11 @@
 // Reads back the `money.json` of a site's export, after its people. Only prices replace what is here, so the file
-// can be sent again, for example after a power cut.
+// can be sent again, for example after a power cut. A budget pays only once its members are complete.
 import type { Core } from "#core.ts";
 import { addDays } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { listTariffKeys, pricedSizes } from "#domain/jobs/charges/size-price.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
@@ -24,6 +25,7 @@ import type { BookedCredit } from "../credit/booked-lists.ts";
 import { type MoneyFile, moneyFile } from "./money-file.ts";
 
 type Context = Core & Pick<BookedCredit, "findBooking">;
+type FileBudget = MoneyFile["budgets"][number];
 
 export interface MoneyImportResult {
   /** How many price lists are set, and how many units and budgets are added. */
@@ -33,12 +35,17 @@ export interface MoneyImportResult {
   /** The sums that are booked. */
   readonly budgetMoney: number;
   readonly freeCredit: number;
-  readonly refused: readonly RefusedCell<"unknown-people" | "kept-budget" | "debt" | "not-now">[];
+  readonly refused: readonly RefusedCell<
+    "unknown-people" | "kept-budget" | "unfinished-budget" | "debt" | "not-now"
+  >[];
   readonly size: ActSize;
 }
 
 /** Enough for 100,000 people who each have a few gifts. */
 const maxValues = 2_000_000;
+
+/** The last day of a budget whose members are not complete. It stops the budget, and tells a later import to go on. */
+const unfinishedLastDay = "1970-01-01";
 
 async function readMoneyFile(file: AsyncIterable<Uint8Array>): Promise<MoneyFile | Refusal> {
   const bytes = await readUploadBytes(file);
@@ -64,7 +71,26 @@ export async function importMoneyFile(
   const read = await readMoneyFile(file);
   if (isRefusal(read)) return read;
   if (read.currency !== currency) return badInput("file", "other-currency", { name: read.currency });
+  const missing = findMissingLogin(context, read);
+  if (missing !== undefined) return badInput("file", "people-first", { name: missing });
   return new MoneyImport(context, by, say(language, "import.opening.quoin")).run(read);
+}
+
+const hasUnit = ({ accounting }: Context, { kind, name }: MoneyFile["units"][number]): boolean =>
+  accounting.query({ name: "unit", kind, unit: name })?.unit.version !== undefined;
+
+function hasFinishedBudget({ accounting }: Context, { kind, name }: BudgetOwner): boolean {
+  const found = accounting.query({ name: "budget", owner: { kind, name } });
+  return found !== undefined && found.budget.lastDay !== unfinishedLastDay;
+}
+
+/** A later import skips the units and budgets that exist, so their managers and members must be here at the first. */
+function findMissingLogin(context: Context, { units, budgets }: MoneyFile): string | undefined {
+  const logins = new Set([
+    ...units.flatMap((unit) => (unit.manager === undefined || hasUnit(context, unit) ? [] : unit.manager)),
+    ...budgets.flatMap((each) => (hasFinishedBudget(context, each) ? [] : [...each.removed, ...each.added])),
+  ]);
+  return logins.values().find((login) => !context.accounting.query({ name: "user-by-login", login }));
 }
 
 class MoneyImport {
@@ -86,7 +112,7 @@ class MoneyImport {
     // Groups that are inside each other are linked one after the other.
     await forEachConcurrently(units, (unit) => this.#addUnit(unit), 1);
     await forEachConcurrently(prices, (price) => this.#setPrice(price), 1);
-    await forEachConcurrently(budgets, (budget) => this.#openBudget(budget), 1);
+    await forEachConcurrently(budgets, (budget) => this.#addBudget(budget), 1);
     await forEachConcurrently(people, (person) => this.#completePerson(person));
     const { budgetMoney, freeCredit } = this.#done;
     const calendar = this.#context.accounting.query({ name: "calendar" });
@@ -118,7 +144,7 @@ class MoneyImport {
   async #addUnit({ manager, ...fields }: MoneyFile["units"][number]): Promise<void> {
     const { accounting } = this.#context;
     const { kind, name } = fields;
-    if (accounting.query({ name: "unit", kind, unit: name })?.unit.version !== undefined) return;
+    if (hasUnit(this.#context, fields)) return;
     const unit = {
       ...fields,
       ...defined({ manager: manager === undefined ? manager : this.#findUser(manager) }),
@@ -149,26 +175,43 @@ class MoneyImport {
     if (isSaved && from === "never") this.#done.prices++;
   }
 
-  async #openBudget(listed: MoneyFile["budgets"][number]): Promise<void> {
-    const { kind, name, balance, unlimited, groups, code, refill, share, added, removed, ...terms } = listed;
-    const { accounting, clock, random, zone } = this.#context;
-    const header = { by: this.#by, owner: { kind, name } };
-    if (accounting.query({ name: "budget", owner: header.owner }))
+  async #addBudget(listed: FileBudget): Promise<void> {
+    const { kind, name } = listed;
+    if (hasFinishedBudget(this.#context, listed))
       return void this.#refused.push({ row: 0, why: "kept-budget", what: name });
+    const exists = this.#context.accounting.query({ name: "budget", owner: { kind, name } }) !== undefined;
+    if (!exists && !(await this.#openBudget(listed))) return;
+    if (!(await this.#finishBudget(listed)))
+      this.#refused.push({ row: 0, why: "unfinished-budget", what: name });
+  }
+
+  async #openBudget({ kind, name, balance, unlimited, groups, code, refill }: FileBudget): Promise<boolean> {
+    const { accounting, clock, random, zone } = this.#context;
     const amount = money(Math.max(0, balance));
     const opened = await accounting.execute({
       name: "open-budget",
       id: `import.${uuidv7(clock.now(), random)}` as CommandId,
-      ...header,
+      by: this.#by,
+      owner: { kind, name },
       amount,
       reason: this.#reason,
+      lastDay: unfinishedLastDay,
       ...defined({ unlimited, groups, code, refill: refill && { ...refill, zone } }),
     });
-    if (!this.#accept(name, opened)) return;
+    if (!this.#accept(name, opened)) return false;
     this.#done.budgets++;
     this.#done.budgetMoney += amount;
     if (balance < 0) this.#refused.push({ row: 0, why: "debt", what: name });
-    const change = { ...terms, ...defined({ share: share && { ...share, zone } }) };
+    return true;
+  }
+
+  /** Sets a budget's other terms and its members. Only if all of that succeeds does it get its real last day. */
+  async #finishBudget(listed: FileBudget): Promise<boolean> {
+    const { kind, name, pays, share, warnBelow, lastDay = null, added, removed } = listed;
+    const { accounting, zone } = this.#context;
+    const header = { by: this.#by, owner: { kind, name } };
+    const refusedBefore = this.#refused.length;
+    const change = { pays, ...defined({ warnBelow, share: share && { ...share, zone } }) };
     this.#accept(name, await accounting.execute({ name: "set-budget", ...header, change }));
     for (const [logins, isMember] of [
       [removed, false],
@@ -182,6 +225,11 @@ class MoneyImport {
             await accounting.execute({ name: "set-budget-member", ...header, member, isMember }),
           );
       });
+    if (this.#refused.length > refusedBefore) return false;
+    return this.#accept(
+      name,
+      await accounting.execute({ name: "set-budget", ...header, change: { lastDay } }),
+    );
   }
 
   async #completePerson(listed: MoneyFile["people"][number]): Promise<void> {

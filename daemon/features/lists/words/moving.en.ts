@@ -26,6 +26,9 @@ export const moving = {
   "detail.list-own-export":
     "it was exported here, so its balances would count twice. Delete the column “Balance”",
   "detail.not-money-file": "this is not the money.json of an export, or it is damaged",
+  "detail.people-first": "“{name}” has no account here. Import people.csv first, or add this person",
+  "import.account.unfinished-budget":
+    "The budget of “{what}” pays nothing yet. Send this file again to finish it.",
   "detail.other-currency": "its amounts are in {name}. Set this currency first",
   "site-export.readme":
     "Export of {day}, made by Quoin {version}. All files are UTF-8 text. Tables have commas between cells, and | between several names in a cell. Their amounts are in {currency}, with a decimal point. JSON files count money in ten-thousandths, and time in milliseconds since 1970. An apostrophe before =, +, - or @ is no part of the text.",

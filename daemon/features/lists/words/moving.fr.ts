@@ -31,6 +31,10 @@ export const moving: Translation<typeof english> = {
   "detail.list-own-export":
     "il a été exporté ici, et ses soldes compteraient deux fois. Supprimez la colonne « Balance »",
   "detail.not-money-file": "ce n'est pas le fichier money.json d'un export, ou il est endommagé",
+  "detail.people-first":
+    "« {name} » n'a pas de compte ici. Importez d'abord people.csv, ou ajoutez cette personne",
+  "import.account.unfinished-budget":
+    "Le budget de « {what} » ne paie encore rien. Renvoyez ce fichier pour le terminer.",
   "detail.other-currency": "ses montants sont en {name}. Réglez d'abord cette devise",
   "site-export.readme":
     "Export du {day}, fait par Quoin {version}. Tous les fichiers sont du texte UTF-8. Dans les tableaux, la virgule sépare les cellules, et | les noms d'une cellule. Les montants y sont en {currency}, avec un point décimal. En JSON, l'argent est en dix-millièmes, et le temps en millisecondes depuis 1970. Une apostrophe devant =, +, - ou @ ne fait pas partie du texte.",

@@ -32,7 +32,7 @@ export interface BudgetOpeningCommands {
   "open-budget": {
     input: { amount: Money; reason: string } & Pick<
       Budget,
-      "owner" | "unlimited" | "refill" | "groups" | "code"
+      "owner" | "unlimited" | "refill" | "groups" | "code" | "lastDay"
     >;
     answer: Budget;
   };
@@ -64,9 +64,9 @@ function openBudgets({ budgets, ...header }: Command<"open-budgets">, view: View
 }
 
 function openBudget(command: Command<"open-budget">, view: View): Budget | Refusal {
-  const { owner, amount, unlimited, refill, groups, code } = command;
+  const { owner, amount, unlimited, refill, groups, code, lastDay } = command;
   if (budgetOf(view, owner)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
-  const change = { pays: true, ...defined({ unlimited, groups, code }) };
+  const change = { pays: true, ...defined({ unlimited, groups, code, lastDay }) };
   const opened = setBudget({ ...command, name: "set-budget", change }, view);
   if (isRefusal(opened)) return opened;
   const allocated = amount > 0 ? allocateBudget({ ...command, name: "allocate-budget" }, view) : undefined;

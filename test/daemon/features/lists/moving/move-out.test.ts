@@ -88,9 +88,6 @@ test("an empty box reads the people, money and prices of an export back, also tw
     from: "quoin",
   });
   assert.equal((await must(empty.socket, "POST /imports/recognition", money)).holds, "money");
-  const preview = await must(empty.socket, "POST /imports/money/preview", money);
-  assert.match(preview.leftOut.join(), /No account here: uma/);
-  assert.deepEqual((await must(empty.socket, "GET /budgets")).budgets, []);
   for (const freeCredit of [110_000, 0]) {
     const imported = await must(empty.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
     assert.deepEqual(imported.refused, []);
@@ -98,6 +95,45 @@ test("an empty box reads the people, money and prices of an export back, also tw
     assert.deepEqual(await describeSite(empty), await describeSite(site));
   }
 });
+
+test("a money file is refused until the people that its budgets and units name are there", async () => {
+  await using site = await startSite();
+  await using empty = await startTestApi();
+  const { "people.csv": people = "", "money.json": money = "" } = await exportFiles(site);
+  for (const request of ["POST /imports/money/preview", "POST /imports/money"])
+    assert.match((await ask(empty.socket, request, money)).text, /“tom” has no account here/);
+  await must(empty.socket, "POST /users", { login: "tom" });
+  assert.match((await ask(empty.socket, "POST /imports/money", money)).text, /has no account here/);
+  await must(empty.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
+  await must(empty.socket, "POST /imports/money/preview", money);
+  assert.deepEqual((await must(empty.socket, "GET /budgets")).budgets, []);
+});
+
+for (const cutAt of ["set-budget", "set-budget-member"])
+  test(`a budget that is cut at ${cutAt} pays for nobody until the file is sent again`, async (t) => {
+    await using site = await startSite();
+    await using empty = await startTestApi();
+    const { "people.csv": people = "", "money.json": money = "" } = await exportFiles(site);
+    await must(empty.socket, "POST /imports?from=quoin&creditAs=carried-over", people);
+    const { accounting } = empty.box.deps;
+    const execute = accounting.execute.bind(accounting);
+    const owner = { kind: "department", name: "Art" } as const;
+    const cut = t.mock.method(accounting, "execute", (command: Parameters<typeof execute>[0]) =>
+      command.name === cutAt && accounting.query({ name: "budget", owner })
+        ? Promise.reject(new Error("power cut"))
+        : execute(command),
+    );
+    assert.equal((await ask(empty.socket, "POST /imports/money", money)).status, 500);
+    cut.mock.restore();
+    assert.equal(accounting.query({ name: "budget", owner })?.stopped?.refused, "budget-stopped");
+    await must(empty.socket, "POST /imports/money", money);
+    assert.deepEqual(await describeSite(empty), await describeSite(site));
+
+    await must(empty.socket, "DELETE /budgets/department/Art/members/max");
+    const changed = await describeSite(empty);
+    await must(empty.socket, "POST /imports/money", money);
+    assert.deepEqual(await describeSite(empty), changed, "a finished budget is left alone");
+  });
 
 test("an export describes each of its files, names leavers with their money, and holds no card", async () => {
   await using site = await startSite();
