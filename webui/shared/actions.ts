@@ -45,7 +45,7 @@ interface Options<Input, Result> {
   readonly onError?: (error: Error) => void;
   readonly onSettled?: () => void;
   /** The sentence that reports a success, and how to undo it. */
-  readonly toast?: (result: Result, input: Input) => string | Toast;
+  readonly toast?: (result: Result, input: Input, key: string) => string | Toast;
   /**
    * `false` for a trial or a preview, which changes nothing. With `"awaited"`, the action stays pending until
    * the page shows its effect. `"after-success"` waits too, but leaves the page as it is after a failure.
@@ -126,9 +126,10 @@ export function useAction<Input = void, Result = unknown>(
     ...(retries && retryOptions),
     ...(route?.startsWith("PATCH /api/v1/me/") && editOptions),
     onSuccess: (result, input) => {
+      const sentKey = key.current ?? "";
       key.current = undefined;
       options.onSuccess?.(result, input);
-      const toast = options.toast?.(result, input);
+      const toast = options.toast?.(result, input, sentKey);
       if (toast !== undefined) showToast(typeof toast === "string" ? { sentence: toast } : toast);
     },
     onError: (error) => {

@@ -68,7 +68,7 @@ export async function offerGift(
   return { ...result, total: money(amount * result.done.length), until: terms.until };
 }
 
-/** Takes a gift back from those who still have all of it. Their own money is never touched. */
+/** Takes an amount of free credit from those who have that much. It names no gift: `takeBackTopUps` undoes one. */
 export function takeBackGift(
   core: Core,
   { users, amount, until, reason }: GiftReversal,

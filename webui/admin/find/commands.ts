@@ -2,7 +2,7 @@
 // possibly an undo.
 import type { JobPlace, JobView } from "#features/jobs/routes/jobs.ts";
 import type { UserView } from "#features/people/routes/users.ts";
-import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import { undoWithinS } from "#shared/layout/toast.tsx";
 import { formatJobNumber, formatJobTitle } from "../jobs/job-words.ts";
@@ -87,18 +87,15 @@ export function buildGiftCommand(
     more: login,
     sentence: `${say("origin.offered.hint")} ${say("admin.find.grant.sure", { ...values, login, reason })}`,
     act: async (key) => {
-      const { balance, until } = await callApi("POST /api/v1/users/{login}/grants", {
+      const { balance } = await callApi("POST /api/v1/users/{login}/grants", {
         params: { login },
         body: { amount, reason },
         key,
       });
-      const reversal = {
-        body: { users: [id], amount, until, reason: say("acts.undone") },
-        key: newIdempotencyKey(),
-      };
+      const body = { key, users: [id], reason: say("acts.undone") };
       return {
         sentence: say("admin.credit.grant.done", { ...values, balance: money(balance) }),
-        undo: async () => assertUndone(words, [await callApi("POST /api/v1/gifts/reversals", reversal)]),
+        undo: async () => assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]),
       };
     },
   };

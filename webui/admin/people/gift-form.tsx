@@ -2,7 +2,7 @@
 import { Text } from "@mantine/core";
 import type { Gift, GiftResult } from "#features/credit/routes/gifts.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { type Body, callApi, newIdempotencyKey } from "#shared/api.ts";
+import { type Body, callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
@@ -15,7 +15,7 @@ import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { ActProgress } from "./act-progress.tsx";
 
-const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
+const maxReversed = maxItemsOf("POST /api/v1/top-ups/reversals", "users");
 
 interface FormProps {
   readonly to: Gift["to"];
@@ -77,15 +77,14 @@ function useGift(done: () => void) {
   const words = useWords();
   return useApiAction("POST /api/v1/gifts", (body: Body<"POST /api/v1/gifts">) => ({ body }), {
     onSuccess: done,
-    toast: (result, { amount }) => {
-      const grant = { amount, until: result.until, reason: words.say("acts.undone") };
+    toast: (result, { amount }, key) => {
+      const reason = words.say("acts.undone");
       const reversals = Array.from({ length: Math.ceil(result.done.length / maxReversed) }, (_, i) => ({
-        body: { ...grant, users: result.done.slice(i * maxReversed, (i + 1) * maxReversed) },
-        key: newIdempotencyKey(),
+        body: { key, reason, users: result.done.slice(i * maxReversed, (i + 1) * maxReversed) },
       }));
       const undo = async (): Promise<void> => {
         const answers = await Promise.all(
-          reversals.map((each) => callApi("POST /api/v1/gifts/reversals", each)),
+          reversals.map((each) => callApi("POST /api/v1/top-ups/reversals", each)),
         );
         assertUndone(words, answers);
       };

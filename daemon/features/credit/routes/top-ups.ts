@@ -13,7 +13,7 @@ const reversal = z.strictObject({
     .min(8)
     .max(128)
     .exactOptional()
-    .describe("The Idempotency-Key of the payment or correction to undo."),
+    .describe("The Idempotency-Key of the payment, gift or correction to undo."),
   row: z
     .string()
     .min(1)

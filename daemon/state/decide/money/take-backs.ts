@@ -12,7 +12,7 @@ import { ownMoney } from "#domain/money/account.ts";
 import { isGrantExpired, listRemainingGrants } from "#domain/money/grant.ts";
 import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import { canTakeBack, mirrorRow } from "#domain/money/take-back.ts";
+import { canTakeBack, type Mirror, mirrorRow } from "#domain/money/take-back.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -28,7 +28,7 @@ import { takeBackWriteOff } from "./write-offs.ts";
 
 export interface TakeBackCommands {
   /**
-   * Reverses the payment without a till, or the correction, that the command `payment` booked. The command's
+   * Reverses the payment without a till, the gift or the correction that the command `payment` booked. The command's
    * id is derived from that command's, so this happens only once. A named list reverses only a `part` of a payment,
    * which follows the amount reversed `before`, and has ids of its own.
    *
@@ -81,6 +81,7 @@ function takeBackRequest(command: Command, view: View, request: CommandId): Take
   const amount = paid.legs[0]?.amount ?? 0;
   const isByHand = canTakeBack(paid, { isLast: false, isClosed: false });
   if (isByHand && !part && movement === "correction") return bookMirror(command, view, paid, "overdraft");
+  if (isByHand && !part && movement === "grant") return takeBackWholeGift(command, view, paid);
   if (movement !== "top-up" || amount <= 0) return notFound("receipt", payment);
   const { before, amount: reversed } = part ?? { before: 0, amount };
   if (before < 0 || reversed <= 0 || before + reversed > amount) return badInput("amount", "positive");
@@ -90,6 +91,14 @@ function takeBackRequest(command: Command, view: View, request: CommandId): Take
     names: { ...vat, corrects: payment },
     ...(part && { limit: "payable" }),
   });
+}
+
+/** A gift of which a part is gone is taken back only on its line, which says so first and minds later corrections. */
+function takeBackWholeGift(command: Command, view: View, gift: MoneyRow): TakenBack | Refusal {
+  const missing = findMirror(view, gift)?.spentFree;
+  return missing
+    ? refuse("account-limit-reached", { missing })
+    : bookMirror(command, view, gift, "overdraft");
 }
 
 /** Books the opposite of a row, with its VAT, even if the account is closed. */
@@ -122,13 +131,19 @@ function takeBackRow(command: Command, view: View): TakenBack | Refusal {
   return bookMirror(command, view, row, leg.amount > 0 && isInUse && !holder.closed ? "overdraft" : "none");
 }
 
-function bookMirror(command: Command, view: View, row: MoneyRow, limit: DebitLimit): TakenBack | Refusal {
+function findMirror(view: View, row: MoneyRow): (Mirror & { readonly holder: UserId }) | undefined {
   // The money of a joined account has passed on.
   const holder = findHeir(view, view.get(keys.user(row.user)))?.id ?? row.user;
   const account = computeCurrentCredit(view, holder, view.today)?.account;
-  if (!account) return notFound("user", holder);
+  if (!account) return undefined;
   const held = listRemainingGrants(account).filter((grant) => !isGrantExpired(grant, view.today));
-  const { amount, grants, spentOwn, spentFree } = mirrorRow(row, { own: ownMoney(account), grants: held });
+  return { ...mirrorRow(row, { own: ownMoney(account), grants: held }), holder };
+}
+
+function bookMirror(command: Command, view: View, row: MoneyRow, limit: DebitLimit): TakenBack | Refusal {
+  const mirror = findMirror(view, row);
+  if (!mirror) return notFound("user", row.user);
+  const { holder, amount, grants, spentOwn, spentFree } = mirror;
   if (amount === 0) return refuse("cannot-undo", { spent: 1 });
   const request = { ...command, amount, user: grants.length > 0 ? holder : row.user };
   const names = { corrects: row.id, ...(grants.length > 0 && { grants }) };

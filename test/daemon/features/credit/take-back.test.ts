@@ -105,6 +105,30 @@ test("what was undone by its request's key, or by its amount, is not taken back 
   assert.deepEqual(await pia.pockets(), [0, 50_000]);
 });
 
+for (const request of ["POST /users/pia/grants", "POST /gifts"])
+  for (const first of ["line", "key"])
+    test(`a gift by ${request} is taken back once, first by its ${first}, and its twin stays`, async () => {
+      await using pia = await startWithPia();
+      const { socket } = pia.it;
+      const [key, users] = ["key-of-gift", [pia.id]];
+      const to = request === "POST /gifts" ? { to: { users } } : {};
+      await ask(socket, request, { ...to, amount: 20_000, reason }, key);
+      const gift = await pia.rowOf(20_000);
+      await pia.book("grants", 20_000);
+      const byLine = () => pia.undo(gift);
+      const byKey = () => must(socket, "POST /top-ups/reversals", { key, users, reason });
+      const [undo, undoAgain] = first === "line" ? [byLine, byKey] : [byKey, byLine];
+      assert.deepEqual(await undo(), { done: users, failed: [] });
+      assert.match(JSON.stringify(await undoAgain()), /already been undone/);
+      await undo();
+      assert.deepEqual(await pia.pockets(), [112_000, 20_000]);
+      const undone = (await pia.statement()).filter((row) => row.undone);
+      assert.deepEqual(
+        undone.map(({ id }) => id),
+        [gift.id],
+      );
+    });
+
 test("a correction takes the money that it names, and its undo returns each part to its pocket", async () => {
   await using pia = await startWithPia();
   await pia.book("grants", 200_000);
