@@ -7,10 +7,12 @@ import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, callApi } from "#shared/api.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { audiences } from "#words/choices.ts";
 import { clusterQuery } from "../cluster-management/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -40,7 +42,13 @@ interface Props {
 }
 
 /** A rename, and the fields that decide rights, payer and who approves. */
-const reviewedFields: readonly (keyof UnitChange)[] = ["title", "parents", "department", "manager"];
+const reviewedFields: readonly (keyof UnitChange)[] = [
+  "title",
+  "parents",
+  "department",
+  "audience",
+  "manager",
+];
 
 /** Returns a function that builds the props for editing and saving one field of the unit. */
 function useSaving(unit: UnitView) {
@@ -149,7 +157,7 @@ function ActivityFacts({ unit }: Props) {
 }
 
 function GroupFacts({ unit }: Props) {
-  const { say, labelled } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const saving = useSaving(unit);
   const groups = useUnitNames("group");
   const departments = useUnitNames("department");
@@ -172,6 +180,20 @@ function GroupFacts({ unit }: Props) {
         {...saving("department")}
       >
         {(bound) => <UnitInput kind="department" {...labelled("group.department")} {...bound} />}
+      </ValueFact>
+      <ValueFact<(typeof audiences)[number]>
+        label={say("group.audience")}
+        value={unit.audience ?? "others"}
+        format={(audience) => (audience === "others" ? "" : say(`first-run.group.${audience}`))}
+        {...saving("audience")}
+      >
+        {(bound) => (
+          <NativeSelectField
+            aria-label={say("group.audience")}
+            data={optionsOf("first-run.group", audiences)}
+            {...bound}
+          />
+        )}
       </ValueFact>
     </>
   );

@@ -1,5 +1,5 @@
 // The classes of which the user is the teacher, with each pupil's pages. Renders nothing for anybody else.
-import { Table } from "@mantine/core";
+import { Table, Text } from "@mantine/core";
 import type { ClassesView } from "#features/reports/routes/classes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
@@ -14,10 +14,16 @@ export function MyClasses() {
   if (!data) return days.from === undefined ? null : <ProblemNotice error={error} />;
   return data.classes.map((each) => (
     <CollapsibleSection key={`${each.kind} ${each.name}`} title={say("portal.class", { name: each.title })}>
-      <div>
-        <PeriodPicker period={data} {...picker} />
-      </div>
-      <PupilTable of={each} />
+      {each.pupils.length === 0 ? (
+        <Text>{say("portal.class.unmarked")}</Text>
+      ) : (
+        <>
+          <div>
+            <PeriodPicker period={data} {...picker} />
+          </div>
+          <PupilTable of={each} />
+        </>
+      )}
     </CollapsibleSection>
   ));
 }

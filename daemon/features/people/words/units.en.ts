@@ -70,6 +70,7 @@ export const units = {
   "unit.joined": { one: "{n} person added to {unit}.", other: "{n} people added to {unit}." },
   "unit.leave": { one: "Remove {n} person from {unit}", other: "Remove {n} people from {unit}" },
   "unit.left": { one: "{n} person removed from {unit}.", other: "{n} people removed from {unit}." },
+  "group.audience": "Its members are",
   "group.parents": "In the groups",
   "group.parents.hint": "Its members also get their prices, quotas and rights.",
   "group.children": "Groups in it",

@@ -76,6 +76,7 @@ export const units: Translation<typeof english> = {
   "unit.joined": { one: "{n} personne ajoutée à {unit}.", other: "{n} personnes ajoutées à {unit}." },
   "unit.leave": { one: "Retirer {n} personne de {unit}", other: "Retirer {n} personnes de {unit}" },
   "unit.left": { one: "{n} personne retirée de {unit}.", other: "{n} personnes retirées de {unit}." },
+  "group.audience": "Statut des membres",
   "group.parents": "Dans les groupes",
   "group.parents.hint": "Ses membres ont aussi leurs prix, quotas et droits.",
   "group.children": "Groupes qu'il contient",

@@ -6,7 +6,11 @@ import { chosenDays } from "#http/schemas/shapes.ts";
 const pages = { pages: z.int(), color: z.int().describe("The part of `pages` that was in colour.") };
 
 const classesView = z.object({
-  from: z.iso.date().describe("First and last day, inclusive. By default this month up to today."),
+  from: z.iso
+    .date()
+    .describe(
+      "First and last day, inclusive. By default this month up to today. Never before the print history's retention.",
+    ),
   to: z.iso.date(),
   classes: z.array(
     z.object({
@@ -14,7 +18,9 @@ const classesView = z.object({
       name: z.string(),
       title: z.string(),
       ...pages,
-      pupils: z.array(z.object({ name: z.string(), ...pages })).describe("Its present pupils, by name."),
+      pupils: z
+        .array(z.object({ name: z.string(), ...pages }))
+        .describe("Its present pupils, by name. Empty while the site has marked nobody as a pupil."),
     }),
   ),
 });
@@ -23,8 +29,8 @@ export type ClassesView = z.output<typeof classesView>;
 export const classRoutes = defineRoutes("me", {
   "GET /api/v1/me/classes": {
     summary: {
-      en: "The groups that I manage, with each member's pages in a period",
-      fr: "Les groupes dont je suis responsable, avec les pages de chaque membre sur une période",
+      en: "The classes that I manage, with each pupil's pages in a period",
+      fr: "Les classes dont je suis responsable, avec les pages de chaque élève sur une période",
     },
     who: "person",
     isForHeads: true,

@@ -96,6 +96,8 @@ export const reports: Translation<typeof english> = {
   "costs.period.show": "Afficher la période",
   "costs.period.reversed": "Choisissez un jour après le début.",
   "portal.class": "Pages imprimées par {name}",
+  "portal.class.unmarked":
+    "Un administrateur doit d'abord désigner les groupes d'élèves ou d'étudiants, sur leur page.",
   "portal.class.pupil": "Nom",
   "portal.class.pages": "Pages",
   "portal.class.color": "En couleur",

@@ -130,8 +130,9 @@ test("a teacher sees the pages of their class's pupils, and nothing else", async
   await must(it.socket, "PUT /groups/staff", { audience: "staff", manager: "teacher" });
   await must(it.socket, "PUT /groups/latin", { title: "Latin", manager: "teacher" });
   await must(it.socket, "PUT /departments/5B", { manager: "teacher" });
-  await must(it.socket, "PATCH /users/ann", { groups: ["latin", "staff"] });
-  await must(it.socket, "PATCH /users/lea", { groups: ["latin"] });
+  await must(it.socket, "PATCH /users/ann", { groups: ["latin", "staff", "pupils"] });
+  await must(it.socket, "PUT /groups/pupils", { audience: "pupils" });
+  await must(it.socket, "PATCH /users/lea", { groups: ["latin", "pupils"] });
   const pages = { pages: 2, color: 0 };
   assert.deepEqual(await readClasses(), [
     { kind: "group", name: "latin", title: "Latin", ...pages, pupils: [{ name: "lea", ...pages }] },
@@ -140,12 +141,50 @@ test("a teacher sees the pages of their class's pupils, and nothing else", async
   for (const path of ["reports/users", "jobs?ended=true", "users/lea"])
     assert.equal((await ask(teacher, `GET /${path}`)).status, 403, path);
 
-  await must(it.socket, "PUT /groups/pupils", { audience: "pupils" });
   await must(it.socket, "PATCH /users/max", { groups: ["pupils"] });
   await must(it.socket, "PATCH /users/lea", { groups: [] });
   assert.deepEqual(await readClasses(), [
     { kind: "department", name: "5B", title: "5B", ...pages, pupils: [{ name: "max", ...pages }] },
   ]);
+});
+
+test("a group's manager sees nobody who is not known as a pupil", async () => {
+  await using it = await startSchool();
+  await it.print("tom");
+  const head = await signInBrowser(it, "head");
+  const readClasses = async () => (await must(head, "GET /me/classes")).classes;
+  await must(it.socket, "PUT /groups/maths", { manager: "head" });
+  await must(it.socket, "PATCH /users/tom", { groups: ["maths"] });
+  const unmarked = [{ kind: "group", name: "maths", title: "maths", pages: 0, color: 0, pupils: [] }];
+  assert.deepEqual(await readClasses(), unmarked);
+  await must(it.socket, "PUT /groups/pupils", { audience: "pupils" });
+  assert.deepEqual(await readClasses(), unmarked, "an empty group marks nobody");
+  await must(it.socket, "PATCH /users/lea", { groups: ["pupils"] });
+  assert.deepEqual(await readClasses(), []);
+
+  await must(it.socket, "PATCH /users/lea", { groups: ["pupils", "maths"] });
+  assert.deepEqual((await readClasses())[0].pupils, [{ name: "lea", pages: 0, color: 0 }]);
+  for (const kind of ["office", "library"]) {
+    await must(it.socket, "PUT /establishment", { kind });
+    assert.deepEqual(await readClasses(), [], kind);
+  }
+});
+
+test("a class's pages reach back no further than the names in the print history", async () => {
+  await using it = await startSchool();
+  await it.printOn("lea", "2025-09-10", "2025-10-02", "2026-09-20");
+  const teacher = await signInBrowser(it, "teacher");
+  await must(it.socket, "PUT /groups/latin", { audience: "pupils", manager: "teacher" });
+  await must(it.socket, "PATCH /users/lea", { groups: ["latin"] });
+  assert.partialDeepStrictEqual(await must(teacher, "GET /me/classes?from=2025-09-01"), {
+    from: "2025-09-21",
+    classes: [{ pages: 4 }],
+  });
+  assert.partialDeepStrictEqual(await must(teacher, "GET /me/classes?from=2025-09-01&to=2025-09-15"), {
+    from: "2025-09-21",
+    to: "2025-09-21",
+    classes: [{ pages: 0 }],
+  });
 });
 
 test("a report and its jobs are narrowed to a site, within the reader's own scope", async () => {

@@ -102,7 +102,7 @@ test("a new operator must confirm cards and print URLs that were added while the
 test("a password set by an API key gives no access to a class that the user manages later", async () => {
   await using site = await startSchool();
   const before = await site.become(site.key, "ann");
-  await must(site.boss, "PUT /groups/5A", { manager: "ann" });
+  await must(site.boss, "PUT /groups/5A", { manager: "ann", audience: "pupils" });
   await must(site.boss, "PATCH /users/other", { groups: ["5A"] });
   assert.deepEqual((await must(site.boss, "GET /users/ann")).untrusted, ["password"]);
   assert.deepEqual((await must(before, "GET /me/classes")).classes, []);

@@ -137,7 +137,7 @@ test("a teacher chooses the period of their class's pages in the portal", { skip
     mustRequest({ socketPath: `${box.data}/quoin.sock` }, route, body);
   await call("POST users", { login: "prof" });
   await call("PUT users/prof/password", { password });
-  await call("PUT groups/5A", { manager: "prof" });
+  await call("PUT groups/5A", { manager: "prof", audience: "pupils" });
   await call("PATCH users/amelie", { groups: ["5A"] });
   const window = await openWindow(t, await openBrowser(t), { size: "phone" });
   const { page } = window;
