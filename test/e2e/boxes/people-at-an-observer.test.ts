@@ -289,7 +289,8 @@ async function linkScreenByCode(): Promise<void> {
 async function sayWhyItWaits(): Promise<void> {
   const { boxes, observer, post } = site;
   const odile = await signIn(observer.box, "odile");
-  await addPersonWithCode("sam", "61370524");
+  await odile("POST", "users", { login: "sam", name: "Sam" });
+  await odile("PUT", "users/sam/code", { code: "61370524" });
   await odile("PATCH", "users/sam", { suspension: { reason: "Flyers" } });
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ cutOffSince }) => cutOffSince !== undefined, "it is cut off");

@@ -89,7 +89,7 @@ export async function nameThingsAfterHer(her: Send, month: string): Promise<void
     ["activities", "activity"],
     ["departments", "department"],
   ]) {
-    await her("PUT", `${units}/choir`, { title, manager: "amelie" });
+    await her("PUT", `${units}/choir`, { title: `${title} too`, manager: "amelie" });
     await her("PATCH", `budgets/${kind}/choir`, { code: `${kind}-1`, pays: true });
     await her("POST", `budgets/${kind}/choir/allocations`, { amount: 10_000, reason: title });
   }

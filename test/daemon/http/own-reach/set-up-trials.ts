@@ -40,11 +40,11 @@ export const setUpTrials: Trials = {
   "PUT /groups/{name}": async (side) => {
     const clubs = [`${side.site}-club`];
     await side.asOwner(`PATCH users/${side.colleague}`, { groups: clubs, activities: clubs });
-    return { ...ofClub(side), body: { title: `Club of ${ofClub(side).params.name}`, parents: ["pupils"] } };
+    return { ...ofClub(side), body: { title: `Club of ${side.site}`, parents: ["pupils"] } };
   },
   "PUT /activities/{name}": (side) => ({
     ...ofClub(side),
-    body: { title: `Club of ${ofClub(side).params.name}` },
+    body: { title: `Club of ${side.site}` },
   }),
   "POST /departments/{name}/group": ({ department }) => ({ params: { name: department } }),
   "PUT /grants/{group}": (side) => ({ ...ofClub(side), body: { amount: 100 } }),

@@ -125,6 +125,7 @@ test("undoing a school year names the leaver whose account has closed since", as
   const leave = it.box.deps.clock.now() - dayMs;
   const { id } = (await requestApi(it.web, "POST", `/api/v1/school-year?group=students&leave=${leave}`, list))
     .json;
+  it.box.world.now += dayMs; // an account whose end is set in the past is not closed at once
   await closeEndedUsersOnce(it.box.deps);
   assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${id}`)).json, {
     undone: 3,
