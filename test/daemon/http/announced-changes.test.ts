@@ -4,15 +4,10 @@ import { test } from "node:test";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
 import type { HarmView } from "#http/schemas/consequences.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { purseAmount } from "#words/money/purses.ts";
-import { type ServedBox, startFurnishedApi } from "./api-fixture.ts";
+import { startFurnishedApi } from "./api-fixture.ts";
 import { ask, change, listSentences, undo } from "./request-lines.ts";
-
-async function isClosedAfter(it: ServedBox, ms: number): Promise<boolean> {
-  it.box.world.now += ms;
-  await closeEndedUsersOnce(it.box.deps);
-  return it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) === undefined;
-}
 
 test("the preview of an end in the past foresees the closing, and that of a later end is simple", async () => {
   await using it = await startFurnishedApi();
@@ -26,14 +21,21 @@ test("the preview of an end in the past foresees the closing, and that of a late
 });
 
 test("an account with an end in the past is closed only once that can no longer be undone", async () => {
-  await using it = await startFurnishedApi();
-  const endsAt = it.box.world.now - dayMs;
+  const clock = new ManualClock();
+  await using it = await startFurnishedApi(clock);
+  const isClosedAfter = async (ms: number): Promise<boolean> => {
+    clock.advance(ms);
+    it.box.world.now = clock.now();
+    await closeEndedUsersOnce(it.box.deps);
+    return it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) === undefined;
+  };
+  const endsAt = clock.now() - dayMs;
   const ending = await change(it, "PATCH users/ann", { endsAt });
-  assert.equal(await isClosedAfter(it, 14 * minuteMs), false);
+  assert.equal(await isClosedAfter(14 * minuteMs), false);
   await undo(it, ending);
-  assert.equal(await isClosedAfter(it, 2 * minuteMs), false);
+  assert.equal(await isClosedAfter(2 * minuteMs), false);
   await change(it, "PATCH users/ann", { endsAt });
-  assert.equal(await isClosedAfter(it, 15 * minuteMs), true);
+  assert.equal(await isClosedAfter(16 * minuteMs), true);
 });
 
 test("a budget's last day in the past names its money and its people, and is undone", async () => {

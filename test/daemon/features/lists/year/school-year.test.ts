@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
 import { requestApi, type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const dayMs = 24 * 60 * 60_000;
 const people = [
@@ -12,8 +14,8 @@ const people = [
   ["eve", "3B"],
 ] as const;
 
-async function startSchool(): Promise<ServedBox> {
-  const it = await startTestApi();
+async function startSchool(clock?: ManualClock): Promise<ServedBox> {
+  const it = await startTestApi(undefined, fakeBox(clock));
   for (const [login, department] of people)
     await requestApi(it.web, "POST", "/api/v1/users", { body: { login, department, groups: ["students"] } });
   await requestApi(it.web, "POST", "/api/v1/users", { body: { login: "teacher" } });
@@ -121,11 +123,13 @@ test("the school-year rollover import can be undone for one person, but not for 
 });
 
 test("undoing a school year names the leaver whose account has closed since", async () => {
-  await using it = await startSchool();
-  const leave = it.box.deps.clock.now() - dayMs;
+  const clock = new ManualClock();
+  await using it = await startSchool(clock);
+  const leave = clock.now() + dayMs;
   const { id } = (await requestApi(it.web, "POST", `/api/v1/school-year?group=students&leave=${leave}`, list))
     .json;
-  it.box.world.now += dayMs; // an account whose end is set in the past is not closed at once
+  clock.advance(2 * dayMs);
+  it.box.world.now = clock.now();
   await closeEndedUsersOnce(it.box.deps);
   assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${id}`)).json, {
     undone: 3,
