@@ -5,7 +5,7 @@ import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { isMissing } from "#state/references/existence.ts";
 import { isSameThing, listMentions, type Mention } from "#state/references/names-in-record.ts";
-import { holders, isPrefix, readRecordsAt } from "#state/references/naming-records.ts";
+import { type Holder, holders, isPrefix, readRecordsAt } from "#state/references/naming-records.ts";
 import type { Key } from "#state/storage/keys.ts";
 import type { KeyReader, View } from "#state/storage/transaction-view.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
@@ -18,9 +18,10 @@ export function checkReferencesHold(command: Command<"undo-act">, view: View): R
   if (used) return refuse("cannot-undo", { used: used.name });
   // A queue can name more printers than a transaction has conditions.
   const restored: KeyReader = { get: (key) => view.peek(key) };
-  const missing = listNeeded(view, restored).filter((named) => isMissing(restored, named));
+  const changed = holders.filter((holder) => mayHaveChanged(view, holder));
+  const missing = listNeeded(view, restored, changed).filter((named) => isMissing(restored, named));
   if (missing.length === 0) return undefined;
-  const present = listNeeded(view, { get: (key) => view.peekStored(key) });
+  const present = listNeeded(view, { get: (key) => view.peekStored(key) }, holders);
   const gone = missing.find((named) => !present.some((each) => isSameThing(each, named)));
   return gone && refuse("cannot-undo", { gone: gone.name });
 }
@@ -32,13 +33,26 @@ const isNamed = (view: View, named: Named): boolean =>
       (holder.keyedBy?.names === named.kind && view.get(holder.keyedBy.key(named.name) as Key) !== undefined),
   );
 
+/** A large site's tables name thousands of printers, which must not be looked up for each portion of an undo. */
+function mayHaveChanged(view: View, { place, namedKinds }: Holder): boolean {
+  if (namedKinds.size === 0) return false;
+  if (isPrefix(place)) return true;
+  let isWritten = false;
+  const get: KeyReader["get"] = (key) => {
+    isWritten ||= view.writes.has(key);
+    return view.peek(key);
+  };
+  readRecordsAt({ get }, place);
+  return isWritten;
+}
+
 /** A rule may name what does not exist, a person who has left becomes a task, and a site may have no prices. */
 const mustExist = ({ kind, name, reference }: Mention): boolean =>
   reference.onRemoval !== "switch-off" && kind !== "user" && !(kind === "price" && name === defaultPrice);
 
 /** Lists what the single records, the tables, and the other records that the undo has written, name in `state`. */
-const listNeeded = (view: View, state: KeyReader): Mention[] =>
-  holders.flatMap(({ place, fields, namedKinds }) => {
+const listNeeded = (view: View, state: KeyReader, among: readonly Holder[]): Mention[] =>
+  among.flatMap(({ place, fields, namedKinds }) => {
     if (namedKinds.size === 0) return [];
     const records = isPrefix(place)
       ? [...view.writes.keys()].flatMap((key) => (key.startsWith(place) && state.get(key as Key)) || [])
