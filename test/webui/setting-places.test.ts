@@ -233,6 +233,9 @@ test("the console's search reads the text after an action such as `Change a pass
   assert.deepEqual(read("Change a password: Amélie R"), ["edit=password", "Amélie R"]);
   assert.deepEqual(read("badge perdu de Hugo"), ["edit=cards", "Hugo"]);
   assert.deepEqual(read("mot de passe d'Amélie"), ["edit=password", "Amélie"]);
+  assert.deepEqual(read("suspend Hugo"), ["edit=suspension", "Hugo"]);
+  assert.deepEqual(read("bloquer Hugo"), ["edit=suspension", "Hugo"]);
+  assert.deepEqual(read("wrong top-up Hugo"), ["tab=statement", "Hugo"]);
   for (const text of ["badge", "de Hugo", "Amélie Roux"]) assert.equal(read(text), undefined, text);
   assert.equal(read("badge Hugo", false), undefined);
 });

@@ -258,6 +258,19 @@ export const personActs: readonly PersonAct[] = [
     permissions: ["money.refund"],
     words: "rembourser impression, refund print",
   },
+  {
+    name: "take-back",
+    opens: "tab=statement",
+    permissions: ["money.correct"],
+    words:
+      "erreur de montant, mauvais montant, annuler versement, annuler cadeau, wrong amount, wrong top-up, wrong payment, undo payment, undo gift",
+  },
+  {
+    name: "suspend",
+    opens: "edit=suspension",
+    permissions: ["people.change"],
+    words: "suspendre, suspension, bloquer, exclure, suspend, block, ban",
+  },
   { name: "why", opens: "tab=history", permissions: [], words: "impression refusée, refused print" },
   { name: "top-up", opens: "edit=top-up", permissions: ["money.add"], words: "versement, pay in" },
   { name: "grant", opens: "edit=grant", permissions: ["money.correct"], words: "cadeau, gift" },

@@ -120,6 +120,7 @@ export function PersonSearch({
         leftSection={<IconSearch size={20} aria-hidden />}
         {...form.bind("typed")}
         autoFocus
+        data-autofocus
       />
       {people.map((person) => (
         <UnstyledButton

@@ -131,6 +131,7 @@ export const units = {
   "admin.card.ended": "expired {at}",
   "admin.card.end": "Valid until (optional)",
   "admin.card.end.hint": "For a card you lend.",
+  "admin.card.removed": "This card no longer works for {name}.",
   "admin.card.remove": "Remove the card ending in {ends}",
   "admin.card.remove.unnamed": "Remove this card",
 

@@ -140,6 +140,7 @@ export const units: Translation<typeof english> = {
   "admin.card.ended": "expirée {at}",
   "admin.card.end": "Valable jusqu'au (facultatif)",
   "admin.card.end.hint": "Pour une carte que vous prêtez.",
+  "admin.card.removed": "Cette carte ne marche plus pour {name}.",
   "admin.card.remove": "Retirer la carte qui finit par {ends}",
   "admin.card.remove.unnamed": "Retirer cette carte",
 

@@ -71,6 +71,8 @@ export const settingPlaces = {
   "find.act.rename": "Correct a name",
   "find.act.limits": "See or change someone's quota",
   "find.act.statement": "See someone's credit",
+  "find.act.take-back": "Undo a payment or a gift",
+  "find.act.suspend": "Suspend someone",
   "find.act.close": "Close an account",
   "find.act.add-printer": "Add a printer",
   "find.act.add-group": "Add a group",

@@ -74,6 +74,8 @@ export const settingPlaces: Translation<typeof english> = {
   "find.act.rename": "Corriger un nom",
   "find.act.limits": "Voir ou changer le quota de quelqu'un",
   "find.act.statement": "Voir le crédit de quelqu'un",
+  "find.act.take-back": "Annuler un versement ou un cadeau",
+  "find.act.suspend": "Suspendre quelqu'un",
   "find.act.close": "Fermer un compte",
   "find.act.add-printer": "Ajouter une imprimante",
   "find.act.add-group": "Ajouter un groupe",

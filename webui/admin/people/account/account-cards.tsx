@@ -23,6 +23,7 @@ export function CardsFact({ user }: { readonly user: UserView }) {
   const { mutate: remove, error } = useApiAction(
     "DELETE /api/v1/users/{login}/cards/{card}",
     (card: string) => ({ params: { ...params, card } }),
+    { toast: () => say("admin.card.removed", { name: user.name }) },
   );
   const cards = (data?.cards ?? []).map(({ id, ends, endsAt }) => {
     const end =
