@@ -29,8 +29,8 @@ export type ClassesView = z.output<typeof classesView>;
 export const classRoutes = defineRoutes("me", {
   "GET /api/v1/me/classes": {
     summary: {
-      en: "The classes that I manage, with each pupil's pages in a period",
-      fr: "Les classes dont je suis responsable, avec les pages de chaque élève sur une période",
+      en: "The groups that I manage, with each member's pages in a period",
+      fr: "Les groupes dont je suis responsable, avec les pages de chaque membre sur une période",
     },
     who: "person",
     isForHeads: true,

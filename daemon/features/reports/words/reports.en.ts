@@ -92,8 +92,7 @@ export const reports = {
   "costs.period.show": "Show this period",
   "costs.period.reversed": "Choose a day after the start.",
   "portal.class": "Pages printed by {name}",
-  "portal.class.unmarked":
-    "An administrator must first mark the groups of pupils or students, on each group's page.",
+  "portal.class.unmarked": "An administrator must first say who this group's members are, on its page.",
   "portal.class.pupil": "Name",
   "portal.class.pages": "Pages",
   "portal.class.color": "In colour",

@@ -97,7 +97,7 @@ export const reports: Translation<typeof english> = {
   "costs.period.reversed": "Choisissez un jour après le début.",
   "portal.class": "Pages imprimées par {name}",
   "portal.class.unmarked":
-    "Un administrateur doit d'abord désigner les groupes d'élèves ou d'étudiants, sur leur page.",
+    "Un administrateur doit d'abord indiquer qui sont les membres de ce groupe, sur sa page.",
   "portal.class.pupil": "Nom",
   "portal.class.pages": "Pages",
   "portal.class.color": "En couleur",
