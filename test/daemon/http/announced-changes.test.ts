@@ -6,7 +6,7 @@ import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
 import type { HarmView } from "#http/schemas/consequences.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { purseAmount } from "#words/money/purses.ts";
-import { startFurnishedApi } from "./api-fixture.ts";
+import { type ServedBox, startFurnishedApi } from "./api-fixture.ts";
 import { ask, change, listSentences, undo } from "./request-lines.ts";
 
 test("the preview of an end in the past foresees the closing, and that of a later end is simple", async () => {
