@@ -3,6 +3,7 @@
 import type { Named } from "#domain/references.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
+import { listGroupsWithRights } from "#state/limits/rights.ts";
 import { isMissing } from "#state/references/existence.ts";
 import { isSameThing, listMentions, type Mention } from "#state/references/names-in-record.ts";
 import { type Holder, holders, isPrefix, readRecordsAt } from "#state/references/naming-records.ts";
@@ -42,7 +43,9 @@ function mayHaveChanged(view: View, { place, namedKinds }: Holder): boolean {
     isWritten ||= view.writes.has(key);
     return view.peek(key);
   };
-  readRecordsAt({ get }, place);
+  // A group's row of rights notes each change of its cells, which are many.
+  if (place === "rights") listGroupsWithRights({ get });
+  else readRecordsAt({ get }, place);
   return isWritten;
 }
 

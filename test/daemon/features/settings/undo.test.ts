@@ -218,6 +218,15 @@ test("nothing is undone if a later record rests on the change, or what it would 
   assert.deepEqual((await undo(it.web, left)).json.with, { gone: "photo" });
 });
 
+test("a cleared right does not come back once its printer is gone", async () => {
+  await using it = await startFurnishedApi();
+  await change(it.web, "PUT printers/annex", { uri: "folder:/srv/annex" });
+  await change(it.web, "PUT rights/pupils", { printer: "annex", ticks: { print: false } });
+  const cleared = await change(it.web, "PUT rights/pupils", { printer: "annex", ticks: { print: null } });
+  await change(it.web, "DELETE printers/annex");
+  assert.equal((await undo(it.web, cleared)).json.code, "cannot-undo");
+});
+
 test("the closing of an account is undone, but not once the person is erased", async () => {
   await using it = await startFurnishedApi();
   const { id } = (await ask(it.web, "POST users", { login: "bob" })).json;
