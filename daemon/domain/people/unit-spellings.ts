@@ -37,7 +37,7 @@ export class UnitSpellings<Known extends NamedUnit = NamedUnit> {
   findTitled = (kind: UnitKind, text: string): Known | undefined =>
     this.#byTypedTitle.get(toTypedKey(kind, text));
 
-  /** Returns the stored name of the unit that a text means. A new unit keeps the spelling in which it came first. */
+  /** Maps a typed name to the existing unit that it matches, or to the first spelling seen of a new one. */
   toName(kind: UnitKind, text: string): string {
     if (text === "" || this.findStored(kind, text)) return text;
     const unit = this.findTitled(kind, text) ?? this.findNamed(kind, text);

@@ -29,7 +29,7 @@ export function listTillLines(
   };
 }
 
-/** Adds to each count and closing the differences and the takings of the lines that it covers. */
+/** Adds the takings and the cash differences of its period to each till count and closing. */
 function withSums({ books }: Core, till: TillName, lines: readonly TillLineView[]): TillLineView[] {
   const differences = books.tillDifferences(till);
   const reversals = books.tillReversals(till);

@@ -30,7 +30,7 @@ import {
 } from "./request-files.ts";
 
 const checkIntervalMs = 2_000;
-/** How long a request that could not be finished stays a task. */
+/** How long an interrupted request that could not be resumed is listed among the console's tasks. */
 const abandonedTaskMs = 7 * dayMs;
 
 const answersUnderWay = new Map<string, Promise<unknown>>();
@@ -115,7 +115,7 @@ export async function finishInterruptedRequests(core: Core, handlers: HandlerTab
       continue;
     }
     if (cutOff.since() !== undefined) continue;
-    // An observer acts for somebody only with their session, which no file keeps.
+    // A non-voting box cannot resume: it needs the caller's session token, which is never saved.
     const isWhole = !isObserver(core) && (await sendAgain(core, handlers, file));
     if (isWhole === undefined) continue;
     log.info(isWhole ? "an interrupted request was finished" : "an interrupted request stays unfinished", {

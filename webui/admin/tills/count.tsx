@@ -123,7 +123,7 @@ interface RecountProps extends Pick<Props, "close"> {
   readonly name: string;
 }
 
-/** Form for the right amounts of a count that was typed wrongly. */
+/** Form that corrects a mistyped till count. */
 export function RecountForm({ till, count, name, close }: RecountProps) {
   const { say, money } = useWords();
   const form = useFields({ amounts: {} as Amounts, left: undefined as number | undefined, reason: "" });

@@ -337,7 +337,7 @@ async function sortAmounts(
   const refused = new Map(plan.refused.map((problem) => [problem.row, problem]));
   const isPerList = isBookedPerList(source);
   const rows = new Map<string, CreditRow>();
-  // Quoin's own export brings each balance as it stood.
+  // Quoin's own export has real balances only, never another product's running totals.
   const skipsTotals = !isPerList && source.from !== "quoin";
   let runningTotals = 0;
   for await (const { row, amount, cells, repeats = row } of inTurns(amounts)) {
