@@ -1,0 +1,12 @@
+// Starts the school whose pages the checks of every page and every form go through. With `QUOIN_CHECKOUT=FOLDER`,
+// it is the school of that checkout, whose pages must be built. That shows what a check finds in an earlier release.
+import { resolve } from "node:path";
+import { openSchool, type School } from "#test/manual/school.ts";
+import type { CleanupContext } from "./browser/browser.ts";
+
+export async function openCheckedSchool(t: CleanupContext): Promise<School> {
+  const checkout = process.env["QUOIN_CHECKOUT"];
+  if (checkout === undefined) return openSchool(t);
+  const other: { openSchool: typeof openSchool } = await import(resolve(checkout, "test/manual/school.ts"));
+  return other.openSchool(t);
+}
