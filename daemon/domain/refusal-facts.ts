@@ -24,7 +24,8 @@ export interface RefusalFacts extends ExtraFacts {
   };
   "account-closed": { balance?: Money };
   "account-info-needed": None; // the job has no owner yet
-  "account-limit-reached": OrRecall<Shortfall & { spendable?: Money }>; // not enough credit
+  // Not enough credit. With `ifBlack`, what is missing was counted for a print in black.
+  "account-limit-reached": OrRecall<Shortfall & { spendable?: Money; ifBlack?: Flag }>;
   "account-suspended": { grounds?: string; on?: string }; // the operator's reason, and the last day
   "approval-needed": None; // a second administrator must approve
   "approval-then-repeat": None; // as `approval-needed`, but the request is sent again once it is approved

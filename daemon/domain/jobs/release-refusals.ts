@@ -83,6 +83,19 @@ const reasons = {
 
 export type ReleaseRefusal = Refusal<keyof typeof reasons | DocumentCode>;
 
+/** Collects the refusals that a rehearsal goes past, in order to find what else stands in the way. */
+export type PassedRefusals = ReleaseRefusal[];
+
+/** Returns the first of these refusals, which ends a decision. With `passed`, all are noted there and none ends it. */
+export function stopAt(
+  passed: PassedRefusals | undefined,
+  ...checked: readonly (ReleaseRefusal | undefined)[]
+): ReleaseRefusal | undefined {
+  const refusals = checked.filter((each) => each !== undefined);
+  passed?.push(...refusals);
+  return passed ? undefined : refusals[0];
+}
+
 /** A document's own problem, and a refusal from outside the decision such as a busy printer, are about the print. */
 export const reasonOfRefusal = (code: RefusalCode): RefusalReason =>
   reasons[code as keyof typeof reasons] ?? ofPrint;

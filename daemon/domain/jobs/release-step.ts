@@ -73,6 +73,11 @@ export interface Explanation {
   /** Why the release is refused once every question is answered. */
   readonly refusal?: Refusal;
   /**
+   * Everything that stands between the owner and this print, questions included: whoever lifts them all can print.
+   * Missing credit comes last, and is the `refusal` only where paying is enough. Absent if nothing stands.
+   */
+  readonly obstacles?: readonly Refusal[];
+  /**
    * The owner's credit before the release, with what can be recalled from boxes. Negative if a debt must be paid
    * first. Absent if it has no limit.
    */
@@ -88,6 +93,17 @@ export interface Explanation {
 /** Returns the refusal that a screen shows in place of its button. None while an activity may change the payer. */
 export const certainRefusalOf = ({ quote, question, refusal }: Explanation): Refusal | undefined =>
   quote && question?.refused === "activity-needed" ? undefined : refusal;
+
+/** Whether an obstacle is a question, which whoever releases the job answers on the spot. */
+export const isQuestion = (obstacle: Refusal): boolean =>
+  isRefusedAs(
+    obstacle,
+    "activity-needed",
+    "job-field-needed",
+    "rest-page-needed",
+    "rule-asks",
+    "size-changes",
+  );
 
 /** Returns how much credit is missing, if that is all that a refusal is about. Money at another box is not missing. */
 export const missingCreditOf = (refusal: Refusal | undefined): Money | undefined =>

@@ -272,6 +272,7 @@ export function runRules(
   job: RuledJob,
   time: LocalTime,
   { priced, can }: RulePrinter,
+  passesRefusals = false,
 ): RuleOutcome {
   let outcome: RuleOutcome = { ticket: job.ticket, applied: [] };
   // Cache the last quote, since most rules leave the ticket unchanged.
@@ -285,7 +286,7 @@ export function runRules(
   let print: Print = { job, time, quote, left };
   for (const rule of rules) {
     // A tracked queue prints in spite of a refusal, so the watermarks of later rules still apply.
-    if (outcome.refused && rule.action.do !== "watermark") continue;
+    if (outcome.refused && !passesRefusals && rule.action.do !== "watermark") continue;
     if (print.job.ticket !== outcome.ticket) print = { ...print, job: { ...job, ticket: outcome.ticket } };
     if (rule.off || !matchesCondition(rule, print)) continue;
     const after = applyAction(outcome, rule.action, job.printer);

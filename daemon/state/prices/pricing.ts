@@ -11,7 +11,7 @@ import {
   type UserPrices,
   waivePrices,
 } from "#domain/jobs/charges/price.ts";
-import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, type ReleaseRefusal, stopAt } from "#domain/jobs/release-refusals.ts";
 import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { SideSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
@@ -64,6 +64,8 @@ export interface PagesToPrice {
   /** Lists the sides that quotas may offer. */
   readonly listSides: () => SideSequence | undefined;
   readonly shortfall: ShortfallRule;
+  /** With it, a payer that is refused is replaced by the preset one. */
+  readonly passed?: PassedRefusals | undefined;
 }
 
 export interface PricedPages {
@@ -89,19 +91,20 @@ export function pricePages(
 ): PricedPages;
 export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | ReleaseRefusal;
 export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | ReleaseRefusal {
-  const { payer, named, ruledActivity, listed, shortfall, paidBy } = pages;
+  const { payer, named, ruledActivity, listed, shortfall, paidBy, passed } = pages;
   if (!payer) return { quote: listed, shortfall, ...defined({ activity: ruledActivity }) };
   const asked = ruledActivity ?? activityOfChoice(view, payer, named);
   const question = ruledActivity === undefined ? checkActivityChosen(view, payer, named) : undefined;
   const account = findNamedAccount(view, payer, named);
   // Somebody who must choose an activity anyway gets that question, whose answer replaces the typed account.
-  if (account.refusal && shortfall === "refuse" && !(question && waitsForActivity(view, payer)))
-    return account.refusal;
-  const choose = shortfall === "refuse" ? choosePurse : choosePurseLeniently;
-  const choice: PurseChoice | ReleaseRefusal = paidBy
+  const doubt = account.refusal && !(question && waitsForActivity(view, payer)) ? account.refusal : undefined;
+  const request = { chosen: account.purse, activity: asked };
+  const chosen: PurseChoice | ReleaseRefusal = paidBy
     ? { purse: paidBy, because: "default", allowsCredit: true }
-    : choose(view, payer, { chosen: account.purse, activity: asked });
-  if (isRefusal(choice)) return choice;
+    : choosePurse(view, payer, request);
+  const refused = shortfall === "refuse" && stopAt(passed, doubt ?? (isRefusal(chosen) ? chosen : undefined));
+  if (refused) return refused;
+  const choice = isRefusal(chosen) ? choosePurseLeniently(view, payer, request) : chosen;
   // Whatever the budget of an activity pays bears its code.
   const owner = budgetOwnerOf(choice.purse);
   const activity = owner?.kind === "activity" ? owner.name : asked;

@@ -22,7 +22,7 @@ import { isContractOffered } from "#domain/money/payment.ts";
 import type { User } from "#domain/people/user.ts";
 import { countingOf } from "#domain/printers/printing.ts";
 import { isRefusal, isRefusedAs, type Refusal } from "#domain/refusal.ts";
-import { decideRelease, findOpenQuestion, type ReleaseRequest } from "../decide/jobs/release-decision.ts";
+import { decideRelease, listOpenQuestions, type ReleaseRequest } from "../decide/jobs/release-decision.ts";
 import { bookSettlement } from "../decide/jobs/settle.ts";
 import { quotaLimitsFor } from "../limits/remaining-quota.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
@@ -37,6 +37,7 @@ import { spendableBy } from "../storage/plan-room.ts";
 import type { StateReader } from "../storage/reader.ts";
 import { type Stamp, toTrialStamp, View } from "../storage/transaction-view.ts";
 import { findStandIns, renameRefusal } from "./alike-printers.ts";
+import { listObstacles } from "./release-obstacles.ts";
 import { listSteps, type ReleaseFindings } from "./release-steps.ts";
 
 type PlannedRelease = Pick<ReleaseRequest, "job" | "printer" | "ticket" | "shown">;
@@ -90,12 +91,14 @@ export class Rehearsal {
       }
       const { priced, question, refusal } = found;
       if (!refusal) allowed ??= view;
+      const obstacles = listObstacles(this.#state, () => this.#openView(), release, found);
       const isCounted =
         credit.withheld ||
         budgetOwnerOf(priced?.quote.purse) ||
         (priced?.payer && quotaLimitsFor(view, priced.payer, priced.activity)[0]);
       return {
         ...defined({ quote: priced?.quote, question, refusal }),
+        ...(obstacles.length > 0 ? { obstacles } : {}),
         ...credit,
         ...(isCounted ? { isCounted: true } : {}),
         steps: this.#listSteps(this.#openView(), user, found),
@@ -107,7 +110,13 @@ export class Rehearsal {
     const decided = new Map<PrinterName, Explanation>();
     const explanations = printers.map((printer, n): Explanation => {
       const shared = decided.get(standIns[n] as PrinterName);
-      if (shared?.refusal) return { ...shared, refusal: renameRefusal(this.#state, shared.refusal, printer) };
+      const rename = (refusal: Refusal): Refusal => renameRefusal(this.#state, refusal, printer);
+      if (shared?.refusal)
+        return {
+          ...shared,
+          refusal: rename(shared.refusal),
+          ...defined({ obstacles: shared.obstacles?.map(rename) }),
+        };
       if (shared) return shared;
       const explanation = explainAt(printer);
       decided.set(printer, explanation);
@@ -204,7 +213,7 @@ export class Rehearsal {
         },
         checkRequester: (quoted) => {
           found.priced = quoted;
-          found.question = findOpenQuestion(view, quoted, release.job);
+          found.question = listOpenQuestions(view, quoted, release.job)[0];
           return undefined;
         },
         checkFinalPrice: (priced) => {

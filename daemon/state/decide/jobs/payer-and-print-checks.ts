@@ -11,7 +11,7 @@ import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } fro
 import type { OriginalPlan } from "#domain/jobs/driver-passthrough.ts";
 import { hasStrength, type Job } from "#domain/jobs/job.ts";
 import { optionFeatures } from "#domain/jobs/options/print-options.ts";
-import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, type ReleaseRefusal, stopAt } from "#domain/jobs/release-refusals.ts";
 import { mayOverrideBlackRule } from "#domain/limits/access-right.ts";
 import { toPrintSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
@@ -56,6 +56,7 @@ import { mayReleaseAsUser } from "./delegations.ts";
 import {
   createPrintPlanner,
   mayRuleChange,
+  type PrintWay,
   toQuoteFields,
   unchangeableDocument,
 } from "./driver-passthrough.ts";
@@ -76,6 +77,12 @@ export interface PricedJob extends PricedPages {
 
 /** A print as the rules leave it, before it is checked. */
 export type RuledPrint = PrintCheck;
+
+/** What a rehearsal learns of a print while it is priced. */
+interface PricingWatch {
+  readonly onRuled?: ((print: RuledPrint) => void) | undefined;
+  readonly passed?: PassedRefusals | undefined;
+}
 
 interface ReleaseRequest {
   readonly job: Job;
@@ -104,7 +111,8 @@ export function listPrintersOfJob(
     const other = user && ruled.suggested && view.get(keys.printer(ruled.suggested));
     if (other && !other.uri.startsWith("counted:")) printers.add(other.name);
   };
-  for (const printer of queue.printers) priceRelease(view, job, printer, ticket, engines, addNamedPrinter);
+  for (const printer of queue.printers)
+    priceRelease(view, job, printer, ticket, engines, { onRuled: addNamedPrinter });
   return [...printers];
 }
 
@@ -145,11 +153,12 @@ function findQueueAndPayer(
   view: TimedReader,
   job: Job,
   printer: PrinterName,
+  passed?: PassedRefusals,
 ): { readonly queue: Queue; readonly payer: User | undefined } | ReleaseRefusal {
   const own = view.get(keys.queue(job.queue));
   if (!own) return notFound("queue", job.queue);
-  if (isPaused(own, job)) return refuse("queue-paused", { name: own.name });
-  const payer = payerOf(view, job, own);
+  const paused = isPaused(own, job) && stopAt(passed, refuse("queue-paused", { name: own.name }));
+  const payer = paused || payerOf(view, job, own, passed);
   return payer && "refused" in payer ? payer : { queue: queueAtPrinter(own, printer), payer };
 }
 
@@ -168,7 +177,7 @@ export function checkStillAllowed(
   const { ticket, quote, facts } = reservation;
   const ruled = { ticket, applied: [] };
   const print = { ruled, user, printer, queue, quote, isUncounted: facts.original?.uncounted };
-  return choosePrintCheck(queue, job)(view, print, job);
+  return choosePrintCheck(queue, job)(view, print, job).find(isRefusal);
 }
 
 /**
@@ -193,12 +202,12 @@ export function priceRelease(
   printerName: PrinterName,
   requested: Ticket,
   engines: readonly ConversionEngine[] = [],
-  onRuled?: (print: RuledPrint) => void,
+  { onRuled, passed }: PricingWatch = {},
 ): PricedJob | ReleaseRefusal {
   // This counter changes whenever a price, queue or printer does. Reading it is therefore enough to detect a
   // concurrent change to any of those that are read below.
   view.get(keys.config);
-  const origin = findQueueAndPayer(view, job, printerName);
+  const origin = findQueueAndPayer(view, job, printerName, passed);
   if (isRefusal(origin)) return origin;
   const { queue, payer } = origin;
   const found = findDocumentAndPrinter(view, { job, queue, printerName, requested, engines });
@@ -224,19 +233,33 @@ export function priceRelease(
     (ticket.sides === baseTicket.sides || !continuesSheets(job, facts, baseTicket)) &&
     mayRuleChange(queue, facts, ticket, waysTo(ticket));
   const at = { priced, can };
-  const outcome = applyRules(view, { job, facts, user: payer, printer, ticket: baseTicket, at });
+  const isLenient = queue.mode === "tracked";
+  const passesRefusals = passed !== undefined && !isLenient;
+  const outcome = applyRules(view, {
+    job,
+    facts,
+    user: payer,
+    printer,
+    ticket: baseTicket,
+    at,
+    passesRefusals,
+  });
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
-  const usual = waysTo(ruled.ticket);
-  if (usual === unchangeableDocument) return refuse("document-unchangeable");
   const canPrint = (other: Printer): boolean =>
     !("lacks" in planWithBatches(ways, facts, ruled.ticket, other));
-  if ("lacks" in usual)
+  const planWay = (): PrintWay | ReleaseRefusal => {
+    const usual = waysTo(ruled.ticket);
+    if (usual === unchangeableDocument) return refuse("document-unchangeable");
+    if (!("lacks" in usual)) return planStampedWay(request, usual, { ruled, printer, prices });
     return offerToBeginAgain(
       refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
       ruled.ticket,
       waysTo,
     );
-  const way = planStampedWay(request, usual, { ruled, printer, prices });
+  };
+  const wanted = planWay();
+  // A rehearsal goes on as if the printer could make the print.
+  const way = "refused" in wanted ? (stopAt(passed, wanted) ?? { ticket: ruled.ticket }) : wanted;
   if ("refused" in way) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
   const sizes = toSizeFields(request, way, { requested, printer, prices });
@@ -244,9 +267,8 @@ export function priceRelease(
   if (total.impressions === 0) return refuse("document-empty");
   const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };
   onRuled?.(print);
-  const refused = choosePrintCheck(queue, job)(view, print, job);
+  const refused = stopAt(passed, ...choosePrintCheck(queue, job)(view, print, job));
   if (refused) return refused;
-  const isLenient = queue.mode === "tracked";
   // An order got its purse and its offered pages when it was accepted.
   const isOrder = job.order !== undefined;
   const isRuled = ruled.applied.length > 0 || ruled.watermark;
@@ -257,9 +279,10 @@ export function priceRelease(
     listed: { ...(isRuled ? withRules(total, ruled, baseTicket, priced) : total), ...toQuoteFields(way) },
     listSides: () => (isOrder ? undefined : toPrintSequence(facts, way.ticket, ruledPrices)),
     shortfall: isOrder || isLenient ? "record" : "refuse",
+    passed,
   });
   if (isRefusal(pages)) return pages;
-  const doubt = isLenient && !isOrder && checkTrackedAccount(view, pages, job);
+  const doubt = isLenient && !isOrder && stopAt(passed, checkTrackedAccount(view, pages, job));
   if (doubt) return doubt;
   return {
     ...pages,
@@ -311,16 +334,21 @@ function buildBaseTicket(
   };
 }
 
-function payerOf(view: TimedReader, job: Job, queue: Queue): User | ReleaseRefusal | undefined {
+function payerOf(
+  view: TimedReader,
+  job: Job,
+  queue: Queue,
+  passed?: PassedRefusals,
+): User | ReleaseRefusal | undefined {
   const proven = hasStrength(job.sender.strength, "bound");
   if (job.sender.user === undefined)
     return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
   // Like a `never`, a suspension also binds a sender who is only named.
   const suspended = refuseIfOwnerSuspended(user, view.at);
-  if (queue.mode === "tracked" && !proven) return suspended;
+  if (queue.mode === "tracked" && !proven) return stopAt(passed, suspended);
   if (!user || !isUserActive(user, view.at)) return refuse("account-closed");
-  return suspended ?? refuseIfBlocked(user) ?? user;
+  return stopAt(passed, suspended, refuseIfBlocked(user)) ?? user;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
-import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, type ReleaseRefusal, stopAt } from "#domain/jobs/release-refusals.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -31,47 +31,53 @@ export interface ReleaseChecks {
   readonly checkFinalPrice: (priced: PricedJob) => ReleaseRefusal | undefined;
 }
 
-/** Prices a release, and sets its pages and its price aside in `view`. */
+/**
+ * Prices a release, and sets its pages and its price aside in `view`. Only a rehearsal gives `passed`: the decision
+ * then goes past every refusal that it can, so that it meets them all.
+ */
 export function decideRelease(
   view: View,
   request: ReleaseRequest,
   checks: ReleaseChecks,
+  passed?: PassedRefusals,
 ): HeldPages<PricedJob> | ReleaseRefusal {
   const { job, printer, ticket, engines } = request;
-  const quoted = priceRelease(view, job, printer, ticket, engines, checks.onRuled);
+  const quoted = priceRelease(view, job, printer, ticket, engines, { onRuled: checks.onRuled, passed });
   if (isRefusal(quoted)) return quoted;
+  const refused = checks.checkRequester(quoted);
+  if (refused) return refused;
   const decided =
-    checks.checkRequester(quoted) ??
-    (job.order === undefined
-      ? holdPages(view, quoted, request, checks.checkFinalPrice)
+    job.order === undefined
+      ? holdPages(view, quoted, request, checks.checkFinalPrice, passed)
       : // A print-room order has already reserved its price and costs nothing more.
-        (checks.checkFinalPrice(quoted) ?? { priced: quoted, held: { holds: [] } }));
-  if (isRefusal(decided)) return decided;
-  // Approval comes last, so that nobody is asked about a print that could not be paid.
-  return checkApproved(view, job, ticket, decided.priced) ?? decided;
+        (checks.checkFinalPrice(quoted) ?? { priced: quoted, held: { holds: [] } });
+  // An approver is asked only once quotas and budget have room. A person's own credit comes last of all, so that
+  // whoever is told to pay can print afterwards.
+  if (isRefusal(decided) && decided.refused !== "account-limit-reached" && !passed) return decided;
+  const priced = isRefusal(decided) ? quoted : decided.priced;
+  return stopAt(passed, checkApproved(view, job, ticket, priced)) ?? decided;
 }
 
-/** Returns what the user must still answer before the job prints, as the refusal that asks for it. */
-export const findOpenQuestion = (view: View, quoted: PricedJob, job: Job): ReleaseRefusal | undefined =>
-  checkResumePointChosen(quoted) ??
-  (job.order === undefined
-    ? (checkUserInput(quoted, job) ?? checkRequiredFields(view, quoted, job))
-    : undefined);
+/** Lists what the user must still answer before the job prints, as the refusals that ask for it. */
+export const listOpenQuestions = (view: View, quoted: PricedJob, job: Job): readonly ReleaseRefusal[] =>
+  [
+    checkResumePointChosen(quoted),
+    ...(job.order === undefined && quoted.queue.mode !== "tracked"
+      ? [quoted.question, checkRuleAgreed(quoted, job), ...checkRequiredFields(view, job)]
+      : []),
+  ].filter((question) => question !== undefined);
 
 const checkResumePointChosen = ({ ticket: { resumeAt, copies } }: PricedJob): ReleaseRefusal | undefined =>
   resumeAt?.suggested &&
   refuse("rest-page-needed", { page: resumeAt.page, ...(copies > 1 ? { copy: resumeAt.copy } : {}) });
 
-function checkUserInput({ queue, question, quote }: PricedJob, { agreed }: Job): ReleaseRefusal | undefined {
-  if (queue.mode === "tracked") return undefined;
-  if (question) return question;
+function checkRuleAgreed({ quote }: PricedJob, { agreed }: Job): ReleaseRefusal | undefined {
   const asks = quote.ruled?.asks;
   if (asks === undefined || agreed) return undefined;
   return refuse("rule-asks", { total: quote.total, ...(asks === "" ? {} : { message: asks }) });
 }
 
-function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job): ReleaseRefusal | undefined {
-  const missing =
-    queue.mode === "tracked" ? undefined : findMissingJobField(view.get(keys.jobFields) ?? [], fields);
-  return missing && refuse("job-field-needed", { name: missing.title, field: missing.name });
-}
+const checkRequiredFields = (view: View, { fields }: Job): readonly ReleaseRefusal[] =>
+  (view.get(keys.jobFields) ?? [])
+    .filter((field) => findMissingJobField([field], fields))
+    .map(({ title, name }) => refuse("job-field-needed", { name: title, field: name }));

@@ -43,7 +43,7 @@ import {
   priceAtOtherPrinter,
 } from "./payer-and-print-checks.ts";
 import { appendRefusal } from "./refused-print-rows.ts";
-import { decideRelease, findOpenQuestion } from "./release-decision.ts";
+import { decideRelease, listOpenQuestions } from "./release-decision.ts";
 import { checkSizeAgreed } from "./size-agreement.ts";
 import { findSuggestion } from "./suggestions.ts";
 
@@ -217,7 +217,7 @@ function checkRequester(
       : (refuseIfOwnerOnly(job) ?? refuse("account-authorization-failed"));
   const inputRefusal =
     checkSizeAgreed(quoted.quote, command) ??
-    findOpenQuestion(view, withoutOptionalQuestion(view, quoted, command), job) ??
+    listOpenQuestions(view, withoutOptionalQuestion(view, quoted, command), job)[0] ??
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
   const isOwner = by.kind !== "user" || !quoted.payer || isUser(by, quoted.payer);

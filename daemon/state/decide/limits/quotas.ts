@@ -2,7 +2,7 @@
 
 import type { AccountId, UserId } from "#domain/ids.ts";
 import type { QuotaHold } from "#domain/jobs/charges/reservation.ts";
-import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, type ReleaseRefusal, stopAt } from "#domain/jobs/release-refusals.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import {
@@ -130,6 +130,7 @@ export function holdQuotas(
   payer: User,
   { activity, quote, shortfall }: PricedPages,
   charged: Purse | undefined,
+  passed?: PassedRefusals,
 ): readonly QuotaHold[] | ReleaseRefusal {
   const use = { ...quote, total: listPriceOf(quote) };
   const offered = quote.offered?.use ?? noUse;
@@ -148,7 +149,7 @@ export function holdQuotas(
       );
       const isWithheld =
         view.isAlone && left < unspentOf(view, payer.id, quotaAccountOf(view, view.today, each.owner, each));
-      return refuseQuota(
+      const refusal = refuseQuota(
         view,
         each,
         {
@@ -159,9 +160,13 @@ export function holdQuotas(
         },
         isWithheld,
       );
+      if (stopAt(passed, refusal)) return refusal;
+      continue;
     }
     const copying = shortfall === "refuse" && !each.owner.member ? sumSlicesAgainst(before, view.at, {}) : 0;
-    if (copying > 0 && fundsOf(before) - amount < copying) return refuse("credit-at-copier");
+    const atCopier =
+      copying > 0 && fundsOf(before) - amount < copying && stopAt(passed, refuse("credit-at-copier"));
+    if (atCopier) return atCopier;
     saveQuotaAccount(view, reserve(before, amount));
     holds.push({ account: before.id, amount, counts, ...(each.quota.offered ? { offers: true } : {}) });
   }

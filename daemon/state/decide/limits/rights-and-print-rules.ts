@@ -79,22 +79,33 @@ export interface PrintCheck {
   readonly isUncounted?: true | undefined;
 }
 
-/** Refuses a print because of a rule, the printer's opening hours, confidentiality, or a missing right. */
-export function checkPrintAllowed(view: TimedReader, check: PrintCheck): ReleaseRefusal | undefined {
-  const { ruled, printer } = check;
+/** What each check of a print found, in the order in which a person is told. */
+type Findings = readonly (ReleaseRefusal | undefined)[];
+
+/** Checks a print against the rules, confidentiality, the printer's opening hours and the rights. */
+export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Findings {
+  const { ruled, printer, user } = check;
   const name = printer.title ?? printer.name;
-  const { redirected } = ruled;
-  const refusal = findRuleRefusal(view, ruled, { ...check, machine: name });
-  if (refusal) return refusal;
-  if (redirected !== undefined)
-    return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
-  if (ruled.ticket.confidential && !printer.cleared) return refuse("printer-not-cleared", { name });
-  if (printer.outOfService) return refuse("printer-closed", { name, out: 1 });
-  const closed = checkPrinterHours(view, printer);
-  if (closed) return closed;
-  if (isClosedTo(view, check.user, printer.site, view.at)) return refuse("printer-closed", { name });
-  return checkPrintRights(view, check);
+  const { redirected, applied } = ruled;
+  const refusing = applied.flatMap(({ action }) => (action.do === "refuse" ? [action] : []));
+  return [
+    ...refusing.map((refused) => findRuleRefusal(view, { ...ruled, refused }, { ...check, machine: name })),
+    redirected && refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected }),
+    checkCleared(check),
+    checkInService(printer) ??
+      checkPrinterHours(view, printer) ??
+      (isClosedTo(view, user, printer.site, view.at) ? refuse("printer-closed", { name }) : undefined),
+    ...checkPrintRights(view, check),
+  ];
 }
+
+const checkCleared = ({ ruled, printer }: PrintCheck): ReleaseRefusal | undefined =>
+  ruled.ticket.confidential && !printer.cleared
+    ? refuse("printer-not-cleared", { name: printer.title ?? printer.name })
+    : undefined;
+
+const checkInService = ({ outOfService, name, title = name }: Printer): ReleaseRefusal | undefined =>
+  outOfService ? refuse("printer-closed", { name: title, out: 1 }) : undefined;
 
 function checkPrinterHours(view: TimedReader, printer: Printer): ReleaseRefusal | undefined {
   const { open, title: name = printer.name } = printer;
@@ -102,37 +113,28 @@ function checkPrinterHours(view: TimedReader, printer: Printer): ReleaseRefusal 
   return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
 }
 
-/** Refuses the print of an order. The print room's staff make it, so a plain `no` does not bind them. */
-export function checkOrderedPrint(
-  view: TimedReader,
-  check: PrintCheck,
-  job: Job,
-): ReleaseRefusal | undefined {
-  const { ruled, printer } = check;
-  if (ruled.ticket.confidential && !printer.cleared)
-    return refuse("printer-not-cleared", { name: printer.title ?? printer.name });
+/** Checks the print of an order. The print room's staff make it, so a plain `no` does not bind them. */
+export function checkOrderedPrint(view: TimedReader, check: PrintCheck, job: Job): Findings {
   // An order can be placed at night, and is then judged for the day.
   const isPlaced = job.order !== undefined && view.get(keys.order(job.order)) !== undefined;
-  return checkTrackedPrint(view, check, job) ?? (isPlaced ? checkPrinterHours(view, printer) : undefined);
+  return [
+    checkCleared(check),
+    ...checkTrackedPrint(view, check, job),
+    isPlaced ? checkPrinterHours(view, check.printer) : undefined,
+  ];
 }
 
-/** Refuses a print on a tracked queue, which only a `never` can. It also binds a sender who is only named. */
-export function checkTrackedPrint(
-  view: KeyReader,
-  check: PrintCheck,
-  { sender }: Job,
-): ReleaseRefusal | undefined {
-  if (check.printer.outOfService)
-    return refuse("printer-closed", { name: check.printer.title ?? check.printer.name, out: 1 });
+/** Checks a print on a tracked queue, which only a `never` forbids. It also binds a sender who is only named. */
+export function checkTrackedPrint(view: KeyReader, check: PrintCheck, { sender }: Job): Findings {
   const user = check.user ?? (sender.user && view.get(keys.user(sender.user)));
-  return checkPrintRights(view, { ...check, user }, "never");
+  return [checkInService(check.printer), ...checkPrintRights(view, { ...check, user }, "never")];
 }
 
 function checkPrintRights(
   view: KeyReader,
   { user, printer, quote, isUncounted }: PrintCheck,
   binding: "no" | "never" = "no",
-): ReleaseRefusal | undefined {
+): Findings {
   const groups = groupsOf(view, user);
   const rights = readRightsOf(view, groups, printer);
   const check = (
@@ -148,13 +150,10 @@ function checkPrintRights(
       ...(never ? { never: "never" } : {}),
     });
   };
-  const refused = check("print", binding);
-  if (refused) return refused;
-  if (quote.impressionsColor > 0) return check("print-color", binding);
+  if (quote.impressionsColor > 0) return [check("print", binding), check("print-color", binding)];
   // A file that the box cannot read may hold colour.
-  return isUncounted && printer.capabilities && mayPrintColor(printer.capabilities)
-    ? check("print-color", "never")
-    : undefined;
+  const mayHoldColor = isUncounted && printer.capabilities && mayPrintColor(printer.capabilities);
+  return [check("print", binding), mayHoldColor ? check("print-color", "never") : undefined];
 }
 
 /** Summarises the rules' effect for display with the price. */
@@ -184,6 +183,8 @@ interface RuleParts {
   readonly printer: Printer;
   readonly ticket: Ticket;
   readonly at: RulePrinter;
+  /** Set to run the rules after one that refuses, too. */
+  readonly passesRefusals: boolean;
 }
 
 /**
@@ -219,7 +220,8 @@ function listOrderRules(
   );
 }
 
-function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
+function runRuleBook(view: TimedReader, parts: RuleParts): RuleOutcome {
+  const { job, facts, user, printer, ticket, at, passesRefusals } = parts;
   const book = readRuleBook(view);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };
   const ruled: RuledJob = {
@@ -240,5 +242,11 @@ function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at 
     ...(job.document ? { format: job.document.format } : {}),
   };
   const rules = job.order === undefined ? book.rules : listOrderRules(view, book.rules, job.order);
-  return runRules(rules, ruled, toLocalTime(view.at, zoneOfSite(view, printer.site, book.zone)), at);
+  return runRules(
+    rules,
+    ruled,
+    toLocalTime(view.at, zoneOfSite(view, printer.site, book.zone)),
+    at,
+    passesRefusals,
+  );
 }

@@ -5,7 +5,7 @@ import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { userAccount } from "#domain/ids.ts";
 import type { Hold, Reservation } from "#domain/jobs/charges/reservation.ts";
-import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, type ReleaseRefusal, stopAt } from "#domain/jobs/release-refusals.ts";
 import { sumOfferedSlices } from "#domain/limits/offered-pages.ts";
 import {
   type BudgetOwner,
@@ -63,24 +63,26 @@ export function holdPages<P extends PricedPages>(
   quoted: P,
   request: HoldRequest,
   checkFinalPrice?: (priced: P) => ReleaseRefusal | undefined,
+  passed?: PassedRefusals,
 ): HeldPages<P> | ReleaseRefusal {
-  const priced =
+  const confirmed =
     quoted.shortfall === "owe"
       ? (checkAtHand(view, quoted, request) ?? quoted)
       : confirmOffer(view, request, quoted);
+  const priced = isRefusal(confirmed) ? (stopAt(passed, confirmed) ?? quoted) : confirmed;
   if (isRefusal(priced)) return priced;
   const {
     payer,
     activity,
     quote: { purse },
   } = priced;
-  const refused = checkFinalPrice?.(priced) ?? checkOfferNotAtCopier(view, priced);
+  const refused = checkFinalPrice?.(priced) ?? stopAt(passed, checkOfferNotAtCopier(view, priced));
   if (refused || !payer) return refused ?? { priced, held: { holds: [] } };
   const drawn = drawOnPlan(view, payer, priced);
   const holds = holdInPurse(view, payer, priced, request);
   // A tracked queue records a job that its budget cannot pay, and charges nobody.
   const charged = purse === "establishment" || (!isRefusal(holds) && holds.length > 0) ? purse : undefined;
-  const quotas = holdQuotas(view, payer, priced, charged);
+  const quotas = holdQuotas(view, payer, priced, charged, passed);
   if (isRefusal(quotas)) return quotas;
   if (isRefusal(holds)) return drawn === undefined ? holds : withSpendableHere(holds, priced);
   const attribution = buildAttribution(view, payer, activity, quotas, charged);

@@ -21,6 +21,9 @@ function createSite(): World {
   return world;
 }
 
+/** One decision finds the refusal, and one all obstacles. */
+const decisionsOfRefusal = 2;
+
 function explain(world: World, depth: Depth): { payers: string[]; decisions: number } {
   const job = world.reader.get(keys.job(sendJob(world, 1)));
   assert.ok(job);
@@ -47,7 +50,7 @@ test("no other payer is tried for a job that a rule refuses", () => {
     zone: "UTC",
     rules: [{ id: "no", when: {}, action: { do: "refuse" } }],
   });
-  assert.deepEqual(explain(world, "ways"), { payers: [], decisions: 1 });
+  assert.deepEqual(explain(world, "ways"), { payers: [], decisions: decisionsOfRefusal });
 });
 
 test("other payers are tried when offered pages run out, but not when a personal quota caps all prints", () => {
@@ -59,7 +62,7 @@ test("other payers are tried when offered pages run out, but not when a personal
     zone: "UTC",
   } as const;
   world.must({ name: "set-quota", by, quota });
-  assert.deepEqual(explain(world, "ways"), { payers: [], decisions: 1 });
+  assert.deepEqual(explain(world, "ways"), { payers: [], decisions: decisionsOfRefusal });
   world.must({ name: "set-quota", by, quota: { ...quota, offered: { beyond: "refuse" } } });
   assert.deepEqual(explain(world, "first-ways").payers, ["activity:play"]);
 });

@@ -1,0 +1,22 @@
+// Writes what stands between a person and a print, one sentence for each obstacle.
+import { isQuestion, missingCreditOf } from "#domain/jobs/release-step.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { formatMoney } from "../format.ts";
+import { type Language, say } from "../say.ts";
+import { refusalSentence } from "./refusal-sentence.ts";
+
+/** Takes the `obstacles` of an explanation. Missing credit that is not the only refusal is told as a later step. */
+export function obstacleSentences(
+  language: Language,
+  obstacles: readonly Refusal[],
+  currency: string,
+  zone?: string,
+): string[] {
+  const isPayingEnough = obstacles.every((each) => isQuestion(each) || missingCreditOf(each) !== undefined);
+  return obstacles.map((obstacle) => {
+    const missing = missingCreditOf(obstacle);
+    if (missing === undefined || isPayingEnough) return refusalSentence(language, obstacle, currency, zone);
+    const key = obstacle.with?.ifBlack ? "way.credit-later.black" : "way.credit-later";
+    return say(language, key, { missing: formatMoney(language, missing, currency) });
+  });
+}
