@@ -43,7 +43,6 @@ export function SearchPalette() {
       onOptionSubmit={choose}
       withinPortal={false}
       width="min(480px, calc(100vw - 32px))"
-      position="bottom-start"
     >
       <Combobox.Target withExpandedAttribute>
         <TextInput

@@ -182,7 +182,7 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
                       { value: "", label: say("import.column.none") },
                       ...optionsOf("import.field", fields),
                     ]}
-                    comboboxProps={{ width: 260, position: "bottom-start" }}
+                    comboboxProps={{ width: 260 }}
                   />
                 </Table.Th>
               ))}

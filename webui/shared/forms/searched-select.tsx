@@ -42,7 +42,7 @@ export function SearchedSelect({ value, change, data, search, isOptional, ...pro
         return (options as ComboboxItem[]).filter(isFound).slice(0, maxShown);
       }}
       // If the list were in a React portal, a click on a choice would close the popover around this field.
-      comboboxProps={{ keepMounted: false, withinPortal: false, floatingStrategy: "fixed" }}
+      comboboxProps={{ keepMounted: false, withinPortal: false }}
       searchable
       nothingFoundMessage={say("table.none")}
     />

@@ -28,6 +28,18 @@ const ink: MantineColorsTuple = [
   "#0e131c",
 ];
 
+/** The room between an open list and the edge of the screen. */
+const padding = 8;
+
+/**
+ * A list or menu opens on the side where it has room, changes sides when a phone's keyboard takes that room, and
+ * scrolls if neither side is high enough. The larger padding of `flip` lets it notice a list that `size` has shortened.
+ */
+const listProps = {
+  preventPositionChangeWhenVisible: false,
+  middlewares: { flip: { padding: padding + 1 }, shift: { padding, mainAxis: true }, size: { padding } },
+};
+
 export const theme = createTheme({
   primaryColor: "teal",
   primaryShade: 7,
@@ -42,6 +54,17 @@ export const theme = createTheme({
   headings: { fontWeight: "650" },
   components: {
     Card: { defaultProps: { bg: "var(--quoin-card)" } },
+    // Lists and menus are popovers too. A popover is laid out once before its place is known, and unless it is fixed,
+    // that widens the page. A phone then zooms out, and the page jumps.
+    Popover: {
+      defaultProps: {
+        floatingStrategy: "fixed",
+        middlewares: { shift: { padding, crossAxis: true }, size: { padding } },
+      },
+    },
+    Combobox: { defaultProps: { ...listProps, position: "bottom-start" } },
+    Menu: { defaultProps: listProps },
+    Tooltip: { defaultProps: { floatingStrategy: "fixed" } },
     // Older browsers lack the unit of Mantine's own offset.
     ModalRoot: { defaultProps: { yOffset: "5vh" } },
   },

@@ -62,7 +62,7 @@ export function PersonSelect({ label, isBare, chosen, choose, autoFocus, takesCo
       value={chosen ?? null}
       onChange={(login) => choose(login ?? undefined)}
       // Within a popover, a click on a list in a portal would count as a click outside.
-      comboboxProps={{ withinPortal: false, floatingStrategy: "fixed" }}
+      comboboxProps={{ withinPortal: false }}
       autoFocus={autoFocus}
       searchable
       searchValue={typed}

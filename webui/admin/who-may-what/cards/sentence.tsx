@@ -96,7 +96,6 @@ export function Opener({ label, title, children, className = classes.mend, tone,
       shadow="md"
       width={400}
       position="bottom-start"
-      middlewares={{ flip: true, shift: { crossAxis: true, padding: 8 } }}
     >
       <Popover.Target>
         <button
