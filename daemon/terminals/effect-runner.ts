@@ -75,6 +75,8 @@ export class EffectRunner {
   /** The jobs of the running prints, and those whose messages are not stored yet. */
   #confirmed: readonly Confirmation[] = [];
   readonly #untold = new Set<Confirmation>();
+  /** The options that are being stored. Their owner's next list waits for them. */
+  readonly #saving = new Map<UserId, Promise<void>>();
   #pricings = 0;
   /** Set from a sign-in until the first list is fetched. */
   #isOpening = false;
@@ -201,6 +203,7 @@ export class EffectRunner {
             effect.search,
             effect.from,
             effect.field,
+            effect.first,
           );
           return { name: "activities", id, found, total };
         });
@@ -210,6 +213,8 @@ export class EffectRunner {
         return this.#enqueueMessage(effect);
       case "refused":
         return void service.refused({ ...effect, by: toActor(effect.person) }, effect.refusal);
+      case "save-options":
+        return this.#saveOptions(effect);
       case "stop":
       case "leave":
         return this.#signalRelease(effect.release, effect.name);
@@ -258,8 +263,20 @@ export class EffectRunner {
     const collecting = this.#isOpening ? service.collectRests?.(user, terminal) : undefined;
     this.#isOpening = false;
     const freeing = this.reserved.whenFreed(user);
-    if (collecting || freeing) this.#track(Promise.all([collecting, freeing]).then(list));
+    const saving = this.#saving.get(user);
+    if (collecting || freeing || saving) this.#track(Promise.all([collecting, freeing, saving]).then(list));
     else list();
+  }
+
+  #saveOptions({ job, ticket, before, person }: Extract<Effect, { name: "save-options" }>): void {
+    const { service, log } = this.#parts;
+    const saved = service
+      .saveOptions({ job, ticket, by: toActor(person) }, before)
+      .catch((error: unknown) => log.warn("options were not saved", { error, job }));
+    const all = Promise.all([this.#saving.get(person.id), saved]).then(() => {
+      if (this.#saving.get(person.id) === all) this.#saving.delete(person.id);
+    });
+    this.#saving.set(person.id, all);
   }
 
   /** Whether a long list is being priced. Its result is the next input that the state machine has to get. */

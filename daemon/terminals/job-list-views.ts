@@ -46,6 +46,7 @@ import {
   hasSeveralPages,
   listFinishings,
   mayPrintTwoSided,
+  ruledSidesOf,
 } from "./transitions/print-option-transitions.ts";
 import { waysViewOf } from "./ways-out.ts";
 
@@ -180,9 +181,24 @@ function colorsOf(row: Row): Pick<Options, "color" | "offers"> {
   return { color: row.ticket.color, ...(refusal && lacksOnlyColorRight(refusal) ? { offers: "black" } : {}) };
 }
 
+/** Returns the colour and the sides as they will print, whatever the ticket asks for. */
+function printedOptionsOf(row: Row): Pick<Options, "color" | "offers" | "sides" | "imposed"> {
+  const { leavesOut = [] } = offerOf(row) ?? {};
+  const colors = colorsOf(row);
+  const lacksColor = colors.color !== undefined && leavesOut.includes("color");
+  const sides = leavesOut.includes("sides") ? "one-sided" : ruledSidesOf(row);
+  const imposed = [lacksColor && ("color" as const), sides !== row.ticket.sides && ("sides" as const)].filter(
+    (each) => each !== false,
+  );
+  return {
+    ...(lacksColor ? { color: "monochrome" } : colors),
+    ...(mayPrintTwoSided(row) ? { sides } : {}),
+    ...(imposed.length > 0 ? { imposed } : {}),
+  };
+}
+
 const changeableOptions = (row: Row): Partial<Options> => ({
-  ...colorsOf(row),
-  ...(mayPrintTwoSided(row) ? { sides: row.ticket.sides } : {}),
+  ...printedOptionsOf(row),
   ...(listFinishings(row).length > 1
     ? { finishing: row.ticket.finishing ?? "none", finishings: listFinishings(row) }
     : {}),

@@ -12,6 +12,7 @@ import type { Finishing } from "#domain/jobs/options/finishings.ts";
 import type { OptionCapabilities } from "#domain/jobs/options/print-options.ts";
 import type { OmittedOption } from "#domain/jobs/options/ticket-adaptation.ts";
 import type { WayOut } from "#domain/jobs/release-step.ts";
+import { isSameTicket } from "#domain/limits/print-approval.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
@@ -171,6 +172,10 @@ export interface UserSession {
   readonly pricing?: number;
   /** The jobs that are priced one after another, in order. Every other job is priced as if it printed alone. */
   readonly together?: readonly { readonly job: JobId; readonly at?: PrinterName }[];
+  /** The key that last answered a question about a document, and when. */
+  readonly answered?: { readonly key: string; readonly at: number };
+  /** The activity that headed the first list of each kind of question. It stays first, so that no choice moves. */
+  readonly firstChoices?: Readonly<Record<string, string>>;
   /** When a price last changed on its own while the user was looking at it. */
   readonly repricedAt?: number;
   /**
@@ -225,9 +230,9 @@ export function withJobs(
   const existingRows = visit.rows.flatMap((row) => {
     const job = jobsById.get(row.job.id);
     jobsById.delete(row.job.id);
-    // The first printer's late count, or a choice made on a phone, can move the start of a rest.
-    const hasMoved = JSON.stringify(job?.ticket.resumeAt) !== JSON.stringify(row.job.ticket.resumeAt);
-    return job ? [{ ...row, job, ticket: hasMoved ? job.ticket : row.ticket }] : [];
+    if (!job) return [];
+    // The latest change holds: a choice made on a phone, or a printer's late count that moves the start of a rest.
+    return [{ ...row, job, ticket: isSameTicket(job.ticket, row.job.ticket) ? row.ticket : job.ticket }];
   });
   const newRows = [...jobsById.values()]
     .toSorted(

@@ -365,6 +365,8 @@ export type Screen =
   | ({ readonly state: "notice"; readonly problem: Problem; readonly jobs: number } & Header)
   | ({
       readonly state: "releasing";
+      /** Set while a question may still come. Nothing prints yet, and no screen may say that it does. */
+      readonly preparing?: true;
       /** The first of the confirmed documents that was refused. */
       readonly refused?: { readonly title: string; readonly problem: Problem };
     } & ProgressView &
@@ -379,6 +381,7 @@ export type Screen =
       Header)
   | ({
       readonly state: "price-changed";
+      readonly job?: JobId;
       readonly title: string;
       readonly printer: PrinterName;
       readonly before: Money;
@@ -397,6 +400,8 @@ export type Screen =
    */
   | ({
       readonly state: "question";
+      /** Tells apart the questions about documents of the same title. */
+      readonly job?: JobId;
       readonly title: string;
       readonly copies?: true;
       readonly text: string;
@@ -439,6 +444,8 @@ export interface Options {
   readonly offers?: "color" | "black";
   readonly color?: ColorMode;
   readonly sides?: Sides;
+  /** The options whose value a rule or the printer has decided, against what the document asks for. */
+  readonly imposed?: readonly ("color" | "sides")[];
   readonly otherPrinter: boolean;
   readonly finishing?: Finishing;
   readonly finishings?: readonly Finishing[];
@@ -465,5 +472,8 @@ export interface ChoiceEntry {
 /** Says whether a screen, or the one that its countdown covers, has turned somebody away. */
 export const saysInUse = (screen: Screen): boolean =>
   "inUse" in (screen.state === "countdown" ? screen.under : screen);
+
+export const isPreparing = (screen: Screen): boolean =>
+  screen.state === "releasing" && screen.preparing === true;
 
 export type ScreenOf<S extends Screen["state"]> = Extract<Screen, { readonly state: S }>;

@@ -52,7 +52,7 @@ import {
 import { pageCountOf } from "./transitions/print-option-transitions.ts";
 import { mayStop, resultEndOf } from "./transitions/printing-transitions.ts";
 import { resumeQuestionOf } from "./transitions/rest-transitions.ts";
-import { findEarlierChoice } from "./transitions/run-questions.ts";
+import { findEarlierChoice, mayAsk } from "./transitions/run-questions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { buildWalkUpScreen } from "./walk-up/walk-up-screen.ts";
 
@@ -204,7 +204,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
     case "notice":
       return { state: "notice", problem: state.problem, jobs: visit.rows.length, ...header };
     case "releasing":
-      return { state: "releasing", ...progressView(state.run), ...refusedView(state.run), ...header };
+      return { state: "releasing", ...releasingView(state), ...header };
     case "stopped":
       return stoppedView(state, header);
     case "price-changed":
@@ -279,6 +279,7 @@ function priceChangeView({ visit, order, total, effect, cutOff }: StateNamed<"pr
   const purse = effect === undefined ? undefined : purseOfEffect(effect);
   const paidBy = purse === purseOfEffect(order.effect ?? "") ? undefined : standingOf(visit, purse);
   return {
+    job: order.job,
     title: titleFor(visit.person, order.title),
     printer: order.printer,
     before: order.shown ?? total,
@@ -292,6 +293,7 @@ function questionView(state: StateNamed<"question">) {
   const { visit, order, text, doubt } = state;
   const earlier = findEarlierChoice(state);
   return {
+    job: order.job,
     title: titleFor(visit.person, order.title),
     text,
     ...defined({ price: order.shown, doubt, same: earlier && labelActivity(earlier.choice) }),
@@ -437,9 +439,14 @@ function progressView(run: PrintRun): ProgressView {
   };
 }
 
-function refusedView({ person, ended }: PrintRun): Pick<ScreenOf<"releasing">, "refused"> {
+function releasingView(state: StateNamed<"releasing">): Omit<ScreenOf<"releasing">, "state" | keyof Header> {
+  const { person, ended } = state.run;
   const first = ended.find((each) => "problem" in each);
-  return first ? { refused: { title: titleFor(person, first.order.title), problem: first.problem } } : {};
+  return {
+    ...progressView(state.run),
+    ...(mayAsk(state) ? { preparing: true } : {}),
+    ...(first ? { refused: { title: titleFor(person, first.order.title), problem: first.problem } } : {}),
+  };
 }
 
 function resultView(

@@ -75,6 +75,7 @@ import {
   releasingMoves,
   resultEndOf,
 } from "./transitions/printing-transitions.ts";
+import { repeatsAnswer } from "./transitions/run-questions.ts";
 import { signingInMoves, yieldToCode } from "./transitions/sign-in-transitions.ts";
 import { applyTouch, isBackKey, priceOtherColor } from "./transitions/touch-transitions.ts";
 import { Transition, type TransitionTable } from "./transitions/transition.ts";
@@ -144,6 +145,7 @@ export function stepSession(
   const turn = new Transition(input.name === "tick" ? withoutTimer(session) : session, now, isWatched);
   const answered = applyQuestionInput(turn, session.state, input);
   if (answered) return finishStep(turn, answered);
+  if (repeatsAnswer(session.state, input, now)) return finishStep(turn, session.state);
   if (input.name === "card") return handleCard(turn, input.number);
   if (input.name === "unusable-card") return finishStep(turn, handleUnusableCard(turn, input));
   if (input.name === "stay") return finishStep(turn, keepAlive(session.state, now));

@@ -390,6 +390,8 @@ export type Effect =
       readonly from: number;
       /** If set, fetches the values of this custom field instead. */
       readonly field?: string;
+      /** The activity to list first, in place of the one that was chosen last. */
+      readonly first?: string;
     }
   /** Prints `order`, once it and the jobs that follow it in its run are all reserved. */
   | {
@@ -410,6 +412,14 @@ export type Effect =
       readonly printer: PrinterName;
       readonly ticket: Ticket;
       readonly refusal: Refusal;
+      readonly person: Person;
+    }
+  /** Stores the options that were chosen for a job, if it still waits with the options `before`. */
+  | {
+      readonly name: "save-options";
+      readonly job: JobId;
+      readonly ticket: Ticket;
+      readonly before: Ticket;
       readonly person: Person;
     }
   | { readonly name: "stop"; readonly release: number }

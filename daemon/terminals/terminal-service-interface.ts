@@ -92,9 +92,15 @@ export interface TerminalService {
   elsewhere(job: JobId, ticket: Ticket, here: readonly PrinterName[]): OtherPrinter | undefined;
   /**
    * Lists nine of the activities that a user is allowed to choose, starting at offset `from`. The most
-   * recently chosen come first. If `field` names a custom field, lists that field's values instead.
+   * recently chosen comes first, unless `first` names another. If `field` names a custom field, lists that field's values instead.
    */
-  activities(of: ActivityOwner, search: string, from: number, field?: string): Answer<"activities-of">;
+  activities(
+    of: ActivityOwner,
+    search: string,
+    from: number,
+    field?: string,
+    first?: string,
+  ): Answer<"activities-of">;
   /** Messages for the user, oldest first. */
   messages(user: UserId, terminalName: TerminalName): readonly Message[];
   confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
@@ -127,6 +133,8 @@ export interface TerminalService {
     request: Pick<ReleaseRequest, "job" | "printer" | "ticket" | "by">,
     refusal: Refusal,
   ): Promise<unknown>;
+  /** Stores a job's options, if it still waits with the options `before`. */
+  saveOptions(request: Pick<ReleaseRequest, "job" | "ticket" | "by">, before: Ticket): Promise<unknown>;
   deleteJob(job: JobId, by: Actor): Promise<unknown>;
   /** Lists the user's printed documents that can be printed again, newest first. */
   kept?(user: UserId, terminal: Terminal): readonly KeptDocument[];

@@ -12,7 +12,7 @@ import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.
 import type { UserSession } from "./job-selection.ts";
 import { isCopierOpen, takesCoins } from "./open-copier.ts";
 import { findPreviewableJob, type PreviewableJob } from "./previewable-job.ts";
-import type { Screen, ScreenOf } from "./screen.ts";
+import { isPreparing, type Screen, type ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
 import {
@@ -68,6 +68,8 @@ export interface TerminalHandle {
   giveBack(): void;
   /** Shows for a few seconds that this queue prints here, if the terminal is idle. */
   identify(queue: QueueName): void;
+  /** Resolves once confirmed documents are asked about or begin to print, or after a short time at most. */
+  prepared(): Promise<void>;
   screen(): Screen;
   signedIn(): UserId | undefined;
   /** The job whose sides the screen may show now, with the printer and the options chosen for it. */
@@ -96,6 +98,9 @@ export const pageMs = 2_500;
 
 /** Changes are debounced for this long, because they often come in bursts, such as from a run of jobs. */
 const debounceMs = 100;
+
+/** A printer that is asleep can delay a release for longer than a browser should wait for its page. */
+const maxPreparingMs = 2_000;
 
 /** States in which money just paid by bank card might still be spent on prints or copies. */
 const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
@@ -280,6 +285,16 @@ class TerminalShell implements TerminalHandle {
 
   identify(queue: QueueName): void {
     this.#dispatch({ name: "identify", queue });
+  }
+
+  async prepared(): Promise<void> {
+    if (!isPreparing(this.screen())) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancel = this.#parts.clock.after(maxPreparingMs, resolve);
+    const unfollow = this.follow(() => isPreparing(this.screen()) || resolve());
+    await promise;
+    cancel();
+    unfollow();
   }
 
   screen(): Screen {

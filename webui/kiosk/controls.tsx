@@ -7,12 +7,22 @@ import { HasKeypadContext, usePress } from "./input/keys.ts";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
 
+interface TouchButtonProps extends UnstyledButtonProps, ElementProps<"button"> {
+  /** Set for a key that people press several times in a row, such as a digit. */
+  readonly repeats?: boolean;
+}
+
 /**
  * A button that does not take the keyboard focus when it is touched. Otherwise a later Enter on a physical
- * keypad would press that button again.
+ * keypad would press that button again. It ignores the second half of a double tap, even if the first was on a
+ * button that is gone.
  */
-export const TouchButton = (props: UnstyledButtonProps & ElementProps<"button">) => (
-  <UnstyledButton onMouseDown={(event) => event.preventDefault()} {...props} />
+export const TouchButton = ({ repeats = false, onClick, ...props }: TouchButtonProps) => (
+  <UnstyledButton
+    onMouseDown={(event) => event.preventDefault()}
+    onClick={(event) => (repeats || event.detail < 2) && onClick?.(event)}
+    {...props}
+  />
 );
 
 interface KeyButtonProps {

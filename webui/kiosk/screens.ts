@@ -50,6 +50,9 @@ export const stageOf = (screen: KioskScreen): string => {
   if (screen.state === "pages") return `pages ${screen.from}`;
   if (screen.state === "payer") return `payer ${screen.page}`;
   if (screen.state === "choices") return `choices ${screen.option} ${screen.page}`;
+  if (screen.state === "question") return `question ${screen.job} ${screen.text} ${!screen.choices}`;
+  if (screen.state === "price-changed") return `price-changed ${screen.job}`;
+  if (screen.state === "releasing" && screen.preparing) return "preparing";
   if (showsCopier(screen)) return "copier";
   if (screen.state === "told") return `told ${screen.place}`;
   return signInStates.has(screen.state) ? "door" : screen.state;

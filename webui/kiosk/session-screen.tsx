@@ -9,13 +9,13 @@ import { JobScreen, NumberEntryScreen } from "./jobs/job.tsx";
 import { EmptyList, JobListScreen } from "./jobs/list.tsx";
 import { PayerScreen } from "./jobs/payer.tsx";
 import { PrinterChoice } from "./jobs/printer-choice.tsx";
-import { PrintingScreen, RestScreen, StoppedScreen } from "./jobs/printing.tsx";
+import { PreparingScreen, PrintingScreen, RestScreen, StoppedScreen } from "./jobs/printing.tsx";
 import { QuestionScreen } from "./jobs/question.tsx";
 import { ResultScreen } from "./jobs/result.tsx";
 import { CardSaleScreen } from "./money/card-sale.tsx";
 import { CardPaymentScreen, ChangeScreen } from "./money/paying.tsx";
 import { MessageScreen, NoticeScreen, OpeningScreen } from "./notice.tsx";
-import type { KioskView, Remedy, SessionState } from "./screens.ts";
+import { type KioskView, type Remedy, type SessionState, stageOf } from "./screens.ts";
 import { useServices } from "./services.tsx";
 
 const SecretScreen = lazyComponent(() => import("./jobs/unlock-document.tsx").then((file) => file.default));
@@ -108,13 +108,13 @@ function Body({ screen, view, services, remedy, choose }: BodyProps) {
     case "notice":
       return <NoticeScreen screen={screen} />;
     case "releasing":
-      return <PrintingScreen screen={screen} />;
+      return screen.preparing ? <PreparingScreen /> : <PrintingScreen screen={screen} />;
     case "stopped":
       return <StoppedScreen screen={screen} />;
     case "price-changed":
       return <PriceChangedScreen screen={screen} />;
     case "question":
-      return <QuestionScreen screen={screen} />;
+      return <QuestionScreen key={stageOf(screen)} screen={screen} />;
     case "result":
       return <ResultScreen screen={screen} />;
     default:

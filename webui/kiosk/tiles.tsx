@@ -54,6 +54,7 @@ export function Tiles({ columns = "one", isTall = false, children }: TilesProps)
             icon={IconChevronUp}
             label={say("kiosk.list.previous")}
             disabled={page === 0}
+            repeats
             act={() => setAnchor((page - 1) * perPage)}
           />
           {rows > 2 && <span>{`${page + 1}/${pages}`}</span>}
@@ -61,6 +62,7 @@ export function Tiles({ columns = "one", isTall = false, children }: TilesProps)
             icon={IconChevronDown}
             label={say("kiosk.list.next")}
             disabled={page === pages - 1}
+            repeats
             act={() => setAnchor((page + 1) * perPage)}
           />
         </div>
@@ -148,10 +150,17 @@ interface IconKeyProps {
   readonly label: string;
   readonly act: () => void;
   readonly disabled?: boolean;
+  readonly repeats?: boolean;
 }
 
-export const IconKey = ({ icon: Picture, label, act, disabled = false }: IconKeyProps) => (
-  <TouchButton className={tiles.iconKey} aria-label={label} disabled={disabled} onClick={act}>
+export const IconKey = ({ icon: Picture, label, act, disabled = false, repeats = false }: IconKeyProps) => (
+  <TouchButton
+    className={tiles.iconKey}
+    aria-label={label}
+    disabled={disabled}
+    repeats={repeats}
+    onClick={act}
+  >
     <Picture aria-hidden />
   </TouchButton>
 );

@@ -72,7 +72,7 @@ export function findInterruption(
     return undefined;
   if (stoppedBy && !isBreakdown(evidence) && reservation.order === undefined) return undefined;
   const order = outputOrderOf(toBilledFacts(reservation.facts, ticket), ticket);
-  const printed = toWholeSheets(order, verdict.impressions);
+  const printed = countFinishedSides(reservation, verdict.impressions);
   const countedSheets = sheets + (firstBatch?.sheets ?? 0);
   const hasCount = verdict.review === undefined && !reservation.facts.estimated;
   // Calibration tells how a printer counts backs, copies and A3. It is not needed for a job that has none of
@@ -89,6 +89,12 @@ export function findInterruption(
   const isOrderKnown = !resumable.anyOrder || source === "paper-log";
   return { printed, isProven: hasCount && isExact && isOrderKnown && !lacksSheet && !isMiscounted };
 }
+
+/** Leaves out of a stopped print's count the front of a sheet that lacks its back, as its settlement will. */
+export const countFinishedSides = ({ facts, ticket, quote }: Reservation, counted: number): number =>
+  counted < quote.impressions
+    ? toWholeSheets(outputOrderOf(toBilledFacts(facts, ticket), ticket), counted)
+    : counted;
 
 const countReportedSides = ({ impressions = 0, firstBatch }: Evidence): number =>
   impressions + (firstBatch?.impressions ?? 0);

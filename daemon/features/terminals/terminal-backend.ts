@@ -1,13 +1,15 @@
 // The service behind a terminal: signs users in, lists and prices their jobs, releases and deletes.
 import type { Accounting } from "#accounting.ts";
 import { hasPermission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { listOmissions } from "#domain/jobs/driver-passthrough.ts";
-import type { Job } from "#domain/jobs/job.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
+import { isSameTicket } from "#domain/limits/print-approval.ts";
 import type { User } from "#domain/people/user.ts";
 import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
 import { displayName, type Terminal } from "#domain/printers/printing.ts";
@@ -218,12 +220,13 @@ export function createTerminalService({
     },
     elsewhere: (job, ticket, localPrinters) =>
       findOtherPrinter(accounting, monitor, job, ticket, localPrinters),
-    activities: (subject, search, from, field) => {
+    activities: (subject, search, from, field, first) => {
       if (field !== undefined) return searchFieldChoices(accounting, field, search, from);
       const user =
         "user" in subject ? subject.user : accounting.query({ name: "job", id: subject.job })?.sender.user;
       if (user === undefined) return { activities: [], total: 0 };
-      return accounting.query({ name: "activities-of", user, search, from, limit: choicesOnPage });
+      const page = { search, from, limit: choicesOnPage, ...defined({ first }) };
+      return accounting.query({ name: "activities-of", user, ...page });
     },
     messages: (user, place) => [
       ...binding.question(place, user),
@@ -257,6 +260,11 @@ export function createTerminalService({
     tellOwner: (request, refusal) => releases.tellOwner(request, refusal),
     refused: (request, refusal) => releases.refused(request, refusal),
     unlock: (job, secret, by, isSignedIn) => locks.unlock(job, secret, by, isSignedIn),
+    saveOptions: async (request, before) => {
+      const job = accounting.query({ name: "job", id: request.job });
+      if (job && isHeld(job) && isSameTicket(job.ticket, before))
+        await accounting.execute({ name: "change-job", ...request });
+    },
     deleteJob: (job, by) =>
       accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     kept: (user, terminal) => filterJobsForTerminal(accounting, kept.list(user), terminal),

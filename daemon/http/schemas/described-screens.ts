@@ -183,6 +183,10 @@ const options = z.object({
   offers: z.enum(["color", "black"]).exactOptional().describe("The change of colour that the screen offers."),
   color: colorMode.exactOptional(),
   sides: sides.exactOptional(),
+  imposed: z
+    .array(z.enum(["color", "sides"]))
+    .exactOptional()
+    .describe("The options whose value a rule or the printer has decided."),
   otherPrinter: z.boolean(),
   finishing: z.enum(finishings).exactOptional(),
   finishings: z.array(z.enum(finishings)).exactOptional(),
@@ -462,6 +466,7 @@ const plainScreens = [
     ...stateField("releasing"),
     ...person,
     ...progress,
+    preparing: optionalFlag.describe("A question may still come, and nothing prints yet."),
     refused: z.object({ title: z.string(), problem }).exactOptional(),
   }),
   z.object({
@@ -474,6 +479,7 @@ const plainScreens = [
   }),
   z.object({
     ...stateField("question"),
+    job: optionalString,
     ...personAndTitle,
     text: z.string(),
     price: optionalMoney,
@@ -486,6 +492,7 @@ const plainScreens = [
   }),
   z.object({
     ...stateField("price-changed"),
+    job: optionalString,
     ...personAndTitle,
     printer: z.string(),
     before: moneyOut,

@@ -15,6 +15,7 @@ import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reserv
 import type { DocumentFormat, Ticket } from "#domain/jobs/document.ts";
 import { isHeld, type Job, type JobDocument, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf, isFirstPart } from "#domain/jobs/job-parts.ts";
+import { countFinishedSides } from "#domain/jobs/job-rest.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -126,6 +127,12 @@ export interface ReleaseDeps extends SettlementDeps, Pick<PileDeps, "isAnswering
   readonly documents?: Pick<RemoteDocuments, "bring" | "leave">;
   readonly box: BoxId;
 }
+
+const toResumable = (reservation: Reservation, { impressions, ...progress }: Progress): Progress => ({
+  ...progress,
+  ...defined({ impressions: impressions && countFinishedSides(reservation, impressions) }),
+  resumable: true,
+});
 
 /**
  * Starts the prints of released jobs at this box, at most one at a time for each job. It follows each print
@@ -308,7 +315,8 @@ export class Releases {
     const turn = isAhead ? Promise.withResolvers<void>() : undefined;
     stop.signal.addEventListener("abort", () => turn?.resolve());
     const progress = (update: Progress): void => {
-      latest = update.state === "stopped" && reservation.resumable ? { ...update, resumable: true } : update;
+      latest =
+        update.state === "stopped" && reservation.resumable ? toResumable(reservation, update) : update;
       for (const listener of listeners) listener(latest);
     };
     const done = this.#print(

@@ -10,6 +10,7 @@ import {
   withPrice,
 } from "#words/money/offered-pages.ts";
 import { paidBySentence, payerLabel } from "#words/money/purses.ts";
+import { hintSentences } from "#words/printing/document-hints.ts";
 import { missingSentence } from "#words/printing/photocopy-sentences.ts";
 import { wayLabel, whereToPaySentence } from "#words/printing/release-steps.ts";
 import { shortAddressText } from "#words/short-address.ts";
@@ -145,13 +146,13 @@ function listWarnings(screen: ReviewScreen, viewer: PanelViewer): string[] {
   const ways =
     screen.state === "job" && !screen.cards && !screen.slot && !screen.takesCoins ? (screen.ways ?? []) : [];
   const warnings = [
-    ...rows.map(({ refusal }) => refusal && problemText(viewer, refusal)),
+    ...hintSentences(viewer, rows, ({ refusal }) => (refusal ? [problemText(viewer, refusal)] : [])),
     missing !== undefined && missingSentence(viewer, screen, missing),
     missing !== undefined && usable && usableText(viewer, usable),
     covered && say("screen.covered", { n: covered.count, of: rows.length, total: money(covered.total) }),
     ...ways.map(({ change }) => change.way === "add-credit" && whereToPaySentence(language, change)),
     exceedOfferTogether(rows) && say("offer.together"),
-    ...rows.flatMap(({ offer: _, ...row }) => outlookTexts(viewer, row)),
+    ...hintSentences(viewer, rows, ({ offer: _, ...row }) => outlookTexts(viewer, row)),
     ...(rows.some(({ offer }) => offer?.beyond) ? offerSentences(viewer, sumOffered(rows)) : []),
     rows.some(({ checking }) => checking) && say("screen.examining.hint"),
   ];

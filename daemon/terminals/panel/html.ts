@@ -6,6 +6,8 @@ import type { DocumentRow, Field, Optional, PanelKey, PanelPage } from "./page.t
 export interface PageFrame {
   readonly language: string;
   readonly reload?: { readonly seconds: number; readonly address: string } | undefined;
+  /** Set for a page that a key has led to. It ignores touches for a moment, such as the second of a double tap. */
+  readonly isSettling?: boolean;
   readonly form?: { readonly address: string; readonly token: string; nameOf(key: PanelKey): string };
 }
 
@@ -29,6 +31,8 @@ input.long { font-size: 18px; }
 .top p { color: #1a2332; font-weight: bold; }
 .top input { height: 60px; border: 0; color: #0b5f59; font-size: 20px; font-weight: normal; text-align: right; }
 .body { height: 320px; padding: 0 96px; }
+.question { vertical-align: bottom; }
+.question .keys { margin-bottom: 12px; }
 .good { color: #1b5626; font-weight: bold; }
 .keys, .entry, .progress { margin-top: 20px; }
 .keys td, .entry td { padding: 4px 8px 4px 0; vertical-align: bottom; }
@@ -47,7 +51,11 @@ input.long { font-size: 18px; }
 .list input { height: 64px; border-color: #0b5f59; color: #0b5f59; }
 .foot td { height: 94px; padding: 0 16px; border-top: 1px solid #d6d2c9; background: #fff; }
 .foot td.between { padding: 0; }
-.foot input.prints { border-color: #0b5f59; background: #0b5f59; color: #fff; }`;
+.foot input.prints { border-color: #0b5f59; background: #0b5f59; color: #fff; }
+.settling { position: fixed; top: 0; left: 0; width: 100%; height: 100%; visibility: hidden;
+  -webkit-animation: settling 0.4s; animation: settling 0.4s; }
+@-webkit-keyframes settling { from, to { visibility: visible; } }
+@keyframes settling { from, to { visibility: visible; } }`;
 
 /** Texts with more characters than these are set smaller, because a copier's panel may be unable to scroll. */
 const maxLarge = { heading: 32, title: 36, key: 26, detail: 42, sentences: 180 } as const;
@@ -85,7 +93,7 @@ export function writePanelHtml(page: PanelPage, frame: PageFrame): string {
 ${reload ? `<meta http-equiv="refresh" content="${reload.seconds}; url=${text(reload.address)}" />` : ""}
 <title>Quoin</title><style type="text/css">${style}</style></head><body>
 ${parts.map((part) => (form ? writeForm(part, form) : part)).join("\n")}
-</body></html>`;
+${frame.isSettling ? '<div class="settling"></div>' : ""}</body></html>`;
 }
 
 const writeForm = (content: string, { address, token }: NonNullable<PageFrame["form"]>): string =>
@@ -122,7 +130,7 @@ function writeBody(page: PanelPage, frame: PageFrame): string {
     table("keys", pairs),
     progress && writeProgress(progress.done, progress.of),
   ];
-  return `<td class="body${isDense ? " dense" : ""}">${parts.filter(Boolean).join("\n")}</td>`;
+  return `<td class="body${isDense ? " dense" : ""}${page.isQuestion ? " question" : ""}">${parts.filter(Boolean).join("\n")}</td>`;
 }
 
 function writeField({ name, label, isHidden }: Field, showsLabel: boolean): string {

@@ -63,6 +63,8 @@ export interface PanelPage {
   readonly entry?: Optional<{ readonly fields: readonly Field[]; readonly key: PanelKey }>;
   readonly documents?: readonly DocumentRow[];
   readonly choices?: readonly PanelKey[];
+  /** Sets the choices at the bottom, where they keep their places whatever the length of the heading. */
+  readonly isQuestion?: true;
   readonly progress?: Optional<{ readonly done: number; readonly of: number }>;
   /** The top bar, and the three places of the foot. */
   readonly title?: string;

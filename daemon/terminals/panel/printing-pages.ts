@@ -27,6 +27,7 @@ import {
 export function printingPage(screen: ScreenOf<"releasing">, viewer: PanelViewer): PanelPage {
   const { say, language } = viewer;
   const { impressions, expected, place, of, progress } = screen;
+  if (screen.preparing) return { heading: say("screen.checking") };
   if (screen.stopping)
     return { heading: say("kiosk.stopping"), sentences: [say("screen.releasing.stopping")] };
   return {

@@ -103,22 +103,21 @@ export function questionPage(screen: ScreenOf<"question">, viewer: PanelViewer):
   const hasMore = total > choices.length;
   const label = say(text === "" ? "kiosk.activity.search" : "kiosk.field.type");
   const answers = numberChoices(choices.map((choice) => activityLabel(language, choice)));
+  const keys = [...answers, hasMore && choices.length > 0 && keypadKey(say("kiosk.activity.more"), "0")];
+  const decline = keypadKey(say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep"), "*");
+  // The foot's middle key turns the page if there are several. Its right key is never one that declines.
+  const isPaged = offerChoices(keys, viewer).middle !== undefined;
   return {
+    isQuestion: true,
     heading,
     sentences: [search !== undefined && choices.length === 0 && say("kiosk.activity.none", { search })],
     entry: (hasMore || search !== undefined) && {
       fields: [{ name: "typed", label }],
       key: { label, action: { on: "search" } },
     },
-    ...offerChoices(
-      [
-        same !== undefined && keypadKey(sameChoiceText(language, same), "#"),
-        ...answers,
-        hasMore && choices.length > 0 && keypadKey(say("kiosk.activity.more"), "0"),
-      ],
-      viewer,
-    ),
-    right: keypadKey(say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep"), "*"),
+    middle: decline,
+    ...offerChoices([...keys, isPaged && decline], viewer),
+    right: same !== undefined && keypadKey(sameChoiceText(language, same), "#"),
   };
 }
 

@@ -8,6 +8,7 @@ import {
   sumOffered,
   totalOrOfferedText,
 } from "#words/money/offered-pages.ts";
+import { hintSentences } from "#words/printing/document-hints.ts";
 import { colorSentence, missingSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { shortAddressText } from "#words/short-address.ts";
 import type { Options, RowView, ScreenOf } from "../screen.ts";
@@ -22,7 +23,7 @@ import {
   type Viewer,
 } from "../viewer.ts";
 import { wordingOf } from "../walk-up/walk-up-text.ts";
-import { alignLeft, alignRight, cellWidth, textColumns, wrapToCells } from "./cell-text.ts";
+import { alignLeft, alignRight, cellWidth, sanitizeText, textColumns, wrapToCells } from "./cell-text.ts";
 import { summarizeOptions } from "./option-text.ts";
 import { activityLines, payerLines } from "./payer-text.ts";
 import { wayTexts } from "./ways-text.ts";
@@ -175,12 +176,10 @@ export function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[
       ),
       ...(row.refusal ? wrapToCells(problemText(viewer, row.refusal), textColumns) : []),
     ]),
-    ...new Set(
-      [
-        ...offerSentences(viewer, sumOffered(rows)),
-        ...rows.flatMap(({ offer: _, ...row }) => outlookTexts(viewer, row)),
-      ].flatMap((line) => wrapToCells(line, textColumns)),
-    ),
+    ...[
+      ...offerSentences(viewer, sumOffered(rows)),
+      ...hintSentences(viewer, rows, ({ offer: _, ...row }) => outlookTexts(viewer, row)),
+    ].flatMap((line) => wrapToCells(sanitizeText(line), textColumns)),
     ...(rows.some((row) => row.checking)
       ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)]
       : []),

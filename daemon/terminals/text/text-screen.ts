@@ -169,6 +169,7 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
     case "deleting":
       return deletingLines(screen, viewer);
     case "releasing":
+      return screen.preparing ? text(say(language, "screen.checking")) : printingLines(screen, viewer);
     case "stopped":
       return printingLines(screen, viewer);
     case "price-changed":
@@ -275,12 +276,12 @@ function idleLines(
 
 const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] => [
   ...wrapToCells(questionText(screen, viewer), textColumns),
-  ...(screen.same === undefined
-    ? []
-    : [`  #  ${alignLeft(sameChoiceText(viewer.language, screen.same), textColumns - 5)}`]),
   ...(screen.choices ?? []).map(
     (choice, i) => `  ${i + 1}  ${alignLeft(activityLabel(viewer.language, choice), textColumns - 5)}`,
   ),
+  ...(screen.same === undefined
+    ? []
+    : [`  #  ${alignLeft(sameChoiceText(viewer.language, screen.same), textColumns - 5)}`]),
 ];
 
 /**

@@ -14,6 +14,7 @@ import {
 } from "#words/money/offered-pages.ts";
 import { activityLabel, payerLabel, sameChoiceText } from "#words/money/purses.ts";
 import { confirmationSentence, copyQuestionSentences } from "#words/printing/copy-question.ts";
+import { groupByHint } from "#words/printing/document-hints.ts";
 import { colorSentence, insertSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
@@ -99,7 +100,7 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
       if (screen.voucher && screen.digits === 0) return walkUpPages(screen, viewer);
       return [[say(language, "pad.code", { dots: digitDots(screen.digits) }), say(language, "pad.entry")]];
     case "checking":
-      return [[say(language, "pad.checking.1"), say(language, "pad.checking.2")]];
+      return checkingPages(viewer);
     case "pin":
       return pinPages(screen, viewer);
     case "message":
@@ -140,6 +141,7 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
     case "deleting":
       return [deletingPage(screen, viewer)];
     case "releasing":
+      return screen.preparing ? checkingPages(viewer) : printingPages(screen, viewer);
     case "stopped":
       return printingPages(screen, viewer);
     case "price-changed":
@@ -156,6 +158,10 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
       return unreachable(screen);
   }
 }
+
+const checkingPages = ({ language }: Viewer): TwoLines[] => [
+  [say(language, "pad.checking.1"), say(language, "pad.checking.2")],
+];
 
 function pinPages(screen: ScreenOf<"pin">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
@@ -491,7 +497,9 @@ function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const { rows, covered, missing } = screen;
   const refused = rows.filter((row) => row.refusal);
-  const outlooks = rows.flatMap(({ offer: _, ...row }) => outlookPages(row, viewer));
+  const outlooks = groupByHint(viewer, rows, ({ offer: _, ...row }) => [outlookPages(row, viewer)]).flatMap(
+    ({ hint, names }) => (hint.length > 0 && names ? [...sentencePages(names), ...hint] : hint),
+  );
   const ready = screen.impressions > 0 && (missing === undefined || covered !== undefined);
   const remove = say(language, screen.digitsChoose ? "pad.choose" : "pad.delete");
   const paid = covered ?? {
@@ -504,9 +512,7 @@ function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
     ...sizeWarningPages(rows, viewer),
     ...(exceedOfferTogether(rows) ? sentencePages(say(language, "offer.together")) : []),
     ...offerSentences(viewer, sumOffered(rows)).flatMap((sentence) => sentencePages(sentence)),
-    ...outlooks.filter(
-      (page, place) => outlooks.findIndex((other) => other.join() === page.join()) === place,
-    ),
+    ...outlooks,
     ...(ready
       ? [
           amountPage(say(language, "pad.covered", { n: paid.count, of: rows.length }), paid.total, viewer),

@@ -20,15 +20,14 @@ export function toActivityQuestion(
 ): State | undefined {
   const [order] = row && mayChangeActivity(row) ? orderOf(row) : [];
   if (!order || turn.background.length >= maxBackgroundRuns) return undefined;
+  const asked = { visit: closeCopier(clearSelection(visit)), order, refusal: refuse("activity-needed") };
   return {
     name: "question",
-    visit: closeCopier(clearSelection(visit)),
+    ...asked,
     run: { person: visit.person, left: [], ended: [] },
-    order,
     place: 0,
-    refusal: refuse("activity-needed"),
     text: "",
-    activities: searchActivities(turn, order.job, { search: "", from: 0 }),
+    activities: searchActivities(turn, asked),
     since: turn.now,
   };
 }

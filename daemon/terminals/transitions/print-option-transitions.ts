@@ -10,6 +10,7 @@ import {
 } from "#domain/jobs/document.ts";
 import { lockOf } from "#domain/jobs/job.ts";
 import { type Finishing, finishings } from "#domain/jobs/options/finishings.ts";
+import { withDuplex } from "#domain/limits/print-rule.ts";
 import {
   atNextPrinter,
   offerOf,
@@ -130,7 +131,9 @@ function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
     case "2":
       return hasColor(row) ? toggleColor(row) : undefined;
     case "3":
-      return mayPrintTwoSided(row) ? { ...ticket, sides: nextInCycle(sidesCycle, ticket.sides) } : undefined;
+      return mayPrintTwoSided(row)
+        ? { ...ticket, sides: nextInCycle(sidesCycle, ruledSidesOf(row)) }
+        : undefined;
     case "6":
       return { ...ticket, finishing: nextInCycle(listFinishings(row), ticket.finishing ?? "none") };
     case "8":
@@ -153,6 +156,10 @@ export function toggleColor(row: Row): Ticket | undefined {
     return offerOf(row)?.keepsColor ? { ...ticket, asSent: true } : undefined;
   return { ...ticket, color: ticket.color === "monochrome" ? "auto" : "monochrome" };
 }
+
+/** Returns the sides that a job asks for, once the print rules have changed them. */
+export const ruledSidesOf = (row: Row): Sides =>
+  (ruledChangesOf(row).includes("two-sided") ? withDuplex(row.ticket) : row.ticket).sides;
 
 export const sidesCycle: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
 /**

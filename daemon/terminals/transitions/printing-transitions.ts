@@ -11,7 +11,6 @@ import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
 import { isStuck, waitsForTrouble } from "#domain/printers/state-reasons.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { ConfirmedJob } from "../confirmed-job.ts";
-import { withFoundActivities } from "../found-activities.ts";
 import {
   atCheapestPrinter,
   chosenRows,
@@ -39,6 +38,7 @@ import {
   type State,
   type StateNamed,
   stopGiveUpMs,
+  type TerminalKey,
 } from "../states-and-timeouts.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import { openCopier } from "./copier-transitions.ts";
@@ -50,10 +50,11 @@ import {
   askAbout,
   findRefusedJob,
   turnChoices,
+  withChoices,
   withSearch,
   withTerms,
 } from "./run-questions.ts";
-import { yieldToCode } from "./sign-in-transitions.ts";
+import { isDigit, yieldToCode } from "./sign-in-transitions.ts";
 import { isLeftUnasked, type Transition, type TransitionTable, toKept } from "./transition.ts";
 
 /** Starts releasing the user's jobs, one after another. The copier closes until they ask for it again. */
@@ -134,6 +135,9 @@ function advanceRun(turn: Transition, visit: UserSession, run: PrintRun): State 
   if (next) return { name: "releasing", visit, run: next };
   return turn.fetch({ name: "result", visit, run, since: turn.now, automatic: run.byCard ?? false });
 }
+
+const advanceAfterAnswer = (turn: Transition, visit: UserSession, key: TerminalKey, run: PrintRun): State =>
+  advanceRun(turn, { ...visit, answered: { key, at: turn.now } }, run);
 
 type Outcome =
   | { readonly settled: Extract<RunJobOutcome, { settled: unknown }>["settled"] }
@@ -336,24 +340,22 @@ export const releasingMoves: TransitionTable<
       const isOver = run.left.length === 0 && !run.ended.some(isLeftUnasked);
       const again = isOver ? restartSelection(withoutPrinted(visit, run), key) : undefined;
       if (again) return turn.fetch(again);
-      if (key === "back") return advanceRun(turn, visit, skipped);
-      if (key !== "enter" || turn.now < since + readingMs) return state;
-      return advanceRun(turn, visit, withTerms(state, state));
+      if ((key !== "enter" && key !== "back") || turn.now < since + readingMs) return state;
+      return advanceAfterAnswer(turn, visit, key, key === "back" ? skipped : withTerms(state, state));
     },
   },
   question: {
     key: (turn, state, { key }) => {
       const { visit, run, order, since } = state;
-      if (key === "back") return advanceRun(turn, visit, withOutcome(run, order, { kept: true }));
       const isEarly = turn.now < since + readingMs;
       // The further digits of a code that was typed at the question before must not answer this one.
-      if (isEarly && run.choices && key !== "enter") return { ...state, since: turn.now };
+      if (isEarly && run.choices && isDigit(key)) return { ...state, since: turn.now };
       if (key === "0") return turnChoices(turn, state);
-      const answered = isEarly ? undefined : answerByKey(state, key);
-      return answered ? advanceRun(turn, visit, answered) : state;
+      const answered = key === "back" ? withOutcome(run, order, { kept: true }) : answerByKey(state, key);
+      return answered && !isEarly ? advanceAfterAnswer(turn, visit, key, answered) : state;
     },
     search: (turn, state, { text }) => withSearch(turn, state, { search: text, from: 0 }),
-    activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
+    activities: (turn, state, answer) => withChoices(state, turn.now, answer),
   },
   result: {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),

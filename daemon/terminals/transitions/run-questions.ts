@@ -1,7 +1,6 @@
 // What a terminal asks about the jobs of a print run. The questions are the refusals to reserve them, so all come
 // before the first page. Once a job has begun, its user may have left, and nothing is asked. Pure.
 import { defined } from "#domain/defined.ts";
-import type { JobId } from "#domain/ids.ts";
 import { budgetOwnerOf, isSameBudget } from "#domain/limits/purse.ts";
 import { isRuledAlike, purseOfEffect } from "#domain/limits/rule-effect.ts";
 import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
@@ -9,11 +8,15 @@ import { isRefusal, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import type { ActivitySearch } from "../activity-search.ts";
 import type { ConfirmedJob, JobAnswer } from "../confirmed-job.ts";
+import { withFoundActivities } from "../found-activities.ts";
 import {
   type AskedJob,
   choicesOnPage,
+  type Input,
   type InputNamed,
+  isSignedIn,
   type PrintRun,
+  readingMs,
   type State,
   type StateNamed,
   type TerminalKey,
@@ -21,6 +24,7 @@ import {
 import type { Transition } from "./transition.ts";
 
 type QuestionState = StateNamed<"question">;
+type AskedAbout = Pick<QuestionState, "visit" | "order" | "refusal">;
 type Terms = Pick<StateNamed<"price-changed">, "total" | "effect" | "cutOff">;
 
 /** Takes the job that a release has failed for out of its run. Undefined if the run no longer has it. */
@@ -47,7 +51,7 @@ const withAnswer = (asked: AskedJob, answer: JobAnswer): PrintRun =>
   putBack(asked, { jobAnswer: { ...asked.order.jobAnswer, ...answer } });
 
 /** Returns the custom field that is asked for. Without one, a list of choices is about the activity. */
-const fieldOf = ({ refusal }: AskedJob): string | undefined =>
+const fieldOf = ({ refusal }: Pick<AskedJob, "refusal">): string | undefined =>
   isRefusedAs(refusal, "job-field-needed") ? refusal.with.field : undefined;
 
 function withChoice(asked: AskedJob, { name }: ActivityChoice): PrintRun {
@@ -60,7 +64,8 @@ function withChoice(asked: AskedJob, { name }: ActivityChoice): PrintRun {
 }
 
 /** Each owner has activities of their own, so a choice holds only for the documents of one. */
-const topicOf = (asked: AskedJob): string => JSON.stringify([asked.order.owner, fieldOf(asked)]);
+const topicOf = (asked: Pick<AskedJob, "order" | "refusal">): string =>
+  JSON.stringify([asked.order.owner, fieldOf(asked)]);
 
 /** Returns what was chosen when the same was asked about an earlier job of the run. */
 export const findEarlierChoice = (asked: AskedJob): NonNullable<PrintRun["choices"]>[string] | undefined =>
@@ -97,7 +102,11 @@ export function answerByItself(asked: AskedJob): PrintRun | undefined {
   return earlier?.isForAll && isOpen ? withChoice(asked, earlier.choice) : undefined;
 }
 
-function mayAsk({ visit, run: { current, ended, byCard } }: StateNamed<"releasing" | "stopped">): boolean {
+/** Says whether a question about the run may still come. */
+export function mayAsk({
+  visit,
+  run: { current, ended, byCard },
+}: StateNamed<"releasing" | "stopped">): boolean {
   const hasBegun = current?.progress !== undefined || ended.some((each) => "settled" in each);
   return !hasBegun && !current?.stopping && !(byCard && visit.isLoneReader);
 }
@@ -116,52 +125,71 @@ export function askAbout(
   const terms = changedTermsOf(refusal);
   if (terms && (asked.order.shown !== undefined || terms.cutOff))
     return { name: "price-changed", ...asked, ...terms };
-  const question = questionOf(turn, refusal, asked.order);
+  const question = questionOf(turn, asked);
   return question && { name: "question", ...asked, ...question };
 }
 
 /** Returns the question that the document's owner must answer, if that is why a release was refused. */
 function questionOf(
   turn: Transition,
-  refusal: Refusal,
-  { job }: ConfirmedJob,
+  asked: AskedAbout,
 ): Pick<QuestionState, "text" | "activities" | "doubt"> | undefined {
+  const { refusal } = asked;
   if (isRefusedAs(refusal, "rule-asks")) return { text: refusal.with.message ?? "" };
-  if (isRefusedAs(refusal, "job-field-needed")) {
-    const { name, field } = refusal.with;
-    return { text: name, activities: searchActivities(turn, job, { search: "", from: 0, field }) };
-  }
+  if (isRefusedAs(refusal, "job-field-needed"))
+    return { text: refusal.with.name, activities: searchActivities(turn, asked) };
   if (!isRefusedAs(refusal, "activity-needed")) return undefined;
   const { account, isClosed, ambiguous } = refusal.with ?? {};
   const why = isClosed ? "closed" : ambiguous ? "ambiguous" : "unknown";
-  const activities = searchActivities(turn, job, { search: "", from: 0 });
+  const activities = searchActivities(turn, asked);
   return account === undefined ? { text: "", activities } : { text: "", activities, doubt: { account, why } };
 }
 
 type Search = Pick<ActivitySearch, "search" | "from">;
 
-export const searchActivities = (
+export function searchActivities(
   turn: Transition,
-  job: JobId,
-  { search, from, field }: Search & { readonly field?: string | undefined },
-): ActivitySearch => ({
-  found: [],
-  total: 0,
-  search,
-  from,
-  id: turn.request({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
-});
+  asked: AskedAbout,
+  { search, from }: Search = { search: "", from: 0 },
+): ActivitySearch {
+  const options = defined({ field: fieldOf(asked), first: asked.visit.firstChoices?.[topicOf(asked)] });
+  const id = turn.request({ name: "activities", of: { job: asked.order.job }, search, from, ...options });
+  return { found: [], total: 0, search, from, id };
+}
+
+/** Shows the choices that were found. The first of a session stays first, whichever is chosen. */
+export function withChoices(
+  state: QuestionState,
+  now: number,
+  input: InputNamed<"activities">,
+): QuestionState {
+  const shown = withFoundActivities(state, now, input);
+  const first = shown.activities?.found[0]?.name;
+  if (first === undefined) return shown;
+  const { visit } = shown;
+  return { ...shown, visit: { ...visit, firstChoices: { [topicOf(shown)]: first, ...visit.firstChoices } } };
+}
 
 export const withSearch = (turn: Transition, state: QuestionState, search: Search): QuestionState =>
-  state.activities
-    ? { ...state, activities: searchActivities(turn, state.order.job, { ...search, field: fieldOf(state) }) }
-    : state;
+  state.activities ? { ...state, activities: searchActivities(turn, state, search) } : state;
 
 /** Requests the next page of choices, wrapping around to the first. */
 export function turnChoices(turn: Transition, state: QuestionState): QuestionState {
   const { search = "", from = 0, total = 0 } = state.activities ?? {};
   if (total <= choicesOnPage) return state;
   return withSearch(turn, state, { search, from: from + choicesOnPage < total ? from + choicesOnPage : 0 });
+}
+
+/**
+ * Says whether an input is the second half of a double press on an answer, which has met the screen that follows. A
+ * further question ignores early keys itself.
+ */
+export function repeatsAnswer(state: State, input: Input, now: number): boolean {
+  const answered = isSignedIn(state) && state.name !== "question" ? state.visit.answered : undefined;
+  if (!answered || now >= answered.at + readingMs) return false;
+  return input.name === "key"
+    ? input.key === answered.key
+    : input.name === "touch" && input.touch.on === "stop";
 }
 
 /** The # key agrees to a rule's question. In a list, it takes the earlier choice for this job and all that follow. */

@@ -2,6 +2,7 @@
 import type { JobId } from "#domain/ids.ts";
 import { canceledByUserReason } from "#domain/jobs/charges/page-count-evidence.ts";
 import { joinCauses } from "#domain/jobs/print-end.ts";
+import { isSameTicket } from "#domain/limits/print-approval.ts";
 import type { Money } from "#domain/money/money.ts";
 import { listCauses } from "#domain/printers/state-reasons.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
@@ -158,9 +159,16 @@ export class Transition {
     return { ...run, left: [], current: stopped, ended: [...run.ended, ...skipped] };
   }
 
-  /** Signs the user out. Running prints continue; a print at a stopped printer is cancelled and refunded. */
+  /**
+   * Signs the user out, and saves the options that they chose. Running prints continue; a print at a stopped printer
+   * is cancelled and refunded.
+   */
   leave(state: SignedInState): State {
-    this.emit({ name: "signed-out", user: state.visit.person.id });
+    const { person, rows } = state.visit;
+    this.emit({ name: "signed-out", user: person.id });
+    for (const { job, ticket } of rows)
+      if (!job.owner && !isSameTicket(ticket, job.ticket))
+        this.emit({ name: "save-options", job: job.id, ticket, before: job.ticket, person });
     this.leavePrinting(state);
     return idleState;
   }
@@ -187,6 +195,8 @@ export class Transition {
   #listUnseen(state: Extract<SignedInState, { run: PrintRun }>): readonly RunJobOutcome[] {
     const { ended, left } = state.run;
     const failed = ended.filter(isLeftUnasked);
+    // Whoever presses Leave may not have seen the question, nor know that its document will not print.
+    if (state.name === "price-changed" || state.name === "question") return [...failed, toUnanswered(state)];
     if (this.#isWatched) return state.name === "result" ? [] : failed;
     switch (state.name) {
       case "releasing":
@@ -195,9 +205,6 @@ export class Transition {
         return [...failed, ...left.map(toKept)];
       case "result":
         return state.visit.sealed ? ended.filter((each) => isLeftUnasked(each) || "kept" in each) : failed;
-      case "price-changed":
-      case "question":
-        return [...failed, toUnanswered(state)];
     }
   }
 

@@ -235,8 +235,19 @@ export class MemoryService implements TerminalService {
 
   /** Activity codes that every user may choose. */
   codes: readonly string[] = [];
-  activities(_of: ActivityOwner, search: string, from: number): ReturnType<TerminalService["activities"]> {
-    const found = this.codes.filter((code) => code.includes(search)).map((name) => ({ name }));
+  /** The code that was chosen last, which the box lists first. */
+  lastCode: string | undefined;
+  activities(
+    _of: ActivityOwner,
+    search: string,
+    from: number,
+    _field?: string,
+    first = this.lastCode,
+  ): ReturnType<TerminalService["activities"]> {
+    const found = this.codes
+      .filter((code) => code.includes(search))
+      .toSorted((a, b) => Number(b === first) - Number(a === first))
+      .map((name) => ({ name }));
     return { activities: found.slice(from, from + 9), total: found.length };
   }
 
@@ -411,6 +422,13 @@ export class MemoryService implements TerminalService {
     this.held.delete(id);
     this.job(open);
     return { done: true };
+  }
+
+  async saveOptions({ job, ticket }: Pick<ReleaseRequest, "job" | "ticket">): Promise<void> {
+    // A commit takes longer than the next sign-in.
+    await new Promise((resolve) => setImmediate(resolve));
+    const held = this.held.get(job);
+    if (held) this.held.set(job, { ...held, ticket });
   }
 
   async deleteJob(id: JobId, by: Actor): Promise<unknown> {

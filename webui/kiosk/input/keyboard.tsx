@@ -52,6 +52,7 @@ export function Keyboard({ type, few, isHalved }: KeyboardProps) {
     const character = capitals && layer === 0 ? letter.toUpperCase() : letter;
     return (
       <TouchButton
+        repeats
         key={letter}
         className={css.key}
         onClick={() => {
@@ -69,11 +70,13 @@ export function Keyboard({ type, few, isHalved }: KeyboardProps) {
       {[...first].map(renderKey)}
       {hidden && (
         <TouchButton
+          repeats
           className={css.key}
           onClick={() => setTurned(!isTurned)}
         >{`${hidden[0]}…${hidden.at(-1)}`}</TouchButton>
       )}
       <TouchButton
+        repeats
         className={css.key}
         aria-pressed={capitals}
         aria-label={say("kiosk.login.shift")}
@@ -83,6 +86,7 @@ export function Keyboard({ type, few, isHalved }: KeyboardProps) {
       </TouchButton>
       {[...last].map(renderKey)}
       <TouchButton
+        repeats
         className={css.key}
         aria-label={say(next === 0 ? "kiosk.login.letters" : "kiosk.login.signs")}
         onClick={() => {
@@ -108,6 +112,7 @@ export function BackspaceKey({
   const { say } = useWording();
   return (
     <TouchButton
+      repeats
       className={className}
       aria-label={say("kiosk.pad.erase")}
       onClick={() => type((text) => text.slice(0, -1))}

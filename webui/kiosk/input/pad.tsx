@@ -51,6 +51,7 @@ function PadKey({
     <TouchButton
       className={door.padKey}
       data-key={of}
+      repeats={of !== "#"}
       aria-label={label}
       disabled={disabled}
       onClick={() => press(of)}

@@ -113,7 +113,7 @@ function describePrintKey(screen: SessionState, remedy: Remedy | undefined, word
       price: screen.price === undefined ? undefined : priceText(screen.price),
       sends: "#",
     };
-  if (screen.state === "releasing")
+  if (screen.state === "releasing" && !screen.preparing)
     return { note: say(screen.stopping ? "kiosk.stopping" : "kiosk.print.running") };
   if (screen.state === "result") return { note: say("kiosk.result") };
   return hasPrinterStopped(screen) ? { note: say("kiosk.print.stopped") } : {};

@@ -96,16 +96,6 @@ export function JobOptions({
           />
         )}
         {!row.owner && <Tile act="4" lead={<IconTrash aria-hidden />} label={say("kiosk.delete")} />}
-        {listFurtherOptions(options, wording).map((option) => (
-          <Tile
-            key={option.on}
-            act={() => setOpened(option)}
-            badge={option.badge}
-            lead={<IconChevronRight aria-hidden />}
-            label={option.label}
-            note={option.values.get(option.chosen) ?? option.chosen}
-          />
-        ))}
         {printOptions && (
           <Tile
             act={actOf("9")}
@@ -118,6 +108,17 @@ export function JobOptions({
             }
           />
         )}
+        {/* Last, because the choice of the edge comes and goes with two-sided printing. */}
+        {listFurtherOptions(options, wording).map((option) => (
+          <Tile
+            key={option.on}
+            act={() => setOpened(option)}
+            badge={option.badge}
+            lead={<IconChevronRight aria-hidden />}
+            label={option.label}
+            note={option.values.get(option.chosen) ?? option.chosen}
+          />
+        ))}
       </Tiles>
       <OrderNotices screen={screen} remarks={offer(row)} showRemedies={showRemedies} />
     </div>
@@ -135,6 +136,7 @@ function Colors({ screen: { row, options } }: { readonly screen: JobState }) {
           <Tile
             key={value}
             act={{ on: "color", value }}
+            disabled={!isChosen && options.imposed?.includes("color") === true}
             badge={isChosen ? undefined : "2"}
             isChosen={isChosen}
             label={say(`kiosk.job.${value}`)}
@@ -146,7 +148,7 @@ function Colors({ screen: { row, options } }: { readonly screen: JobState }) {
   );
 }
 
-function Sides({ options: { sides, sheets } }: Pick<JobState, "options">) {
+function Sides({ options: { sides, sheets, imposed } }: Pick<JobState, "options">) {
   const { say } = useWording();
   return (
     <TileGroup>
@@ -156,6 +158,7 @@ function Sides({ options: { sides, sheets } }: Pick<JobState, "options">) {
           <Tile
             key={value}
             act={{ on: "sides", value }}
+            disabled={!isChosen && imposed?.includes("sides") === true}
             badge={isChosen ? undefined : "3"}
             isChosen={isChosen}
             label={say(value === "one-sided" ? "kiosk.job.one-sided" : "kiosk.job.two-sided")}
@@ -176,10 +179,16 @@ function Copies({ copies, type }: { readonly copies: number; readonly type: stri
         icon={IconMinus}
         label={say("kiosk.job.one-less")}
         disabled={copies === 1}
+        repeats
         act={() => press({ on: "copies", by: -1 })}
       />
       <Tile act={type} label={say("kiosk.job.copy-count", { n: copies })} />
-      <IconKey icon={IconPlus} label={say("kiosk.job.one-more")} act={() => press({ on: "copies", by: 1 })} />
+      <IconKey
+        icon={IconPlus}
+        label={say("kiosk.job.one-more")}
+        repeats
+        act={() => press({ on: "copies", by: 1 })}
+      />
     </TileGroup>
   );
 }

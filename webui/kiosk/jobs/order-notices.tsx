@@ -1,6 +1,7 @@
 // What a user must read before the green key, and the key that leads on where the green one cannot.
 
 import { exceedOfferTogether } from "#words/money/offered-pages.ts";
+import { hintSentences } from "#words/printing/document-hints.ts";
 import { missingSentence } from "#words/printing/photocopy-sentences.ts";
 import { whereToPaySentence } from "#words/printing/release-steps.ts";
 import { AmountDue } from "../money/amounts.tsx";
@@ -15,16 +16,15 @@ type OrderScreen = ScreenOf<"list" | "basket" | "job" | "choices">;
 export function listWarnings(screen: OrderScreen, wording: JobWording): string[] {
   const { say, money, problem, title, offer, language } = wording;
   if (!screen.order) return [];
-  const { rows, missing, count, total, repriced } = screen.order;
+  const { missing, count, total, repriced } = screen.order;
+  const rows = screen.order.rows.map((row) => ({ ...row, title: title(row.title) }));
   const ways =
     screen.state === "job" && !screen.cards && !screen.slot && !screen.takesCoins ? (screen.ways ?? []) : [];
   // The list names a cheaper printer in the document's own row.
   const withoutHint = ({ nearest, ...row }: ListRow): ListRow =>
     nearest && (screen.state !== "list" || row.stopped || row.refusal) ? { ...row, nearest } : row;
   const warnings = [
-    ...rows.map(
-      (row) => row.refusal && `${rows.length > 1 ? `${title(row.title)} · ` : ""}${problem(row.refusal)}`,
-    ),
+    ...hintSentences(wording, rows, ({ refusal }) => (refusal ? [problem(refusal)] : [])),
     missing !== undefined && missingSentence(wording, screen, missing),
     missing !== undefined &&
       count > 0 &&
@@ -33,7 +33,7 @@ export function listWarnings(screen: OrderScreen, wording: JobWording): string[]
     repriced && missing === undefined && count > 0 && say("screen.repriced", { total: money(total) }),
     "takesCard" in screen && say("screen.card-again"),
     exceedOfferTogether(rows) && say("offer.together"),
-    ...rows.flatMap((row) => wording.listWarnings(withoutHint(row))),
+    ...hintSentences(wording, rows, (row) => wording.listWarnings(withoutHint(row))),
     ...(rows.some((row) => row.offer?.beyond) ? offer(...rows) : []),
     rows.some(({ checking }) => checking) && say("screen.examining.hint"),
   ];

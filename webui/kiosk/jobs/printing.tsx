@@ -3,7 +3,7 @@
 import { IconPlayerStop, IconReceiptRefund } from "@tabler/icons-react";
 import { useContext, useState } from "react";
 import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
-import { Heading, KeyButton } from "../controls.tsx";
+import { Heading, KeyButton, ScreenBody, Spinner } from "../controls.tsx";
 import { HasKeypadContext, usePress } from "../input/keys.ts";
 import css from "../kiosk.module.css";
 import parts from "../parts.module.css";
@@ -17,6 +17,17 @@ import { PrinterPicture, usePriceAtPrinter } from "./printer-choice.tsx";
 import { PrinterWhereabouts, useTerminalPrinters } from "./printers.tsx";
 
 type PrintingState = ScreenOf<"releasing">;
+
+/** Screen between the print key or an answer, and the next question or the first page. */
+export function PreparingScreen() {
+  const { say } = useWording();
+  return (
+    <ScreenBody>
+      <Spinner />
+      <Heading quiet>{say("screen.checking")}</Heading>
+    </ScreenBody>
+  );
+}
 
 /** Screen with a job's progress, and the key that stops it. */
 export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {

@@ -106,13 +106,15 @@ function ActivityTiles({ screen, choices, question, searchLabel, openSearch }: A
   const isLong = total > choices.length || search !== undefined;
   return (
     <div className={tiles.body}>
-      <div className={tiles.heading}>
-        <Heading quiet>
-          {doubt ? say(`refused.activity-needed.${doubt.why}`, { account: doubt.account }) : question}
-        </Heading>
+      <div className={tiles.question}>
+        <div className={tiles.heading}>
+          <Heading quiet>
+            {doubt ? say(`refused.activity-needed.${doubt.why}`, { account: doubt.account }) : question}
+          </Heading>
+        </div>
+        {same !== undefined && <Tile act="#" label={sameChoiceText(language, same)} />}
       </div>
       <Tiles key={choices[0]} columns="wide">
-        {same !== undefined && <Tile act="#" label={sameChoiceText(language, same)} />}
         {isLong && (
           <Tile
             lead={<IconSearch aria-hidden />}

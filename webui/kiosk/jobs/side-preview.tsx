@@ -1,6 +1,6 @@
 // Pages through the sides of the opened document, as they would print here. The green key still prints it.
 import { IconChevronLeft } from "@tabler/icons-react";
-import { useState } from "react";
+import { type ComponentProps, useState } from "react";
 import { useApi } from "#shared/queries.ts";
 import { SideViewer } from "#shared/side-viewer.tsx";
 import { Heading, TouchButton } from "../controls.tsx";
@@ -16,6 +16,8 @@ interface SidePreviewProps {
   readonly screen: ScreenOf<"job">;
   readonly close: () => void;
 }
+
+const TurnKey = (props: ComponentProps<typeof IconKey>) => <IconKey {...props} repeats />;
 
 export function SidePreview({ screen, close }: SidePreviewProps) {
   const wording = useJobWording();
@@ -56,7 +58,7 @@ export function SidePreview({ screen, close }: SidePreviewProps) {
         </Heading>
       </div>
       {data ? (
-        <SideViewer preview={data} turnTo={turnTo} TurnKey={IconKey} classes={classes}>
+        <SideViewer preview={data} turnTo={turnTo} TurnKey={TurnKey} classes={classes}>
           {warnings}
         </SideViewer>
       ) : (

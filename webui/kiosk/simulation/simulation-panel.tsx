@@ -92,7 +92,7 @@ function SimulatedKeypad() {
       <legend>{say("kiosk.simulation.keys")}</legend>
       <div className={css.keys}>
         {[..."123456789*0#"].map((key) => (
-          <TouchButton key={key} className={css.chip} onClick={() => press(key)}>
+          <TouchButton repeats key={key} className={css.chip} onClick={() => press(key)}>
             {key}
           </TouchButton>
         ))}
@@ -116,7 +116,7 @@ function SimulatedCoins() {
       <legend>{say("kiosk.simulation.coins")}</legend>
       <div className={css.coins}>
         {coins.map((coin) => (
-          <TouchButton key={coin} className={css.chip} onClick={() => mutate(coin)}>
+          <TouchButton repeats key={coin} className={css.chip} onClick={() => mutate(coin)}>
             {money(coin)}
           </TouchButton>
         ))}

@@ -12,6 +12,8 @@ export const panelQuery = z.object({
   language: z.string().max(8).optional(),
   view: z.enum(signInViews).optional(),
   page: z.coerce.number().int().min(0).max(1000).optional(),
+  /** Set in the address that a key leads to, and not in that of a reload. */
+  pressed: z.literal("1").optional(),
   /** Why the last key did nothing. */
   notice: z.enum(["changed", "not-digits"]).optional(),
 });

@@ -53,8 +53,9 @@ async function answer(
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
-  const query = panelQuery.safeParse(request.query).data;
-  if (!query) return sendStale(context, reply);
+  const parsed = panelQuery.safeParse(request.query).data;
+  if (!parsed) return sendStale(context, reply);
+  const { pressed, ...query } = parsed;
   await context.catchUp();
   const browser = createBrowser(request, reply);
   if (query.link !== undefined)
@@ -71,16 +72,17 @@ async function answer(
     const form = formFields.safeParse(request.body).data;
     if (!form || !isSameSecret(sign(form.token.split(".")[0]), form.token)) return sendStale(context, reply);
     const next = await linked.panel.submit(query, { ...form, names: Object.keys(form) }, viewer);
-    return reply.redirect(panelAddress(next), 303);
+    return reply.redirect(panelAddress({ ...next, pressed: "1" }), 303);
   }
   const shown = linked.panel.show(query, viewer);
-  if (typeof shown === "string") return reply.redirect(shown, 303);
+  if (typeof shown === "string") return reply.redirect(pressed ? `${shown}&pressed=1` : shown, 303);
   const form = {
     address: panelAddress(query),
     token: sign(context.secrets.newToken()),
     nameOf: shown.nameOf,
   };
-  return sendPage(reply, shown.page, { language: viewer.language, reload: shown.reload, form });
+  const isSettling = pressed !== undefined;
+  return sendPage(reply, shown.page, { language: viewer.language, reload: shown.reload, form, isSettling });
 }
 
 async function findPanel(context: TerminalsContext, request: FastifyRequest) {

@@ -59,7 +59,13 @@ const wasPressed = ({ names }: SentForm, kind: KeyKind): boolean =>
  */
 function nameKey(screen: Screen, key: PanelKey): string {
   const shown = underCountdown(screen);
-  const subject = [shown.state, "title" in shown && shown.title, "titles" in shown && shown.titles];
+  const subject = [
+    shown.state,
+    "job" in shown && shown.job,
+    "text" in shown && shown.text,
+    "title" in shown && shown.title,
+    "titles" in shown && shown.titles,
+  ];
   const isByKeypad = key.action.on === "keys" || (key.action.on === "digits" && !isStartScreen(shown));
   return `${kindOf(shown, key)}-${digest([key, isByKeypad && subject])}`;
 }
@@ -164,6 +170,8 @@ export class Panel {
     if (action.on === "digits" && !fitsKeypad(form.typed)) return { ...query, ...here, notice: "not-digits" };
     const cards = this.#terminal.cards();
     await performAction(this.#terminal, action, form, viewer);
+    // The page that follows is then the next question, or the print.
+    await this.#terminal.prepared();
     if (action.on === "navigate") return { ...here, ...action.to };
     const maySignIn = !("person" in underCountdown(screen)) && this.#terminal.cards() === cards;
     if (!maySignIn) return here;

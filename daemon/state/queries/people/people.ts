@@ -103,7 +103,7 @@ export interface PeopleQueries {
   "unit-title": { input: { kind: UnitKind; unit: string }; answer: string };
   /** Activities that a user may print for, the most recently chosen first, and their total number. */
   "activities-of": {
-    input: { user: UserId; search?: string; from?: number; limit: number };
+    input: { user: UserId; search?: string; from?: number; limit: number; first?: string };
     answer: { readonly activities: readonly ActivityChoice[]; readonly total: number };
   };
   "approval-rule": { input: object; answer: ApprovalRule };
@@ -284,10 +284,13 @@ function listEndedUsers(state: StateReader): User[] {
     .filter(({ endedAt }) => endedAt === undefined || isTooOldToUndo({ at: endedAt }, state.at));
 }
 
-/** The order is: this code, this name, the one chosen last, prefix matches, the others, and "none" where it is allowed. */
+/**
+ * The order is: this code, this name, `first` or else the one chosen last, prefix matches, the others, and "none"
+ * where it is allowed.
+ */
 function searchUserActivities(
   state: StateReader,
-  { user: id, search = "", from = 0, limit }: Query<"activities-of">,
+  { user: id, search = "", from = 0, limit, first }: Query<"activities-of">,
 ): PeopleQueries["activities-of"]["answer"] {
   const user = state.get(keys.user(id));
   const words = splitSearchWords(search);
@@ -295,7 +298,7 @@ function searchUserActivities(
   const rankOf = ({ choice, name, code, text }: SearchableChoice): number => {
     if (code === searchText) return 0;
     if (name === searchText) return 1;
-    if (choice.name === user?.lastActivity) return 2;
+    if (choice.name === (first ?? user?.lastActivity)) return 2;
     return searchText !== "" && text.startsWith(searchText) ? 3 : 4;
   };
   const found = (user ? listChoices(state, user) : [])
