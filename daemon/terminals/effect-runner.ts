@@ -445,9 +445,9 @@ function listForUser(service: TerminalService, terminal: Terminal, user: UserId,
 export function* quotePrices(
   service: TerminalService,
   { id, asks: queries }: Extract<Effect, { name: "price" }>,
-  { printers }: Terminal,
+  { name, printers }: Terminal,
 ): LongWork<Extract<Input, { name: "priced" }>> {
-  const answers = yield* service.quoteAll(queries);
+  const answers = yield* service.quoteAll(queries, name);
   const prices = yield* mapInSteps(queries.entries(), ([n, query]): PricedOffer => {
     const { job, printer, ticket } = query;
     return { ...query, ...service.outlook(job, printer, ticket), ...(answers[n] as PriceAnswer) };

@@ -15,6 +15,7 @@ import {
   findAlternativePrinter,
   isChecking,
   missingCreditFor,
+  obstaclesOf,
   offerOf,
   type Person,
   pageLength,
@@ -74,6 +75,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
   const offer = offerOf(row);
   const price = priceOf(row);
   const refusal = refusalOf(row);
+  const obstacles = obstaclesOf(row);
   const stopped = stopReasonsOf(row);
   const nearest = findAlternativePrinter(row);
   const leavesOut = offer?.leavesOut;
@@ -94,7 +96,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     ...defined({ reflow: price && row.job.document?.facts?.reflow }),
     ...(offer ? { printer: offer.printer } : {}),
     ...(price ? { price: price.total, ...defined({ offer: price.offered, resized: price.resized }) } : {}),
-    ...(refusal ? { refusal } : {}),
+    ...defined({ refusal, obstacles: obstacles.length > (refusal ? 1 : 0) ? obstacles : undefined }),
     ...(stopped ? { stopped } : {}),
     ...(price && leavesOut && leavesOut.length > 0 ? { leavesOut } : {}),
     ...(offer?.away ? { away: offer.away } : {}),

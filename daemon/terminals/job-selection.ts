@@ -55,7 +55,10 @@ export interface PriceQuery {
 }
 export type PricedOffer = PriceQuery & PrinterOutlook & { readonly answer: Quote | Refusal };
 
-export type PriceAnswer = Pick<PricedOffer, "answer" | "ways" | "credit" | "missing" | "isCounted">;
+export type PriceAnswer = Pick<
+  PricedOffer,
+  "answer" | "ways" | "credit" | "missing" | "isCounted" | "obstacles" | "defersPayment" | "ruled"
+>;
 
 /** What is known about printing a job at one printer, apart from the price. */
 export interface PrinterOutlook {
@@ -72,6 +75,12 @@ export interface PrinterOutlook {
   readonly keepsColor?: true;
   /** The changes after which the job would print, if it is refused or lacks credit. */
   readonly ways?: readonly WayOut[];
+  /** All that keeps the job from printing. Absent if answers and credit are enough. */
+  readonly obstacles?: readonly Refusal[];
+  /** Set for a priced job that paying would not make print, or whose payer depends on an answer still to come. */
+  readonly defersPayment?: true;
+  /** What the print rules change, also in a job that is refused. */
+  readonly ruled?: readonly RuledChange[];
   /** The owner's credit, with what can be recalled from other boxes. Absent if it has no limit. */
   readonly credit?: Money;
   /** By how much the job exceeds what its owner may spend at a cut-off box. Offered pages count too. */
@@ -306,7 +315,8 @@ export function priceOf(row: Row): Quote | undefined {
 }
 
 /** Returns the changes that the site's print rules make to a listed job. The job's price includes them. */
-export const ruledChangesOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
+export const ruledChangesOf = (row: Row): readonly RuledChange[] =>
+  priceOf(row)?.ruled?.becomes ?? offerOf(row)?.ruled ?? [];
 
 /** Says whether a printer elsewhere is cheaper, as the user's portal page also shows. */
 export const isCheaperElsewhere = (row: Row): boolean =>
@@ -398,6 +408,16 @@ export function refusalOf(row: Row): Refusal | undefined {
   return isRefusal(answer) ? answer : undefined;
 }
 
+/** Lists all that keeps a listed job from printing, unless answers and credit are enough. */
+export function obstaclesOf(row: Row): readonly Refusal[] {
+  const refusal = refusalOf(row);
+  const obstacles = (isChecking(row) ? undefined : offerOf(row)?.obstacles) ?? [];
+  // The job's own refusal has further facts, such as its price in black.
+  const place = obstacles.findIndex(({ refused }) => refused === refusal?.refused);
+  if (!refusal) return obstacles;
+  return place < 0 ? [refusal, ...obstacles] : obstacles.with(place, refusal);
+}
+
 /** Finds a job's row in the session's job list. */
 export const rowOf = (visit: UserSession, job: JobId): Row | undefined =>
   visit.rows.find((row) => row.job.id === job);
@@ -424,7 +444,7 @@ export const spendableCreditOf = (visit: UserSession): Money | undefined =>
  * and otherwise the signed-in user. No credit is needed where a budget or the establishment pays.
  */
 function payingLimit(visit: UserSession, row: Row): Money | undefined {
-  if (priceOf(row)?.purse !== undefined) return undefined;
+  if (priceOf(row)?.purse !== undefined || offerOf(row)?.defersPayment) return undefined;
   const { owner } = row.job;
   const listed = owner ? owner.limit : spendableCreditOf(visit);
   if (listed === undefined) return undefined;
@@ -436,8 +456,9 @@ function payingLimit(visit: UserSession, row: Row): Money | undefined {
 export const sumMissingAtCut = (rows: readonly Row[]): number =>
   sumBy(rows, (row) => offerOf(row)?.missing ?? 0);
 
-/** Returns the same key for the jobs that one purse pays. */
-const payerKeyOf = (row: Row): string | undefined => priceOf(row)?.purse ?? row.job.sender.user;
+/** Returns the same key for the jobs that one purse pays. A job whose payment is deferred counts with no other. */
+const payerKeyOf = (row: Row): string | undefined =>
+  offerOf(row)?.defersPayment ? row.job.id : (priceOf(row)?.purse ?? row.job.sender.user);
 
 /**
  * Returns how much credit is missing in total to pay for these jobs, summed over everyone who pays for them.

@@ -101,6 +101,8 @@ export interface RowView {
   /** The budget that pays, or the establishment. */
   readonly paidBy?: PurseStanding;
   readonly refusal?: Refusal;
+  /** All that keeps the job from printing, if `refusal` does not say it alone. */
+  readonly obstacles?: readonly Refusal[];
   /** Keywords for why the job's printer cannot print now. */
   readonly stopped?: readonly string[];
   /** Options of the job that its printer will not apply. */

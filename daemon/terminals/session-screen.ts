@@ -410,7 +410,8 @@ function headerOf(visit: UserSession, rows: readonly Row[], ordered: readonly Ro
       credit: shown && creditOf(shown),
       usable,
       debt: own?.debt || undefined,
-      cards: visit.cards,
+      // A payment here would go to the wrong person.
+      cards: ordered.some(({ job }) => job.owner) ? undefined : visit.cards,
     }),
     ...defined({
       copied: isCopierOpen(visit) ? visit.copied : undefined,

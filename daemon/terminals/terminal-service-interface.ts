@@ -86,7 +86,7 @@ export interface TerminalService {
   /** Queues whose documents a card tap prints automatically, for users who have no setting of their own. */
   automaticQueues(): readonly QueueName[];
   /** Answers each query with a price or a refusal. A job that only lacks its owner's credit keeps its price. */
-  quoteAll(queries: readonly PriceQuery[]): LongWork<readonly PriceAnswer[]>;
+  quoteAll(queries: readonly PriceQuery[], terminalName?: TerminalName): LongWork<readonly PriceAnswer[]>;
   outlook(job: JobId, printer: PrinterName, ticket: Ticket): PrinterOutlook;
   /** Finds a printer of the job's queue, other than those in `here`, that could print it now. */
   elsewhere(job: JobId, ticket: Ticket, here: readonly PrinterName[]): OtherPrinter | undefined;

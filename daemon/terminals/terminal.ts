@@ -302,7 +302,9 @@ class TerminalShell implements TerminalHandle {
     const slot = this.#visit?.person.guest ? this.#walkUp?.coins : undefined;
     const shown =
       screen.state === "idle" ? { ...screen, ...this.#offers() } : this.#markIncompleteList(screen);
-    if (!slot && this.#slot && this.#walkUp?.coins && "order" in shown) return { ...shown, takesCoins: true };
+    // Coins go to whoever is signed in, so they cannot pay for somebody else's document.
+    const isOwnOrder = "order" in shown && !shown.order?.rows.some(({ owner }) => owner);
+    if (!slot && this.#slot && this.#walkUp?.coins && isOwnOrder) return { ...shown, takesCoins: true };
     const phones = this.#walkUp?.takesPhones ? ({ takesPhones: true } as const) : {};
     return withWaysToPay(shown, this.#walkUp?.offer, slot && { slot, ...phones });
   }

@@ -18,6 +18,7 @@ import { restSentences } from "#words/printing/rest.ts";
 import { differenceSentences } from "#words/printing/size-change.ts";
 import { standstillSentence } from "#words/printing/standstill.ts";
 import { faultSentence } from "#words/problems/faults.ts";
+import { obstacleSentences } from "#words/problems/obstacle-sentences.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import type { BackgroundPrint, EndedView, RowView, ScreenOf } from "./screen.ts";
@@ -61,6 +62,12 @@ export function problemText({ language, currency, zone }: Viewer, problem: Probl
     ? say(language, "screen.not-recognised")
     : refusalSentence(language, problem, currency, zone);
 }
+
+/** Says all that keeps a document from printing, unless answers and credit are enough. */
+export const obstacleTexts = (
+  { language, currency, zone }: Viewer,
+  { obstacles, refusal }: RowView,
+): string[] => obstacleSentences(language, obstacles ?? (refusal ? [refusal] : []), currency, zone);
 
 /** Returns a document's sanitised title, or the word for an untitled one. */
 export const titleText = ({ language }: Viewer, title: string): string =>

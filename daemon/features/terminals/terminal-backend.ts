@@ -115,6 +115,12 @@ export function createTerminalService({
   const mayPreview = (user: UserId, { name, printers }: Terminal): boolean =>
     verifiedUsers.get(name) === user ||
     !printers.some((printer) => accounting.query({ name: "printer", printer })?.pinNeeded);
+  const refuseWithoutPin = (name: PrinterName, isVerified: boolean): Refusal | undefined => {
+    const printer = accounting.query({ name: "printer", printer: name });
+    return printer?.pinNeeded && !isVerified
+      ? refuse("pin-needed", { name: displayName(printer) })
+      : undefined;
+  };
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
@@ -184,14 +190,21 @@ export function createTerminalService({
       accounting
         .query({ name: "queues" })
         .flatMap(({ name, release }) => (release === "automatic" ? [name] : [])),
-    quoteAll: (queries) =>
-      answerPriceQueries(accounting, queries, (id) => {
-        const job = accounting.query({ name: "job", id });
-        if (job && isDocumentLost(job)) return refuse("document-lost");
-        const away = job && unreachableBox(job);
-        if (away) return refuse("job-not-here", { box: away.box });
-        return job && locks.of(job) === "pin" ? refuse("job-password-wait") : undefined;
-      }),
+    quoteAll: (queries, place) =>
+      answerPriceQueries(
+        accounting,
+        queries,
+        (id) => {
+          const job = accounting.query({ name: "job", id });
+          if (job && isDocumentLost(job)) return refuse("document-lost");
+          const away = job && unreachableBox(job);
+          if (away) return refuse("job-not-here", { box: away.box });
+          return job && locks.of(job) === "pin" ? refuse("job-password-wait") : undefined;
+        },
+        ({ job, printer }) =>
+          place &&
+          (refuseWithoutPin(printer, verifiedUsers.has(place)) ?? releases.findObstacle(job, printer)),
+      ),
     outlook: (id, printer, ticket) => {
       const job = accounting.query({ name: "job", id });
       const unavailable = job && unreachableBox(job);
@@ -243,9 +256,8 @@ export function createTerminalService({
     confirmMessage: (user, message, by) => accounting.execute({ name: "confirm-message", user, message, by }),
     userCredit: (user) => (placeCharges() ? accounting.query({ name: "user-credit", user }) : undefined),
     release: async ({ jobAnswer, at, ...request }) => {
-      const printer = accounting.query({ name: "printer", printer: request.printer });
-      if (printer?.pinNeeded && verifiedUsers.get(at.terminal) !== at.user)
-        return refuse("pin-needed", { name: displayName(printer) });
+      const unverified = refuseWithoutPin(request.printer, verifiedUsers.get(at.terminal) === at.user);
+      if (unverified) return unverified;
       const changeOutcome =
         jobAnswer &&
         (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...jobAnswer }));

@@ -2,24 +2,30 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
-import type { JobId } from "#domain/ids.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import {
   afterOtherJobs,
   certainRefusalOf,
   type Explanation,
+  isQuestion,
   isShortage,
   missingCreditOf,
 } from "#domain/jobs/release-step.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { addFacts, isRefusal, lacksApproval, type Refusal } from "#domain/refusal.ts";
 import type { PriceAnswer, PriceQuery } from "#terminals/job-selection.ts";
 
-/** `findObstacle` returns what only this box knows against a job: that it needs its PIN, or has lost its document. */
+/**
+ * `findObstacle` returns what only this box knows against a job: that it needs its PIN, or has lost its document.
+ * `findAtPrinter` does the same for a job that still has a price, such as at a printer that needs its user's PIN.
+ */
 export function* answerPriceQueries(
   accounting: Accounting,
   queries: readonly PriceQuery[],
   findObstacle: (job: JobId) => Refusal | undefined,
+  findAtPrinter: (query: PriceQuery) => Refusal | undefined = () => undefined,
 ): LongWork<readonly PriceAnswer[]> {
   const answers = new Map<PriceQuery, PriceAnswer>();
   for (const query of queries) {
@@ -55,11 +61,32 @@ export function* answerPriceQueries(
       if (!credits.has(owner)) credits.set(owner, before[n]?.credit);
       const priced = toPriceAnswer({ ...explanation, ...defined({ credit: credits.get(owner) }) });
       const answer = jobs.length > 1 ? clarifyRemainder(accounting, query, priced.answer) : priced.answer;
-      answers.set(query, { ...priced, answer });
+      const obstacles = [findAtPrinter(query) ?? [], explanation.obstacles ?? []].flat();
+      const isBlocked = obstacles.some((each) => !isQuestion(each) && missingCreditOf(each) === undefined);
+      const isDeferred = !isRefusal(answer) && (isBlocked || isPayerOpen(accounting, owner, explanation));
+      answers.set(query, {
+        ...(isDeferred ? { defersPayment: true } : priced),
+        ...(isBlocked ? { obstacles } : {}),
+        ...defined({ isCounted: priced.isCounted }),
+        answer,
+      });
       yield;
     }
   }
   return queries.map((query) => answers.get(query) as PriceAnswer);
+}
+
+/** Says whether a job must first be given an activity, whose budget may then pay for it. */
+function isPayerOpen(
+  accounting: Accounting,
+  owner: UserId | undefined,
+  { obstacles = [], refusal }: Explanation,
+): boolean {
+  if (!owner || !obstacles.some(({ refused }) => refused === "activity-needed")) return false;
+  // Missing credit is listed as an obstacle only where no answer would change the payer.
+  if (missingCreditOf(refusal) !== undefined) return !obstacles.some(missingCreditOf);
+  const { choices = [], hasMore = false } = accounting.query({ name: "purses", user: owner }) ?? {};
+  return hasMore || choices.some(({ purse }) => budgetOwnerOf(purse)?.kind === "activity");
 }
 
 /** Answers for one job alone, without its ways out. */
@@ -105,7 +132,7 @@ function toPriceAnswer(explanation: Explanation): PriceAnswer {
     refusal && black && lacksApproval(refusal) ? addFacts(refusal, { inBlack: black.quote.total }) : refusal;
   return {
     answer: quote && (!refusal || canBePaid) ? quote : (shownRefusal as Refusal),
-    ...defined({ credit, missing, isCounted }),
+    ...defined({ credit, missing, isCounted, ruled: refusal && quote?.ruled?.becomes }),
     ...(refusal && ways.length > 0 ? { ways } : {}),
   };
 }

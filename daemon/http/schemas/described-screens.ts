@@ -71,6 +71,10 @@ const listedJob = z
     price: optionalMoney,
     offer: offerView.exactOptional(),
     refusal: refusal.exactOptional(),
+    obstacles: z
+      .array(refusal)
+      .exactOptional()
+      .describe("All that keeps the document from printing, if `refusal` does not say it alone."),
     stopped: z
       .array(z.string())
       .exactOptional()

@@ -275,7 +275,7 @@ export class Releases {
     opened,
     ...request
   }: ReleaseRequest | IdempotentReleaseRequest): Promise<ReservationAnswer | Refusal> {
-    const { accounting, box, locked, isLeaving, refuses, monitor } = this.#deps;
+    const { accounting, box, locked, isLeaving, monitor } = this.#deps;
     if (monitor) await monitor.verify(request.printer);
     const job = accounting.query({ name: "job", id: request.job });
     const held = job && isHeld(job);
@@ -285,9 +285,8 @@ export class Releases {
       if (request.by.kind === "operator") return refuse("job-password-wait", { number: job.number });
       if (locked?.(job)) return refuse("job-password-wait");
     }
-    const refusal = held ? refuses?.(job, request.printer) : undefined;
     const reserved =
-      refusal ??
+      this.findObstacle(request.job, request.printer) ??
       (await accounting.execute({
         name: "reserve",
         settler: box,
@@ -295,6 +294,12 @@ export class Releases {
         ...request,
       }));
     return isRefusal(reserved) ? this.refused(request, reserved) : reserved;
+  }
+
+  /** Returns what this box would refuse a release for, although the replicated store allows it. */
+  findObstacle(id: JobId, printer: PrinterName): Refusal | undefined {
+    const job = this.#deps.accounting.query({ name: "job", id });
+    return job && isHeld(job) ? this.#deps.refuses?.(job, printer) : undefined;
   }
 
   /** Acts on a release that was refused before it got here. Never rejects. */

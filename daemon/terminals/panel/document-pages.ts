@@ -12,10 +12,18 @@ import {
 import { paidBySentence, payerLabel } from "#words/money/purses.ts";
 import { hintSentences } from "#words/printing/document-hints.ts";
 import { missingSentence } from "#words/printing/photocopy-sentences.ts";
-import { wayLabel, whereToPaySentence } from "#words/printing/release-steps.ts";
+import { needsBlackKey, wayLabel, whereToPaySentence } from "#words/printing/release-steps.ts";
 import { shortAddressText } from "#words/short-address.ts";
 import type { OrderView, RowView, ScreenOf } from "../screen.ts";
-import { costText, outlookTexts, printerText, problemText, titleText, usableText } from "../viewer.ts";
+import {
+  costText,
+  obstacleTexts,
+  outlookTexts,
+  printerText,
+  problemText,
+  titleText,
+  usableText,
+} from "../viewer.ts";
 import { photocopyKey } from "./copier-pages.ts";
 import {
   type DocumentRow,
@@ -106,7 +114,7 @@ function toDocumentRow(row: RowView, { order }: ScreenOf<"list">, viewer: PanelV
       price: priceOrOfferedText(viewer, row),
       key: printKey(say("kiosk.print"), [row]),
     };
-  const canGoOn = row.lock || row.nearest?.here || row.refusal?.refused === "rule-approval-needed";
+  const canGoOn = row.lock || (row.refusal && !row.away);
   return {
     title,
     detail: row.refusal && !row.away ? problemText(viewer, row.refusal) : costText(viewer, row),
@@ -146,7 +154,7 @@ function listWarnings(screen: ReviewScreen, viewer: PanelViewer): string[] {
   const ways =
     screen.state === "job" && !screen.cards && !screen.slot && !screen.takesCoins ? (screen.ways ?? []) : [];
   const warnings = [
-    ...hintSentences(viewer, rows, ({ refusal }) => (refusal ? [problemText(viewer, refusal)] : [])),
+    ...hintSentences(viewer, rows, (row) => obstacleTexts(viewer, row)),
     missing !== undefined && missingSentence(viewer, screen, missing),
     missing !== undefined && usable && usableText(viewer, usable),
     covered && say("screen.covered", { n: covered.count, of: rows.length, total: money(covered.total) }),
@@ -201,6 +209,7 @@ function listRemedies(screen: ReviewScreen, viewer: PanelViewer): Optional<Panel
         label: withPrice(say("kiosk.by-card"), money(missing)),
         action: { on: "bank-card" },
       },
+    screen.state === "job" && needsBlackKey(screen) && keypadKey(say("rule.do.black"), "2"),
     payerKeys !== undefined && keypadKey(say("payer.ask"), payerKeys),
     nearest && {
       label: say("kiosk.job.nearest", { printer: printerText(viewer, nearest.printer) }),

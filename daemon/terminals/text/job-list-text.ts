@@ -15,10 +15,10 @@ import type { Options, RowView, ScreenOf } from "../screen.ts";
 import {
   costText,
   layoutText,
+  obstacleTexts,
   outlookTexts,
   priceText,
   printerText,
-  problemText,
   titleText,
   type Viewer,
 } from "../viewer.ts";
@@ -139,8 +139,10 @@ export function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
     ...payerLines(screen, viewer),
     ...activityLines(screen, viewer),
     ...(row.checking ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)] : []),
-    ...(row.refusal ? ["", ...wrapToCells(problemText(viewer, row.refusal), textColumns)] : []),
-    ...outlookTexts(viewer, row).flatMap((line) => ["", ...wrapToCells(line, textColumns)]),
+    ...[...obstacleTexts(viewer, row), ...outlookTexts(viewer, row)].flatMap((line) => [
+      "",
+      ...wrapToCells(line, textColumns),
+    ]),
     ...(missing === undefined
       ? []
       : ["", ...wrapToCells(missingSentence(wordingOf(viewer), screen, missing), textColumns)]),
@@ -162,7 +164,7 @@ export function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
 export function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[] {
   const { language } = viewer;
   const { rows, covered, missing } = screen;
-  const refused = rows.filter((row) => row.refusal);
+  const refused = rows.filter((row) => row.refusal ?? row.obstacles);
   return [
     say(language, "screen.chosen", { n: rows.length, total: totalOrOfferedText(viewer, screen.total, rows) }),
     ...(exceedOfferTogether(rows) ? wrapToCells(say(language, "offer.together"), textColumns) : []),
@@ -174,7 +176,7 @@ export function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[
         say(language, "screen.not-printable", { title: titleText(viewer, row.title) }),
         textColumns,
       ),
-      ...(row.refusal ? wrapToCells(problemText(viewer, row.refusal), textColumns) : []),
+      ...obstacleTexts(viewer, row).flatMap((line) => wrapToCells(line, textColumns)),
     ]),
     ...[
       ...offerSentences(viewer, sumOffered(rows)),

@@ -34,6 +34,7 @@ import {
   dots,
   layoutText,
   messageText,
+  obstacleTexts,
   priceText,
   printerText,
   problemText,
@@ -462,7 +463,7 @@ function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
           [priceOrOfferedText(viewer, row), say(language, "pad.print-back")] as const,
           ...remainingCreditPages(screen, total, viewer),
         ]),
-    ...(row.refusal ? sentencePages(problemText(viewer, row.refusal)) : []),
+    ...obstacleTexts(viewer, row).flatMap((text) => sentencePages(text)),
     ...(row.refusal?.refused === "rule-approval-needed"
       ? sentencePages(say(language, "print-approval.ask.key"))
       : []),
@@ -496,7 +497,7 @@ function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
 function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const { rows, covered, missing } = screen;
-  const refused = rows.filter((row) => row.refusal);
+  const refused = rows.filter((row) => row.refusal ?? row.obstacles);
   const outlooks = groupByHint(viewer, rows, ({ offer: _, ...row }) => [outlookPages(row, viewer)]).flatMap(
     ({ hint, names }) => (hint.length > 0 && names ? [...sentencePages(names), ...hint] : hint),
   );
@@ -522,7 +523,7 @@ function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
     [ready ? say(language, "pad.print") : remove, say(language, "pad.back")],
     ...refused.flatMap((row) => [
       rowPage(row, "", viewer),
-      ...(row.refusal ? sentencePages(problemText(viewer, row.refusal)) : []),
+      ...obstacleTexts(viewer, row).flatMap((text) => sentencePages(text)),
     ]),
     [remove, screen.otherPrinter ? say(language, "pad.printer") : ""],
   ];

@@ -42,6 +42,7 @@ import {
   beginRun,
   listAutomaticRows,
   listAutomaticShortages,
+  listRowsForCard,
   orderOf,
   toUnpricedOrders,
 } from "./printing-transitions.ts";
@@ -70,6 +71,7 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
       const rows = state.automatic ? listAutomaticRows(visit) : [];
       if (visit.copier === "asked" || asksForCopierByCard(turn, visit, rows))
         return askActivityOrList(turn, { ...visit, copier: "asked" });
+      if (visit.isLoneReader && state.automatic) tellOfRefusedJobs(turn, visit);
       if (rows.length === 0 || turn.background.length >= maxBackgroundRuns)
         return toWelcomeState(turn, visit);
       return rows.some(isCheaperElsewhere)
@@ -155,6 +157,16 @@ function asksForCopierByCard(
 ): boolean {
   const isShownAgain = yes?.person === visit.person.id && yes.to === undefined;
   return isShownAgain && visit.copier === "closed" && affordableRows(visit, rows).length === 0;
+}
+
+/** A reader without a screen says by a message why a card leaves a job waiting, and asks for its approval. */
+function tellOfRefusedJobs(turn: Transition, visit: UserSession): void {
+  for (const row of listRowsForCard(visit)) {
+    const refusal = offerOf(row)?.obstacles && refusalOf(row);
+    if (!refusal || refusal.refused === "rule-approval-awaited") continue;
+    recordRefusal(turn, visit, row, refusal);
+    turn.emit({ name: "tell", job: row.job.id, refusal: afterRequest(refusal), person: visit.person });
+  }
 }
 
 /** State that asks for the secret of a locked job. */

@@ -105,7 +105,7 @@ export const listAutomaticRows = (visit: UserSession): Row[] =>
     (row) => priceOf(row) && (!row.job.rest || (row.job.rest.certain && findOfferForRest(row))),
   );
 
-const listRowsForCard = (visit: UserSession): Row[] =>
+export const listRowsForCard = (visit: UserSession): Row[] =>
   sortBySendTime(
     visit.rows.filter(
       ({ job }) =>

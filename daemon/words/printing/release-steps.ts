@@ -127,3 +127,10 @@ export function whereToPaySentence(
   const list = new Intl.ListFormat(language, { type: "disjunction" }).format(places);
   return fill(language, places.length === 0 ? "way.ask-for-credit" : "way.where", { places: list });
 }
+
+/** Black is no way out while something else stands in the way, but a terminal still offers it for the colour. */
+export const needsBlackKey = (screen: {
+  readonly options: { readonly offers?: string };
+  readonly ways?: readonly { readonly change: Pick<ReleaseChange, "way"> }[];
+}): boolean =>
+  screen.options.offers === "black" && !screen.ways?.some(({ change }) => change.way === "black");

@@ -335,6 +335,7 @@ export const screens: readonly Screen[] = [
     }),
   ),
   { state: "releasing", ...printing, stopping: true },
+  { state: "releasing", ...printing, preparing: true },
   ...reasons.map((reason): Screen => ({ state: "stopped", mayStop: true, ...printing, reasons: [reason] })),
   { state: "stopped", mayStop: false, ...printing },
   { state: "stopped", mayStop: true, resumable: true, ...printing },

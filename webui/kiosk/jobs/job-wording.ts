@@ -9,6 +9,7 @@ import { endCausesSentence } from "#words/printing/print-end.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { differenceSentences } from "#words/printing/size-change.ts";
 import { faultSentence } from "#words/problems/faults.ts";
+import { obstacleSentences } from "#words/problems/obstacle-sentences.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import type { EndedJob, ListRow, Problem, ScreenOf } from "../screens.ts";
@@ -20,6 +21,8 @@ export interface JobWording extends Wording {
   /** Formats the number of pages and copies. Empty while they are unknown. */
   readonly amount: (row: ListRow) => string;
   readonly facts: (row: ListRow) => string;
+  /** Says all that keeps a document from printing, unless answers and credit are enough. */
+  readonly listObstacles: (row: ListRow) => readonly string[];
   /** Lists the warnings to show before the user confirms printing. */
   readonly listWarnings: (row: ListRow) => readonly string[];
   /** Formats the price, or says why there is none yet. */
@@ -77,6 +80,8 @@ function buildJobWording(words: Words): JobWording {
         currency,
         sanitizeText(message.title ?? "") || say("screen.untitled"),
       ),
+    listObstacles: ({ obstacles, refusal }) =>
+      obstacleSentences(language, obstacles ?? (refusal ? [refusal] : []), currency),
     listWarnings: (row) => {
       const {
         printer: printerId,

@@ -14,7 +14,7 @@ type OrderScreen = ScreenOf<"list" | "basket" | "job" | "choices">;
 
 /** Lists the warnings about what would print. Those that keep it from printing come first. */
 export function listWarnings(screen: OrderScreen, wording: JobWording): string[] {
-  const { say, money, problem, title, offer, language } = wording;
+  const { say, money, listObstacles, title, offer, language } = wording;
   if (!screen.order) return [];
   const { missing, count, total, repriced } = screen.order;
   const rows = screen.order.rows.map((row) => ({ ...row, title: title(row.title) }));
@@ -24,7 +24,7 @@ export function listWarnings(screen: OrderScreen, wording: JobWording): string[]
   const withoutHint = ({ nearest, ...row }: ListRow): ListRow =>
     nearest && (screen.state !== "list" || row.stopped || row.refusal) ? { ...row, nearest } : row;
   const warnings = [
-    ...hintSentences(wording, rows, ({ refusal }) => (refusal ? [problem(refusal)] : [])),
+    ...hintSentences(wording, rows, listObstacles),
     missing !== undefined && missingSentence(wording, screen, missing),
     missing !== undefined &&
       count > 0 &&
@@ -90,7 +90,7 @@ function NextStep({ order: { rows, count, total, missing }, takesCards, showReme
   if (rows.some(({ rest }) => rest?.suggested))
     return <Tile act={{ on: "print", total }} badge="#" label={say("rest.choose")} />;
   if (!first || first.checking) return null;
-  if (missing !== undefined && takesCards && !rows.some(({ owner }) => owner))
+  if (missing !== undefined && takesCards)
     return (
       <Tile
         act={{ on: "bank-card" }}

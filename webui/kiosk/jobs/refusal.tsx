@@ -10,7 +10,7 @@ import {
 } from "@tabler/icons-react";
 import { localeOf } from "#words/languages.ts";
 import { priceOrOfferedText } from "#words/money/offered-pages.ts";
-import { wayLabel } from "#words/printing/release-steps.ts";
+import { needsBlackKey, wayLabel } from "#words/printing/release-steps.ts";
 import { Heading } from "../controls.tsx";
 import { usePress } from "../input/keys.ts";
 import type { Remedy, ScreenOf } from "../screens.ts";
@@ -85,6 +85,7 @@ export function RefusalScreen({ screen, remedy, choose, showOptions }: RefusalSc
               />
             ),
         )}
+        {needsBlackKey(screen) && <Tile act="2" lead={<Mark isRound />} label={say("rule.do.black")} />}
         {refusal && nearest?.here && (
           <Tile
             act={{ on: "printer", printer: nearest.printer }}

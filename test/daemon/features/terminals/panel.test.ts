@@ -4,10 +4,11 @@ import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
 import { type PanelQuery, panelQuery } from "#features/terminals/panel/address.ts";
 import { Panel, type ShownPage } from "#features/terminals/panel/panel.ts";
 import { listKeys } from "#terminals/panel/page.ts";
-import { countdownMs, entryMs, inactivityMs } from "#terminals/states-and-timeouts.ts";
+import { countdownMs, entryMs, inactivityMs, readingMs } from "#terminals/states-and-timeouts.ts";
 import { createTerminal } from "#terminals/terminal.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { screens } from "#test/daemon/terminals/every-screen.ts";
@@ -121,6 +122,24 @@ test("if the credit covers only some documents, one more page says so before any
   assert.deepEqual(listReleased(), []);
   await press("Print · €0.30");
   assert.deepEqual(listReleased(), [jobs[0]]);
+});
+
+test("a page of one question does not answer the next, even about a document of the same title", async () => {
+  const { service, clock, show, press, listReleased } = startPanel([]);
+  service.codes = ["Chess", "Choir"];
+  for (const pages of ["a", "aa"]) service.job({ owner: "amelie", title: "Essay", pages });
+  const release = service.release.bind(service);
+  service.release = async (request) =>
+    "jobAnswer" in request ? release(request) : refuse("activity-needed");
+  await press("Confirm", "111111");
+  assert.match((await press("Print all")).heading ?? "", /What is “Essay” for/);
+  const first = show();
+  for (const _ of ["pressed", "sent again"]) {
+    clock.advance(readingMs);
+    await press("Choir", "", first);
+  }
+  assert.equal(listReleased().length, 1);
+  assert.partialDeepStrictEqual(show().page.right, { label: "Same for the rest: Choir" });
 });
 
 test("a document's password can be typed until the session ends", async () => {

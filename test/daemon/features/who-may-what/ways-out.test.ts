@@ -84,6 +84,7 @@ function priceTwoDocuments(it: ServedBox, beyond: "credit" | "refuse") {
   const parts = {
     accounting,
     monitor: { condition: () => ({ state: "idle", reasons: [] }) },
+    releases: { findObstacle: () => undefined },
     locks: { of: () => undefined },
     isDocumentLost: () => false,
     unreachableBox: () => undefined,
