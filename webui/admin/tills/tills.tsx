@@ -150,6 +150,7 @@ function TillForm({ till, tills, close }: TillFormProps) {
       <TextField
         label={say("till.title")}
         description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
+        inputWrapperOrder={["label", "input", "description", "error"]}
         {...form.bind("title")}
         data-autofocus
       />

@@ -17,8 +17,8 @@ export function SignedInBrowsers() {
   return (
     <CollapsibleSection title={say("portal.mine.browsers")}>
       {data?.browsers.map(({ id, address, agent, createdAt, current }) => (
-        <Group key={id} justify="space-between" wrap="nowrap">
-          <div style={{ minWidth: 0 }}>
+        <Group key={id} className="gives-way">
+          <div>
             <Text lineClamp={1}>{describeUserAgent(agent) || address}</Text>
             <Hint>{`${address} · ${when(createdAt)}`}</Hint>
           </div>

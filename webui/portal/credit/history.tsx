@@ -380,8 +380,8 @@ interface HistoryCardProps {
 function HistoryCard({ head, isTitle, facts, amount, after, children }: HistoryCardProps) {
   return (
     <Card p="sm" withBorder component="article">
-      <Group justify="space-between" wrap="nowrap" align="flex-start">
-        <div style={{ minWidth: 0 }}>
+      <Group className="gives-way" align="flex-start">
+        <div>
           <Text
             fw={550}
             lineClamp={1}

@@ -31,7 +31,7 @@ export function Usage() {
       />
       {data ? (
         <>
-          <Group gap="lg" wrap="nowrap">
+          <Group gap="lg">
             <RingChart of={data.services} />
             <UsageTable of={data.services} />
           </Group>

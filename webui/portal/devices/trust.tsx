@@ -87,7 +87,7 @@ function InstallInstructions() {
     (a, b) => Number(b.key === currentSystem) - Number(a.key === currentSystem),
   );
   return (
-    <Accordion defaultValue={currentSystem ?? null} variant="separated" order={3}>
+    <Accordion multiple defaultValue={currentSystem ? [currentSystem] : []} variant="separated" order={3}>
       {ordered.map(({ key, file }) => (
         <Accordion.Item key={key} value={key}>
           <Accordion.Control>{say(`trust.${key}`)}</Accordion.Control>

@@ -104,8 +104,8 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   return (
     <Card shadow="sm" component="article" aria-label={title}>
       <Stack gap="sm">
-        <Group justify="space-between" wrap="nowrap" align="flex-start">
-          <Group wrap="nowrap" align="flex-start" miw={0}>
+        <Group className={`gives-way ${classes.head}`} align="flex-start">
+          <Group wrap="nowrap" align="flex-start">
             {chosen ? (
               // biome-ignore lint/a11y/noLabelWithoutControl: the checkbox names itself, and the picture is a part of its target
               <label className={classes.choice} data-chosen={chosen.is}>

@@ -81,7 +81,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   };
   return (
     <Stack component="section" gap="sm" className={classes.target} {...dropProps}>
-      <Group justify="space-between" wrap="nowrap" gap="xs" mih={42}>
+      <Group justify="space-between" gap="xs" mih={42}>
         <Title order={1} size="h3">
           {say("portal.to-print")}
         </Title>

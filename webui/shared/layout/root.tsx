@@ -12,6 +12,7 @@ import { trackCatalogueLoading } from "../languages/catalogues.ts";
 import type { App } from "../languages/page-language.ts";
 import { findLanguage, loadCataloguePart, WordsProvider } from "../languages/words.tsx";
 import { refetchRoute } from "../queries.ts";
+import { keepRefusalsInSight } from "./refusals-in-sight.ts";
 import { theme } from "./theme.ts";
 
 /**
@@ -76,6 +77,8 @@ export async function renderApp(
 ): Promise<void> {
   const language = findLanguage(app, undefined);
   setRequestLanguage(language);
+  // The screen beside a printer does not scroll.
+  if (app !== "kiosk") keepRefusalsInSight(client);
   // The page asks again for what failed here, and shows the error.
   const prefetches = Promise.allSettled([client.prefetchQuery(establishmentQuery), prefetch(client)]);
   while (!(await loadCataloguePart(language, "first"))) await pause(retryMs);
