@@ -1,17 +1,21 @@
 // Builds problem documents (RFC 9457) from refusals, faults and bugs. `code` is for programs, and `detail`
 // for people.
+
 import type { z } from "zod";
 import { defined } from "#domain/defined.ts";
 import type { FaultCode, RetryHint } from "#domain/fault-code.ts";
 import { namePattern } from "#domain/ids.ts";
-import { type AnyFacts, addFacts, badInput, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
+import { type AnyFacts, badInput, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
 import { isDiskFull, isFault } from "#runtime/faults.ts";
 import type { Key } from "#words/en.ts";
+import { toUpperStart } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
+import { adviseOnInput } from "#words/problems/advice.ts";
 import { faultHttpStatus, faultSentence } from "#words/problems/faults.ts";
 import { describeInvalidValue, refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import { fill, isKey } from "#words/say.ts";
+import { adviseOnFormat } from "./format-advice.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
 
 export interface Problem {
@@ -23,6 +27,8 @@ export interface Problem {
   readonly sentence?: string;
   /** What is wrong with the field `with.field`, for a form that names the field itself. */
   readonly fieldDetail?: string;
+  /** What to type into that field instead, as a sentence that a form shows under it. */
+  readonly advice?: string;
   /**
    * The machine-readable error code: the name of the refusal or fault, or `not-authenticated`,
    * `not-authorized` or `no-such-route`.
@@ -54,31 +60,33 @@ export const refuseFields = (errors: FieldsRefusal["errors"], label?: string): F
 });
 
 /**
- * Says what is invalid without the API's name of the field, such as `rules.0.when.size`, and without the English of
- * the HTTP server. A field that has no label here goes unnamed, and a form names it by its own label.
+ * Says what to type instead, without the API's name of the field, such as `rules.0.when.size`, and without the English
+ * of the HTTP server. `sentence` is for a page that cannot tell which of its fields is meant, and so adds a label.
  */
 function rephraseBadInput(
   language: Language,
   refusal: Refusal,
   currency: string,
-): Pick<Problem, "sentence" | "fieldDetail"> {
+  formatAdvice?: string,
+): Pick<Problem, "sentence" | "fieldDetail" | "advice"> {
   if (!isRefusedAs(refusal, "bad-input")) return {};
-  const { field, detail, label } = refusal.with ?? {};
+  const { field, detail, label = labelField(language, field ?? "") } = refusal.with ?? {};
+  if (!field || field === "request") return { sentence: say(language, "mistake.other") };
+  const advice = formatAdvice ?? adviseOnInput(language, refusal, currency);
   // The detail `choice` comes with the title that an administrator gave to a job's field.
-  if (!field || label || detail === "choice") return {};
-  if (field === "request") return { sentence: say(language, "refused.bad-input") };
-  const fieldDetail = describeInvalidValue(language, refusal, currency);
-  if (isKey(`field.${field}`)) return defined({ fieldDetail });
+  const title = detail === "choice" ? field : label;
+  return {
+    sentence: title ? say(language, "mistake.named", { label: toUpperStart(title), advice }) : advice,
+    advice,
+    ...defined({ fieldDetail: describeInvalidValue(language, refusal, currency) }),
+  };
+}
+
+function labelField(language: Language, field: string): string | undefined {
   const name = field.split(".").findLast((part) => !/^\d+$/.test(part)) ?? "";
   const dashed = name.replace(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
-  const key = [`field.${name}`, `audit.field.${name}`, `audit.label.${dashed}`].find(isKey);
-  const unnamed = fieldDetail
-    ? say(language, "page.invalid.unnamed", { detail: fieldDetail })
-    : say(language, "refused.bad-input");
-  const sentence = key
-    ? refusalSentence(language, addFacts(refusal, { label: fill(language, key, {}) }), currency)
-    : unnamed;
-  return { sentence, ...defined({ fieldDetail }) };
+  const key = [`field.${field}`, `field.${name}`, `audit.field.${name}`, `audit.label.${dashed}`].find(isKey);
+  return key && fill(language, key, {});
 }
 
 /**
@@ -131,7 +139,12 @@ export function invalidProblem(language: Language, error: z.ZodError, site: Site
     field: refusal.with?.field ?? "request",
     detail: fill(language, `detail.${refusal.with?.detail ?? "other"}` as Key, refusal.with ?? {}),
   }));
-  return { ...refusalProblem(language, first, site), errors };
+  const formatAdvice = error.issues[0] && adviseOnFormat(language, error.issues[0]);
+  return {
+    ...refusalProblem(language, first, site),
+    ...rephraseBadInput(language, first, site.currency, formatAdvice),
+    errors,
+  };
 }
 
 /** Converts a zod issue to a `bad-input` refusal, in the same form as the domain's own refusals. */
@@ -150,6 +163,7 @@ function describeIssue(issue: z.core.$ZodIssue): { detail: string; n?: number; o
       if (issue.input === undefined) return { detail: "missing" };
       return { detail: issue.expected === "int" || issue.expected === "number" ? "whole-number" : "other" };
     case "invalid_format":
+      if (issue.format === "email") return { detail: "email" };
       if (issue.pattern === String(namePattern)) return { detail: "name" };
       if (issue.pattern === String(unroundedNumber)) return { detail: "rounded-number" };
       return { detail: detailByField[fieldPathOf(issue)] ?? "characters" };

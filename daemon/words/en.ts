@@ -43,6 +43,7 @@ import { find } from "./en/find.ts";
 import { help } from "./en/help.ts";
 import { labels } from "./en/labels.ts";
 import { lists } from "./en/lists.ts";
+import { mistakes } from "./en/mistakes.ts";
 import { pages } from "./en/pages.ts";
 import { portal } from "./en/portal.ts";
 import { problems } from "./en/problems.ts";
@@ -81,6 +82,7 @@ export const en = {
   ...notifications,
   ...backup,
   ...reports,
+  ...mistakes,
   ...pages,
   ...payments,
   ...portal,

@@ -44,6 +44,7 @@ import { find } from "./fr/find.ts";
 import { help } from "./fr/help.ts";
 import { labels } from "./fr/labels.ts";
 import { lists } from "./fr/lists.ts";
+import { mistakes } from "./fr/mistakes.ts";
 import { pages } from "./fr/pages.ts";
 import { portal } from "./fr/portal.ts";
 import { problems } from "./fr/problems.ts";
@@ -83,6 +84,7 @@ export const fr: Translation<Words> = {
   ...notifications,
   ...backup,
   ...reports,
+  ...mistakes,
   ...pages,
   ...payments,
   ...portal,

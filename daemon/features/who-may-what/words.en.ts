@@ -165,6 +165,7 @@ export const limits = {
   "rule.do.activity": "Set the activity",
   "rule.do.confidential": "Mark as confidential",
   "rule.do.price": "Change the price",
+  "rule.incomplete": "Press the marked words and complete them.",
   "rule.percent": "Share of the price",
   "job.activity.ask": "What is this document for?",
   "job.activity.choose": "Choose or search",

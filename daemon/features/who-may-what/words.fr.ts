@@ -168,6 +168,7 @@ export const limits: Translation<typeof english> = {
   "rule.do.activity": "Fixer l'activité",
   "rule.do.confidential": "Marquer confidentiel",
   "rule.do.price": "Changer le prix",
+  "rule.incomplete": "Cliquez sur les mots signalés pour les compléter.",
   "rule.percent": "Part du prix à payer",
   "job.activity.ask": "Pour quelle activité ?",
   "job.activity.choose": "Choisir ou chercher",

@@ -234,6 +234,10 @@ const problemSchema: Schema = {
       type: "string",
       description: "What a page shows, if `detail` names a field as only the API does.",
     },
+    advice: {
+      type: "string",
+      description: "What to type into the field `with.field` instead, as a sentence for a form.",
+    },
     fieldDetail: {
       type: "string",
       description: "What is wrong with the field `with.field`, without its name.",

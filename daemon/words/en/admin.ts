@@ -18,6 +18,7 @@ export const admin = {
   "admin.name": "Name",
   "admin.name.pattern": "Letters without accents, digits, dot, dash, underscore",
   "admin.remove": "Remove",
+  "admin.file.needed": "Choose a file.",
   "admin.clear": "Clear",
   "admin.person.search": "Name or login",
   "admin.person.none": "Nobody by that name.",

@@ -15,8 +15,6 @@ export const pages = {
   "page.shut-out.outdated": "its version is too old",
   "page.shut-out.clock": "its date is far from that of the other boxes",
   "page.cut-off": "Cut off from the other boxes since {since}. Printing is limited here.",
-  "page.invalid": "“{field}” isn't valid: {detail}.",
-  "page.invalid.unnamed": "That input isn't valid: {detail}.",
   "page.bug": "Something went wrong on this page. Reload it. If it happens again, tell the front desk.",
   "page.again": "Try now",
   "help.open": "Help",

@@ -20,6 +20,7 @@ export const admin: Translation<typeof english> = {
   "admin.name": "Nom",
   "admin.name.pattern": "Lettres sans accent, chiffres, point, tiret, souligné",
   "admin.remove": "Retirer",
+  "admin.file.needed": "Choisissez un fichier.",
   "admin.clear": "Vider",
   "admin.person.search": "Nom ou identifiant",
   "admin.person.none": "Personne de ce nom.",

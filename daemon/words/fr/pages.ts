@@ -17,8 +17,6 @@ export const pages: Translation<typeof english> = {
   "page.shut-out.outdated": "sa version est trop ancienne",
   "page.shut-out.clock": "sa date diffère trop de celle des autres",
   "page.cut-off": "Boîtier isolé des autres depuis le {since}. L'impression est limitée ici.",
-  "page.invalid": "« {field} » n'est pas valide : {detail}.",
-  "page.invalid.unnamed": "La saisie n'est pas valide : {detail}.",
   "page.bug": "Cette page a rencontré un problème. Rechargez-la. Si cela recommence, prévenez l'accueil.",
   "page.again": "Réessayer",
   "help.open": "Aide",

@@ -95,14 +95,14 @@ test("a page names an invalid field by its label, and a program by its path", ()
   const problemOf = (refusal: Refusal) => refusalProblem("en", refusal, { currency: "EUR", zone: "UTC" });
   const nested = problemOf(badInput("rules.0.printers.2", "whole-number"));
   assert.equal(nested.detail, "“rules.0.printers.2” isn't valid: a whole number.");
-  assert.equal(nested.sentence, "“printers” isn't valid: a whole number.");
-  assert.match(problemOf(badInput("mailBytes", "missing")).sentence ?? "", /^“Largest scan by mail/);
+  assert.equal(nested.sentence, "Printers: Type a whole number.");
+  assert.match(problemOf(badInput("mailBytes", "missing")).sentence ?? "", /^Largest scan by mail/);
   const unlabelled = problemOf(badInput("ldap.groupBase", "too-long", { n: 9 }));
   assert.deepEqual(
     [unlabelled.with?.field, unlabelled.sentence, unlabelled.fieldDetail],
-    ["ldap.groupBase", "That input isn't valid: 9 characters at most.", "9 characters at most"],
+    ["ldap.groupBase", "Type 9 characters at most.", "9 characters at most"],
   );
-  assert.match(problemOf(badInput("request", "Body is too large")).sentence ?? "", /^That input/);
+  assert.match(problemOf(badInput("request", "Body is too large")).sentence ?? "", /^This can't be used/);
   const setting = refuseFields([{ field: "terminals", detail: "Rename one." }], "Devices");
   assert.equal(problemOf(setting).detail, "“Devices” isn't valid: Rename one.");
 });

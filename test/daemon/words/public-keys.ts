@@ -11,7 +11,7 @@ const daemonSources = [
   "daemon/terminals/**/*.ts",
   "daemon/features/terminals/panel/*.ts",
   "daemon/ipp/server/**/*.ts",
-  "daemon/http/error-responses.ts",
+  "daemon/http/{error-responses,format-advice}.ts",
   "daemon/features/credit/{credit-breakdown-view,statement-view}.ts",
   "daemon/features/jobs/{color-elsewhere,job-printers,mail-answer,mail-print}.ts",
   "daemon/features/notifications/{mail-queue-sender,user-messages}.ts",
@@ -23,7 +23,7 @@ const daemonSources = [
   "daemon/features/sign-in/sign-in-service-pages.ts",
   "daemon/features/tills/*receipt*.ts",
   "daemon/features/vouchers/vouchers-pdf.ts",
-  "daemon/words/{messages,stored-reason}.ts",
+  "daemon/words/{messages,stored-reason,problems/advice}.ts",
   "daemon/words/printing/{option-labels,order-ticket,papers,photocopy-sentences}.ts",
 ];
 
@@ -45,7 +45,7 @@ const forOperators = [
   /^import\.field\.(?!(name|login|email|department|groups|activities|site|comment)$)/,
   /^(recovery\.mail|mail\.incident|orders\.lost)\./,
   /^timeline\.state\.all$/,
-  /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
+  /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|email|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
   /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
   /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(oneself|rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
   /^refused\.(coin-line-|coin-trial-|coins-not-ready|device-kind-|port-|terminal-elsewhere)/,
