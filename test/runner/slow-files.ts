@@ -82,6 +82,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/daemon/runtime/mailer.test.ts",
   "test/e2e/boxes/cluster.test.ts",
   "test/e2e/network/encrypted-printing.test.ts",
+  "test/e2e/product/every-form.test.ts",
   "test/e2e/product/every-page.test.ts",
   "test/e2e/boxes/released-cluster.test.ts",
   "test/daemon/features/copiers/counting.test.ts",

@@ -198,7 +198,7 @@ function RecipientForm({ id, allowed, done }: RecipientFormProps) {
     done,
   );
   return (
-    <Form action={save} gap="xs">
+    <Form record={id} action={save} gap="xs">
       <Group align="flex-end" gap="xs" wrap="nowrap">
         <TextField
           flex={1}

@@ -14,8 +14,10 @@ export class Problem extends Error {
   readonly with: AnyFacts;
   /** Validation errors of individual fields. */
   readonly errors: readonly { readonly field: string; readonly detail: string }[];
-  /** What is wrong with the field `with.field`, without its name. */
-  readonly fieldDetail: string | undefined;
+  /** What to type into the field `with.field` instead. */
+  readonly advice: string | undefined;
+  /** The values of the refused request, by which a form finds the field that is meant. */
+  readonly sent: unknown;
 
   constructor({
     code,
@@ -23,7 +25,7 @@ export class Problem extends Error {
     detail,
     ...rest
   }: Pick<Problem, "code" | "status"> &
-    Partial<Pick<Problem, "with" | "errors" | "fieldDetail">> & {
+    Partial<Pick<Problem, "with" | "errors" | "advice" | "sent">> & {
       readonly detail: string;
       readonly sentence?: string;
     }) {
@@ -32,7 +34,8 @@ export class Problem extends Error {
     this.status = status;
     this.with = rest.with ?? {};
     this.errors = rest.errors ?? [];
-    this.fieldDetail = rest.fieldDetail;
+    this.advice = rest.advice;
+    this.sent = rest.sent;
   }
 }
 
@@ -132,7 +135,7 @@ export async function sendRequest<N extends RouteName>(
       ...(signal ? { signal } : {}),
     });
     initialRevision ??= Number(response.headers.get("quoin-revision") ?? Number.NaN);
-    const answer = await readApiResponse(response);
+    const answer = await readApiResponse(response, { ...params, ...query, ...Object(body) });
     actsByAnswer.set(Object(answer), response.headers.get("quoin-undo"));
     return answer as Answer<N>;
   });
@@ -155,11 +158,11 @@ export const fetchFromBox = (
  * Reads a response's JSON. Throws {@link Problem} for an error status, and {@link UnreachableError} if the
  * body is not JSON.
  */
-export async function readApiResponse(response: Response): Promise<unknown> {
+export async function readApiResponse(response: Response, sent?: object): Promise<unknown> {
   const body: unknown = await response.json().catch((cause: unknown) => {
     throw new UnreachableError(`answered ${response.status} without words`, { cause });
   });
-  if (!response.ok) throw new Problem(body as ConstructorParameters<typeof Problem>[0]);
+  if (!response.ok) throw new Problem({ ...(body as ConstructorParameters<typeof Problem>[0]), sent });
   return body;
 }
 

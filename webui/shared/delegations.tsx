@@ -1,9 +1,11 @@
 // A user's delegations: who may print their jobs, whose jobs they may print, and a form that adds one.
+
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { DelegationsView } from "#features/jobs/routes/delegations.ts";
 import { formatDay } from "#words/format.ts";
 import { useAction } from "./actions.ts";
+import { ComingDateField } from "./forms/coming-date-field.tsx";
 import { Form, SubmitButton, TextField } from "./forms/form.tsx";
 import { useWords, useZone } from "./languages/words.tsx";
 import { Hint, ProblemNotice } from "./layout/states.tsx";
@@ -54,12 +56,14 @@ export function Delegations({ delegations, give, end }: Props) {
             <TextField
               flex="1 1 160px"
               label={say("delegation.login")}
+              data-path="login"
+              aria-required
               value={to}
               change={setTo}
               maxLength={maxLengthOf("PUT /api/v1/me/delegations/{to}", "to")}
               isVerbatim
             />
-            <TextField type="date" label={say("delegation.until.optional")} value={until} change={setUntil} />
+            <ComingDateField label={say("delegation.until.optional")} value={until} change={setUntil} />
             <SubmitButton variant="default">{say("delegation.give")}</SubmitButton>
           </Group>
         </Form>

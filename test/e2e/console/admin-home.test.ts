@@ -126,7 +126,11 @@ test("a request for one page of a print in colour and black is refunded at that 
   await page.getByRole("link", { name: say("fr", "refunds.choose") }).click();
   await page.getByRole("dialog").getByRole("textbox").last().fill("Vu");
   const grant = page.getByRole("button", { name: /^Rembourser / });
-  assert.ok(await grant.isDisabled(), "until the colour pages are known");
+  await grant.click();
+  await page
+    .getByRole("alert")
+    .filter({ hasText: say("fr", "admin.job.refund.color") })
+    .waitFor();
   await page.getByLabel(say("fr", "admin.job.refund.color")).fill("1");
   await waitForAmount(page.getByRole("button", { name: "Rembourser 0,20 €" }));
   await picture("refund-request-mixed");

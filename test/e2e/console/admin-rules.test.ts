@@ -56,7 +56,8 @@ test("a rule's sentence saves each condition as it was chosen, and none that was
   await form.getByRole("combobox", { name: "Imprimante" }).click();
   await page.getByRole("option", { name: "hall" }).click();
   await page.keyboard.press("Escape");
-  assert.ok(await form.getByRole("button", { name: "Ajouter la règle" }).isDisabled(), "a number is missing");
+  await form.getByRole("button", { name: "Ajouter la règle" }).click();
+  await form.getByText("Cliquez sur les mots signalés pour les compléter.").waitFor();
   await press(/^Retirer la condition.*Nombre de pages/);
   await addRule(form);
   const { now } = await box.client.call("GET /api/v1/rules", {});

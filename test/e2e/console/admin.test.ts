@@ -135,14 +135,14 @@ test("the console adds a user, gives credit, a card and a code, and closes the a
   await openRecordTab(page, "Relevé");
   await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("5,00");
-  await page.getByLabel("Motif", { exact: true }).fill("Espèces à l'accueil");
+  await page.getByLabel(/^Motif/).fill("Espèces à l'accueil");
   await page.getByRole("button", { name: /Encaisser 5,00/ }).click();
   await waitForAmount(page.getByText("5,00 € encaissés pour Karim Benali."));
   await waitForAmount(page.getByRole("cell", { name: "+5,00 €" }));
   assert.equal((await fetchUser(box, "karim")).balance, 50_000);
   await chooseRareAct(page, "Corriger le crédit");
   await page.getByLabel("Montant").first().fill("-0,50");
-  await page.getByLabel("Motif", { exact: true }).fill("Erreur de caisse");
+  await page.getByLabel(/^Motif/).fill("Erreur de caisse");
   await page.getByRole("button", { name: /Corriger de/ }).click();
   await waitForAmount(page.getByRole("cell", { name: "-0,50 €" }));
   await waitForAmount(page.getByRole("cell", { name: "4,50 €" }));
@@ -178,7 +178,7 @@ test("the console retries a top-up whose response was lost, and it is credited o
   const { page, picture } = await consoleOn("/admin/accounts/amelie");
   await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("2,50");
-  await page.getByLabel("Motif", { exact: true }).fill("Espèces");
+  await page.getByLabel(/^Motif/).fill("Espèces");
   let lost = 0;
   await page.route("**/top-ups", async (route) => {
     if (lost++ > 0) return route.continue();

@@ -48,10 +48,7 @@ test("an operator reads which role adds people, and a secretary imports a list a
   await form.getByLabel(say("fr", "import.field.lastName"), { exact: true }).fill("Petit");
   await form.getByLabel("Identifiant").fill("hugo petit");
   await add.click();
-  assert.match(
-    String(await form.getByRole("alert").textContent()),
-    /^«\sIdentifiant\s» n'est pas valide\s: lettres/,
-  );
+  assert.match(String(await form.getByRole("alert").textContent()), /^Utilisez des lettres/);
   await picture("secretary-refused-field");
   await form.getByLabel("Identifiant").fill("hugo");
   await add.click();

@@ -81,6 +81,12 @@ test("an operator gives a grant a last day, after which the console and the term
   await page.getByLabel("Dernier jour", { exact: true }).fill("2020-06-30");
   await picture("admin-budget-last-day");
   await page.getByRole("button", { name: "Enregistrer" }).click();
+  await page.getByText("Choisissez aujourd'hui ou un jour à venir.").waitFor();
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await box.client.call("PATCH /api/v1/budgets/{kind}/{name}", {
+    params: { kind: "department", name: "Lettres" },
+    body: { lastDay: "2020-06-30" },
+  });
   await page.getByText(/Le budget de «\sLettres\s» a pris fin le 30 juin 2020/).waitFor();
   await picture("admin-budget-ended");
 

@@ -51,7 +51,7 @@ test("an administrator adds a passkey, signs in with it and confirms a large top
 
   await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("80");
-  await page.getByLabel("Motif", { exact: true }).fill("Espèces");
+  await page.getByLabel(/^Motif/).fill("Espèces");
   const balance = async () =>
     (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
   const before = await balance();

@@ -58,7 +58,7 @@ test("over HTTPS an administrator adds a passkey, signs in with it and confirms 
   await button("sign-in.passkey").click();
   await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("80");
-  await page.getByLabel("Motif", { exact: true }).fill("Espèces");
+  await page.getByLabel(/^Motif/).fill("Espèces");
   const cookies = await page.context().cookies();
   assert.equal(cookies.find((each) => each.name === "__Host-quoin-passkey")?.secure, true);
 

@@ -75,7 +75,12 @@ function BackupForm() {
           gap="xs"
           mih={72}
         >
-          <PasswordField {...labelled("backup.passphrase")} {...form.bind("passphrase")} />
+          <PasswordField
+            {...labelled("backup.passphrase")}
+            aria-required
+            minLength={minPassphraseLength}
+            {...form.bind("passphrase")}
+          />
           <FormFoot label={say("backup.make")} variant="default" />
           <div role="status">
             {download.isPending && say("backup.making")}

@@ -114,9 +114,15 @@ function RestoreConfirmation({ backup: { id, confirm }, restarts }: Props) {
   return (
     <Form action={start} isReady={ready} gap="sm">
       <AtMainBox act="approval" />
-      <TextField label={say("restore.typed", { name: confirm })} {...form.bind("name")} isVerbatim />
+      <TextField
+        label={say("restore.typed", { name: confirm })}
+        data-no-draft
+        {...form.bind("name")}
+        isVerbatim
+      />
       <PasswordField
         label={say("restore.password")}
+        aria-required
         {...form.bind("password")}
         autoComplete="current-password"
       />

@@ -94,6 +94,7 @@ function BackupUploadForm() {
       <FileField
         {...labelled("restore.file")}
         placeholder={say("restore.file.choose")}
+        aria-required
         {...form.getInputProps("file")}
         disabled={sendBackup.isPending}
       />

@@ -31,13 +31,14 @@ export function BoxActionForm({ what, needs, act, back, doing, ready = true, con
   const [typed, setTyped] = useState("");
   const isConfirmed = !confirmedBy || matchesBoxName(typed, confirmedBy);
   return (
-    <Form action={doing} isReady={ready && isConfirmed}>
+    <Form data-no-draft action={doing} isReady={ready && isConfirmed}>
       <Part title={say("boxes.what")} lines={what} />
       {needs && <Part title={say("boxes.needs")} lines={needs} />}
       {children}
       {confirmedBy && (
         <TextField
           label={say("boxes.remove.typed", { name: confirmedBy.name })}
+          data-no-draft
           value={typed}
           change={setTyped}
           isVerbatim

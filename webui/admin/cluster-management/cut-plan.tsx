@@ -81,7 +81,14 @@ export function PlanAmount({ plan, allCanBeCutOff, value, change }: AmountProps)
   const worstCase = plan.worstCase + people * ((value ?? plan.each) - plan.each);
   return (
     <>
-      <MoneyInput {...labelled("cut-plan.question")} first={value} onAmount={change} maw={480} />
+      <MoneyInput
+        {...labelled("cut-plan.question")}
+        first={value}
+        aria-required
+        least={0}
+        onAmount={change}
+        maw={480}
+      />
       <Text>
         {worstCase > 0
           ? say("cut-plan.worst-case", { amount: money(worstCase) })

@@ -38,6 +38,7 @@ export function CopierPrices({
               key={name}
               label={say(`admin.price.copier.${name}`)}
               first={initial}
+              isPrice
               onAmount={(amount) => setPrice(name, amount)}
             />
           );

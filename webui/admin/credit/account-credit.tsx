@@ -158,13 +158,21 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
   const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
   const isReady = hasAmount && reason.trim() !== "";
   return (
-    <Form action={book} isReady={isReady} onSubmit={() => book.mutate({ ...form.values, pocket })} gap="sm">
+    <Form
+      record={[user.login, kind]}
+      action={book}
+      isReady={isReady}
+      onSubmit={() => book.mutate({ ...form.values, pocket })}
+      gap="sm"
+    >
       {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
       <AtMainBox act="approval" />
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say(`admin.credit.${kind}.amount`)}
         first={first}
+        required
+        {...(kind !== "adjustment" && { least: 1 })}
         onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
         disabled={book.isPending}
         autoFocus

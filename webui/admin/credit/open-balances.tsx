@@ -145,7 +145,12 @@ export function PayOutsPage() {
               onSubmit={() => pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })))}
             >
               <Group align="flex-end">
-                <TextField flex="1 1 220px" label={say("payouts.reference")} {...form.bind("reference")} />
+                <TextField
+                  flex="1 1 220px"
+                  label={say("payouts.reference")}
+                  aria-required
+                  {...form.bind("reference")}
+                />
                 <SubmitButton className="figures">
                   {say("payouts.act", { amount: money(total) })}
                 </SubmitButton>

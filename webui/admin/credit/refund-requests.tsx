@@ -6,6 +6,8 @@ import type { RefundRequestView } from "#features/credit/routes/refund-requests.
 import { useApiAction } from "#shared/actions.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton } from "#shared/forms/form.tsx";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
@@ -129,7 +131,7 @@ function DecisionForm({ request, done }: DecisionProps) {
     reason: "",
   });
   const { color, reason } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const decide = useApiAction(
     "PUT /api/v1/refund-requests/{reservation}",
     (award: { pages: number; colorPages?: number } | { amount: 0 }) => ({
       params: { reservation },
@@ -137,17 +139,26 @@ function DecisionForm({ request, done }: DecisionProps) {
     }),
     done,
   );
+  const { mutate, error, isPending } = decide;
   const pages = Number(form.values.pages);
   const { min, max } = charge ? colorRangeOf(charge, pages) : { min: 0, max: 0 };
   const asksColor = min < max;
   const colorPages = asksColor ? Number(color) : max;
   const isPriced = pages > 0 && !(asksColor && (color === "" || colorPages < min || colorPages > max));
   const price = charge && isPriced ? priceOfPages({ charge }, charge, pages, colorPages) : 0;
-  const isAnswered = reason.trim() !== "";
+  // A refusal needs no page counts.
+  const refuse = (): void =>
+    reason.trim() === "" ? form.setFieldError("reason", say("home.reason.missing")) : mutate({ amount: 0 });
   return (
-    <>
+    <Form
+      action={decide}
+      record={reservation}
+      isReady={isPriced}
+      onSubmit={() => mutate(charge ? { pages, colorPages } : { pages })}
+    >
       <NumberInput
         label={say("refunds.decide.pages")}
+        {...mistakeOf(pages < 1 && say("mistake.too-small", { n: 1 }))}
         {...form.getInputProps("pages")}
         min={1}
         max={printed}
@@ -157,6 +168,7 @@ function DecisionForm({ request, done }: DecisionProps) {
         <NumberInput
           label={say("admin.job.refund.color")}
           {...form.getInputProps("color")}
+          required
           min={min}
           max={max}
           allowDecimal={false}
@@ -165,20 +177,15 @@ function DecisionForm({ request, done }: DecisionProps) {
       <ReasonInput {...form.bind("reason")} disabled={isPending} />
       <ProblemNotice error={error} />
       <Group>
-        <Button
-          className="figures"
-          loading={isPending}
-          disabled={!isAnswered || !isPriced}
-          onClick={() => mutate(charge ? { pages, colorPages } : { pages })}
-        >
+        <SubmitButton className="figures">
           {price > 0
             ? say("refunds.give", { amount: money(price) })
             : say("admin.job.refund.pages", { n: pages })}
-        </Button>
-        <Button variant="default" disabled={!isAnswered || isPending} onClick={() => mutate({ amount: 0 })}>
+        </SubmitButton>
+        <Button variant="default" disabled={isPending} onClick={refuse}>
           {say("refunds.refuse")}
         </Button>
       </Group>
-    </>
+    </Form>
   );
 }

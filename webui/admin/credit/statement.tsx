@@ -87,7 +87,7 @@ function UndoForm({ row, done }: { readonly row: StatementRow; readonly done: ()
       {spentOwn > 0 && <Text fw={550}>{say("payouts.undo.spent-own", { amount: money(spentOwn) })}</Text>}
       {spentFree > 0 && <Text fw={550}>{say("payouts.undo.spent-free", { amount: money(spentFree) })}</Text>}
       {row.undo?.cash && <Text fw={550}>{say("payouts.undo.cash", { amount: money(amount) })}</Text>}
-      <ReasonForm label={say("admin.credit.reason")} submit={say("payouts.undo")} action={undo} />
+      <ReasonForm record={id} label={say("admin.credit.reason")} submit={say("payouts.undo")} action={undo} />
     </Stack>
   );
 }

@@ -93,6 +93,7 @@ function SuspendedRow({ entry }: { readonly entry: SuspendedRowView }) {
       <ProblemNotice error={book.error} />
       {isWritingOff && (
         <ReasonForm
+          record={entry.row}
           label={say("suspense.reason")}
           description={say("suspense.write-off.what")}
           submit={say("suspense.write-off")}

@@ -173,7 +173,7 @@ function InstallForm({ found, places, install }: FormProps) {
       {terminal === "" ? (
         <TerminalForm done={installAt} />
       ) : (
-        <Form action={install} onSubmit={() => installAt(terminal)}>
+        <Form data-no-draft action={install} onSubmit={() => installAt(terminal)}>
           <FormFoot label={say("devices.install")} />
         </Form>
       )}

@@ -119,6 +119,7 @@ function DirectoryForm({
   };
   return (
     <VersionedForm
+      record={[kind, source?.name]}
       action={save}
       stored={source}
       compared={isScim ? [] : listConflictFields(say, cloud ? { cloud } : { directory }, source)}
@@ -217,7 +218,7 @@ function ListForm({ source, done }: Props) {
     () => done(source ? undefined : name),
   );
   return (
-    <Form action={save}>
+    <Form record={source?.name} action={save}>
       <SourceNameField {...form.bind("naming")} isNew={!source} />
       <SwitchField
         {...labelled("source.holds")}

@@ -31,6 +31,7 @@ export function PriceSentence({ form }: Props) {
         <MoneyInput
           label={say(`admin.price.${ink}`)}
           first={isWrong ? undefined : price}
+          isPrice
           onAmount={(amount = Number.NaN) => form.setFieldValue(`${ink}Price`, amount)}
         />
         <Hint>{say("first-run.prices.page.hint")}</Hint>

@@ -94,7 +94,7 @@ function CopyPoint({ printer, terminal, copier, ...shown }: PointProps) {
   });
   if (!copier || isCorrecting || install.isPending)
     return (
-      <Form action={install} maw={560}>
+      <Form record={printer} action={install} maw={560}>
         <TextField
           label={say("first-run.photocopy.module")}
           description={say("first-run.photocopy.module.hint", { printer: printerName(name) })}

@@ -171,7 +171,7 @@ function BudgetChoice({ users, done }: { readonly users: Line["users"]; readonly
         });
   }, done);
   return (
-    <Form action={save} isReady={pays !== ""}>
+    <Form record={users.map(({ login }) => login)} action={save} isReady={pays !== ""}>
       <NativeSelectField<typeof pays>
         label={say("first-run.mend.budget.for", { n: users.length })}
         description={users.map(({ login }) => login).join(", ")}
@@ -180,6 +180,7 @@ function BudgetChoice({ users, done }: { readonly users: Line["users"]; readonly
           ...budgets.map(({ purse, title }) => ({ value: purse, label: title })),
           { value: "establishment", label: say("first-run.can.establishment") },
         ]}
+        aria-required
         value={pays}
         change={setPays}
       />

@@ -37,7 +37,12 @@ export function RefundLine({ task }: TaskOf<"refund">) {
     toast: () => say("home.refund.refused", { name }),
   });
   const refusalForm = isRefusing && (
-    <ReasonForm label={say("refunds.decide.reason")} submit={say("home.refund.refuse")} action={refuse} />
+    <ReasonForm
+      record={reservation}
+      label={say("refunds.decide.reason")}
+      submit={say("home.refund.refuse")}
+      action={refuse}
+    />
   );
   return (
     <TaskLine
@@ -83,7 +88,12 @@ export function ShortageLine({ task }: TaskOf<"shortage">) {
     { toast: () => say("home.shortage.done") },
   );
   const form = isOpen && (
-    <ReasonForm label={say("home.shortage.reason")} submit={say("home.shortage.save")} action={explain} />
+    <ReasonForm
+      record={[till, line]}
+      label={say("home.shortage.reason")}
+      submit={say("home.shortage.save")}
+      action={explain}
+    />
   );
   return (
     <TaskLine

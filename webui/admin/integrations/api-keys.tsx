@@ -1,10 +1,12 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
-import { Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
+
+import { Button, Group, SimpleGrid, Stack } from "@mantine/core";
 import type { ApiKeyView } from "#features/integrations/routes/api-keys.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -16,6 +18,7 @@ import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
+import { MultiSelectField } from "../parts/inputs/list-fields.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 
 type Scope = ApiKeyView["scopes"][number];
@@ -117,13 +120,14 @@ function NewKeyForm() {
       <Form action={add} isReady={name.trim() !== "" && scopes.length > 0}>
         <AtMainBox act="approval" />
         <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-          <TextField {...labelled("key.name")} {...form.bind("name")} />
-          <MultiSelect
+          <TextField {...labelled("key.name")} aria-required {...form.bind("name")} />
+          <MultiSelectField
             label={say("key.scopes")}
             data={keyScopes.map((scope) => ({
               value: scope,
               label: formatScope(words, scope),
             }))}
+            {...mistakeOf(scopes.length === 0 && say("mistake.options"))}
             {...form.getInputProps("scopes")}
           />
           <ExpiryInput {...labelled("key.end")} change={form.set("endsAt")} />

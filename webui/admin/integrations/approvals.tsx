@@ -133,7 +133,7 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
     <Form action={save} isReady={amount !== 0 && people !== 0} gap="sm">
       <AtMainBox act="approval" />
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <MoneyInput {...describe("amount")} first={amount} onAmount={form.set("amount")} />
+        <MoneyInput {...describe("amount")} first={amount} least={1} onAmount={form.set("amount")} />
         <CountInput {...describe("people")} value={people} change={form.set("people")} hideControls />
       </SimpleGrid>
       <Hint>{say("approval.rule.hint")}</Hint>

@@ -1,4 +1,5 @@
 // Webhooks: receivers of events, their state and last deliveries.
+
 import { Button, Checkbox, Group, Stack, Text } from "@mantine/core";
 import type { WebhookView } from "#features/integrations/routes/webhooks.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -6,6 +7,7 @@ import { ActionButton } from "#shared/buttons.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, ProblemNotice, StatusBadge, SuccessAlert } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -49,12 +51,19 @@ function NewWebhookForm() {
         <TextField
           {...labelled("hook.url")}
           placeholder="https://intranet.site.example/events"
+          aria-required
+          data-no-draft
           {...form.bind("url")}
         />
         <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
           <Group mt="xs">
-            {topics.map((topic) => (
-              <Checkbox key={topic} value={topic} label={say(`hook.topic.${topic}`)} />
+            {topics.map((topic, i) => (
+              <Checkbox
+                {...mistakeOf(i === 0 && selectedTopics.length === 0 && say("mistake.options"))}
+                key={topic}
+                value={topic}
+                label={say(`hook.topic.${topic}`)}
+              />
             ))}
           </Group>
         </Checkbox.Group>

@@ -51,7 +51,7 @@ export function MoveJob({ job, close }: Props) {
   const title = say("move.activity.title", { title: name });
   const pages = say("move.activity.act", { n: job.impressions ?? 0 });
   return (
-    <Form action={move} isReady={plan !== undefined} aria-label={title} gap="xs">
+    <Form record={job.id} action={move} isReady={plan !== undefined} aria-label={title} gap="xs">
       <Text fw={600} className="wraps">
         {title}
       </Text>

@@ -60,6 +60,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   const verb = isOwnerless || amount !== movable.amount ? "move.charge" : "move.act";
   return (
     <Form
+      record={job.id}
       action={move}
       isReady={isReady}
       onSubmit={() =>
@@ -70,6 +71,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     >
       {isOwnerless && (
         <PersonSelect
+          aria-required
           label={say("move.ownerless.person")}
           chosen={form.values.login}
           choose={form.set("login")}
@@ -82,6 +84,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         {payers.map((each) => (
           <Radio
             key={each.purse}
+            required
             mt="xs"
             value={each.purse}
             label={purseLabel(language, each.purse, each.title)}

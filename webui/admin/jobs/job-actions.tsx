@@ -216,13 +216,21 @@ function BulkAssignForm({ chosen, act }: JobActControls) {
   const ready = login !== undefined && reason.trim() !== "" && preview.isRead;
   return (
     <Form
+      record={chosen.map(({ id }) => id)}
       action={act}
       isReady={ready}
       onSubmit={() => ready && act.mutate({ act: "assign", login, reason, ownerName })}
     >
-      <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} takesCode />
+      <PersonSelect
+        aria-required
+        label={say("admin.job.assign.to")}
+        chosen={login}
+        choose={form.set("login")}
+        takesCode
+      />
       <TextField
         label={say("admin.job.assign.reason")}
+        required
         {...form.bind("reason")}
         maxLength={maxLengthOf("POST /api/v1/jobs/acts", "what.reason")}
       />

@@ -20,7 +20,7 @@ export function WaitingJobActivity({ job }: { readonly job: JobView }) {
   const label = say("acts.job.other-activity");
   if (!useHasActivities()) return null;
   return isOpen ? (
-    <Form action={change} isReady={chosen !== undefined} aria-label={label} gap="xs">
+    <Form record={job.id} action={change} isReady={chosen !== undefined} aria-label={label} gap="xs">
       <ActivityPicker label={label} except={undefined} chosen={chosen} choose={choose} />
       <FormFoot label={label} variant="default" cancel={close} />
     </Form>

@@ -43,11 +43,18 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   );
   const ready = login !== undefined && login !== job.login && reason.trim() !== "";
   return (
-    <Form action={give} isReady={ready} onSubmit={() => ready && give.mutate(login)} gap="xs">
-      <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} takesCode />
+    <Form record={job.id} action={give} isReady={ready} onSubmit={() => ready && give.mutate(login)} gap="xs">
+      <PersonSelect
+        aria-required
+        label={say("admin.job.assign.to")}
+        chosen={login}
+        choose={form.set("login")}
+        takesCode
+      />
       {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
       <TextField
         label={say("admin.job.assign.reason")}
+        required
         {...form.bind("reason")}
         maxLength={maxLengthOf("POST /api/v1/jobs/{job}/assignment", "reason")}
       />

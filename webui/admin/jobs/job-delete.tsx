@@ -27,13 +27,19 @@ export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }
   const [singleJob] = jobs.length === 1 ? jobs : [];
   const owners = [...new Set(jobs.flatMap(({ login, userName = login }) => userName ?? []))].join(", ");
   return (
-    <Form isReady={reason.trim() !== ""} onSubmit={() => remove(reason.trim())} gap="xs">
+    <Form
+      record={jobs.map(({ id }) => id)}
+      isReady={reason.trim() !== ""}
+      onSubmit={() => remove(reason.trim())}
+      gap="xs"
+    >
       {focus && (
         <Text dir="auto">{singleJob ? `${formatJobTitle(words, singleJob)} · ${owners}` : owners}</Text>
       )}
       <TextField
         label={say("acts.jobs.delete.reason")}
         description={say("acts.jobs.delete.hint")}
+        aria-required
         {...form.bind("reason")}
         maxLength={maxLengthOf("POST /api/v1/jobs/acts", "what.reason")}
         data-autofocus={focus || undefined}

@@ -121,7 +121,13 @@ function RefundForm({ job, whole, focus }: RefundFormProps) {
       <Text role="status">{`${say("admin.job.given-back")}: ${formatRefund(words, data.givenBack, data.pages)}`}</Text>
     );
   return (
-    <Form action={save} isReady={ready} onSubmit={() => save.mutate({ ...size.body, reason })} gap="xs">
+    <Form
+      record={job}
+      action={save}
+      isReady={ready}
+      onSubmit={() => save.mutate({ ...size.body, reason })}
+      gap="xs"
+    >
       {whole.pages > 0 && (
         <NumberInput
           label={say("refunds.decide.pages")}
@@ -139,6 +145,9 @@ function RefundForm({ job, whole, focus }: RefundFormProps) {
           description={say("admin.job.refund.hint")}
           first={paid}
           {...(size.suggested === undefined ? {} : { suggested: size.suggested })}
+          most={paid}
+          required
+          least={whole.isUncharged ? 1 : 0}
           onAmount={size.setAmount}
           disabled={save.isPending}
         />

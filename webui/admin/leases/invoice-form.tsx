@@ -92,7 +92,7 @@ export function InvoiceForm({
   const { values } = form;
   const isEntered = kept.some(({ number }) => number === values.number.trim());
   return (
-    <Form action={check} onSubmit={form.onSubmit((values) => check.mutate(values))}>
+    <Form record={printer} action={check} onSubmit={form.onSubmit((values) => check.mutate(values))}>
       {machines.length > 1 ? (
         <Text>{say("lease.invoice.pool.hint")}</Text>
       ) : (

@@ -1,5 +1,6 @@
 // Form for the terms of a lease.
-import { Button, Fieldset, MultiSelect, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+
+import { Button, Fieldset, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
@@ -15,6 +16,7 @@ import { dayMs } from "#shared/time-units.ts";
 import { defined } from "#words/defined.ts";
 import { copiersQuery } from "../copiers/queries.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
+import { MultiSelectField } from "../parts/inputs/list-fields.tsx";
 import { useIsInReach } from "../parts/permissions.tsx";
 import { usePrinters } from "../parts/queries.ts";
 import { figures, mapperOf, ruleOf } from "./typed-figures.ts";
@@ -242,7 +244,7 @@ function PoolFields({ form, own }: FieldsProps & { readonly own: string | undefi
     pool.find((each) => each.device === device) ?? { device, from: "", to: "", black: "", color: "" };
   return (
     <>
-      <MultiSelect
+      <MultiSelectField
         {...labelled("lease.pool")}
         data={devices.filter(({ value }) => value !== own)}
         value={pool.map(({ device }) => device).filter((device) => device !== own)}

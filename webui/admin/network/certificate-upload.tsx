@@ -36,6 +36,7 @@ export function CertificateUploadForm() {
         label={say("admin.certificate.bring.files")}
         placeholder={say("admin.certificate.bring.choose")}
         accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
+        aria-required
         {...form.getInputProps("files")}
         error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
       />

@@ -170,9 +170,16 @@ function ServiceTest({ kind, first = "", hint }: ServiceTestProps) {
   );
   const { data } = action;
   return (
-    <Form action={action} isReady={what.trim() !== ""} gap={0}>
+    <Form record={kind} action={action} isReady={what.trim() !== ""} gap={0}>
       <Group align="flex-end" gap="xs">
-        <TextField flex={1} label={label} description={hint} {...form.bind("what")} isVerbatim />
+        <TextField
+          flex={1}
+          label={label}
+          description={hint}
+          aria-required
+          {...form.bind("what")}
+          isVerbatim
+        />
         <SubmitButton variant="default" aria-label={say("network.try.it", { what: label })}>
           {say("network.try")}
         </SubmitButton>

@@ -59,7 +59,7 @@ export function OAuthForm({ provider, saved, done }: Props) {
   const props = { form, hasSecret };
   const { sending, reading } = trial.data ?? {};
   return (
-    <Form action={save}>
+    <Form record={provider} action={save}>
       <List
         type="ordered"
         spacing="lg"

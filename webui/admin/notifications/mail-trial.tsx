@@ -41,6 +41,7 @@ export function MailTrial({ server, onSent }: Props) {
             flex="0 1 320px"
             type="email"
             label={say("mail.trial.to")}
+            aria-required
             {...form.bind("to")}
             maxLength={maxLengthOf("POST /api/v1/mail/trial", "to")}
           />

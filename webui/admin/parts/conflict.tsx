@@ -49,6 +49,7 @@ interface VersionedFormProps {
   readonly stored: { readonly version: number } | undefined;
   readonly compared?: readonly ConflictField[];
   readonly isReady?: boolean;
+  readonly record?: unknown;
   readonly validate?: () => { readonly hasErrors: boolean };
   readonly children: ReactNode;
 }

@@ -1,9 +1,10 @@
 // Asks whether credit is taken, offered or carried over, with a sentence on what each means.
+
 import { Radio, Stack } from "@mantine/core";
 import type { ComponentProps } from "react";
 import type { ImportQuery } from "#features/lists/routes/imports.ts";
 import { callApi } from "#shared/api.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 
 export type CreditOrigin = NonNullable<ImportQuery["creditAs"]>;
@@ -48,11 +49,10 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
 }
 
 /** Field for the last day of offered credit. The box chooses the day if the field stays empty. */
-export function LastDayInput(props: ComponentProps<typeof TextField>) {
+export function LastDayInput(props: ComponentProps<typeof ComingDateField>) {
   const { say } = useWords();
   return (
-    <TextField
-      type="date"
+    <ComingDateField
       label={say("admin.credit.grant.until")}
       description={say("origin.until.hint")}
       {...props}

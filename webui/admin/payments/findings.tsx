@@ -136,7 +136,7 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));
   return (
-    <Form action={settle} isReady={isReady} gap="xs">
+    <Form record={finding.id} action={settle} isReady={isReady} gap="xs">
       <Divider mb="xs" />
       <AtMainBox act="approval" />
       {finding.creditable && (
@@ -150,10 +150,12 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
         </Radio.Group>
       )}
       <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
-        <TextField label={say("payments.settle.login")} {...form.bind("login")} />
+        <TextField label={say("payments.settle.login")} aria-required {...form.bind("login")} />
         <MoneyInput
           label={say("payments.amount")}
           first={finding.amount || undefined}
+          required
+          least={1}
           onAmount={form.set("amount")}
         />
       </Stack>

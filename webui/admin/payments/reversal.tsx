@@ -26,6 +26,7 @@ export function PaymentReversal({
   if (reversed >= paid) return null;
   return (
     <Form
+      record={id}
       action={reverse}
       isReady={isReady}
       onSubmit={() => isReady && reverse.mutate(amount + reversed)}
@@ -33,7 +34,14 @@ export function PaymentReversal({
     >
       <Divider mb="xs" />
       <Hint>{say("payments.reverse.hint")}</Hint>
-      <MoneyInput label={say("payments.amount")} first={paid - reversed} onAmount={form.set("amount")} />
+      <MoneyInput
+        label={say("payments.amount")}
+        first={paid - reversed}
+        required
+        least={1}
+        most={paid - reversed}
+        onAmount={form.set("amount")}
+      />
       <ReasonInput {...form.bind("reason")} disabled={reverse.isPending} />
       <FormFoot label={say("payments.reverse")} variant="default" w="fit-content" row={false} />
     </Form>

@@ -7,7 +7,7 @@ import type { UserView } from "#features/people/routes/users.ts";
 import { useAction, useToast } from "#shared/actions.ts";
 import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { Form, FormFoot, ifNoMistakes } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { bookFirstCredit } from "../parts/credit-origin.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
@@ -75,7 +75,7 @@ export function AddAccountForm({ reader, done }: Props) {
           variant="default"
           disabled={!school || create.isPending}
           loading={create.isPending && !create.variables}
-          onClick={({ currentTarget }) => currentTarget.form?.reportValidity() && create.mutate(false)}
+          onClick={ifNoMistakes(() => create.mutate(false))}
         >
           {say("admin.accounts.add.without")}
         </Button>

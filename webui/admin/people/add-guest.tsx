@@ -2,11 +2,11 @@
 
 import { Alert, Button, Group, Input, SegmentedControl, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
-import { lazy, Suspense, useRef, useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "#features/people/routes/guests.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { Form, FormFoot, ifNoMistakes, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
@@ -52,7 +52,6 @@ function GuestForm() {
   });
   const { name, credit = 0, paidBy, endsAt } = form.values;
   const { till, isLoading } = useOwnOpenTill();
-  const creditField = useRef<HTMLInputElement>(null);
   const add = useApiAction("POST /api/v1/guests", (terms: { endsAt: number; creditAs: NewCreditOrigin }) => ({
     body: {
       ...terms,
@@ -65,9 +64,7 @@ function GuestForm() {
   }));
   const isReady = endsAt !== undefined && !isLoading;
   const create = (creditAs: NewCreditOrigin): void => {
-    // A mistyped amount must not be taken for an empty field.
-    if (creditField.current?.validity.customError) form.setFieldError("credit", say("page.amount.wrong"));
-    else if (isReady) add.mutate({ endsAt, creditAs });
+    if (isReady) add.mutate({ endsAt, creditAs });
   };
   const next = (): void => {
     form.reset();
@@ -77,15 +74,10 @@ function GuestForm() {
   const amount = money(credit);
   return (
     <Stack gap="xl">
-      <Form action={add} isReady={isReady} onSubmit={() => create("taken")} noValidate>
+      <Form action={add} isReady={isReady} onSubmit={() => create("taken")}>
         <TextField label={say("guest.name")} {...form.bind("name")} autoFocus data-autofocus />
         <Allowed to="money.add">
-          <MoneyInput
-            ref={creditField}
-            label={say("guest.credit")}
-            onAmount={form.set("credit")}
-            error={form.errors["credit"]}
-          />
+          <MoneyInput least={0} label={say("guest.credit")} onAmount={form.set("credit")} />
         </Allowed>
         {credit > 0 && till && (
           <Input.Wrapper label={say("till.named", { name: till.title })} labelElement="div">
@@ -97,10 +89,14 @@ function GuestForm() {
             />
           </Input.Wrapper>
         )}
-        <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />
+        <ExpiryInput label={say("guest.ends")} aria-required first={defaultEnd} change={form.set("endsAt")} />
         <FormFoot label={credit > 0 ? say("guest.make.taken", { amount }) : say("guest.make")}>
           {credit > 0 && may("money.correct") && (
-            <Button variant="default" disabled={!isReady || add.isPending} onClick={() => create("offered")}>
+            <Button
+              variant="default"
+              disabled={!isReady || add.isPending}
+              onClick={ifNoMistakes(() => create("offered"))}
+            >
               {say("guest.make.offered", { amount })}
             </Button>
           )}

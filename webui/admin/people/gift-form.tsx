@@ -38,6 +38,7 @@ export function GiftForm({ to, done }: FormProps) {
   const isReady = cost !== undefined && cost.people > 0 && reason.trim() !== "";
   return (
     <Form
+      record={to}
       action={give}
       isReady={isReady}
       onSubmit={() => isReady && give.mutate({ ...gift, until: cost.until, shown: cost.total, reason })}
@@ -47,6 +48,8 @@ export function GiftForm({ to, done }: FormProps) {
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say("acts.users.each")}
+        required
+        least={1}
         onAmount={(value = 0) => form.setValues({ amount: value })}
         disabled={give.isPending}
         data-autofocus

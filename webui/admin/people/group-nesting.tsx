@@ -83,7 +83,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
           onSubmit={() => nest.mutate({ child: typed.trim(), isInside: true })}
         >
           <Group align="flex-end" gap="xs">
-            <GroupInput label={say("group.children.add")} {...form.bind("typed")} />
+            <GroupInput label={say("group.children.add")} aria-required {...form.bind("typed")} />
             <SubmitButton variant="default" leftSection={<IconPlus aria-hidden />}>
               {say("unit.member.add.act", { name: titleOf(typed) })}
             </SubmitButton>

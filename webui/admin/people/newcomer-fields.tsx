@@ -129,7 +129,7 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
           maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
         />
         <Allowed to="money.add">
-          <MoneyInput label={say("admin.accounts.first-credit")} onAmount={form.set("credit")} />
+          <MoneyInput label={say("admin.accounts.first-credit")} least={0} onAmount={form.set("credit")} />
         </Allowed>
       </SimpleGrid>
       {credit > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("origin")} />}

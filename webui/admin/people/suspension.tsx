@@ -1,10 +1,12 @@
 // The fields of a suspension, the form that suspends one person, and the notice on their page.
+
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconBan } from "@tabler/icons-react";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -35,8 +37,7 @@ export function SuspensionFields({ reason, lastDay }: Readonly<Record<"reason" |
         data-autofocus
         {...reason}
       />
-      <TextField
-        type="date"
+      <ComingDateField
         label={say("suspension.last-day")}
         description={say("suspension.last-day.hint")}
         {...lastDay}
@@ -89,7 +90,12 @@ function SuspensionForm({ user, label }: Props & { readonly label: string }) {
   const terms = toSuspensionTerms(fields.values.reason, fields.values.lastDay);
   const suspend = useSuspension(user);
   return (
-    <Form action={suspend} isReady={terms !== undefined} onSubmit={() => terms && suspend.mutate(terms)}>
+    <Form
+      record={user.login}
+      action={suspend}
+      isReady={terms !== undefined}
+      onSubmit={() => terms && suspend.mutate(terms)}
+    >
       <SuspensionFields reason={fields.bind("reason")} lastDay={fields.bind("lastDay")} />
       <FormFoot label={label} />
     </Form>

@@ -99,7 +99,7 @@ function AddUnitForm({ kind }: Props) {
     (created) => navigate(unitUrl(kind, created.name)),
   );
   return (
-    <Form action={add} isReady={name.trim() !== ""}>
+    <Form record={kind} action={add} isReady={name.trim() !== ""}>
       <TextField
         {...labelled("unit.name")}
         {...form.bind("name")}

@@ -212,7 +212,12 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       ? say("acts.preview.anyway")
       : say("consequences.anyway", { act });
   return (
-    <Form action={run} isReady={preview.isReady} onSubmit={() => action && run.mutate(action)}>
+    <Form
+      record={[form, chosen.map((user) => user.login)]}
+      action={run}
+      isReady={preview.isReady}
+      onSubmit={() => action && run.mutate(action)}
+    >
       <AtMainBox act="approval" />
       {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
       {form === "top-up" && <OpenTillNotice />}
@@ -220,6 +225,8 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
         <MoneyInput
           label={say("admin.credit.amount")}
           description={`${say(`admin.credit.${form === "top-up" ? "top-up" : "adjustment"}.amount`)}, ${say("acts.users.each")}`}
+          aria-required
+          {...(form === "top-up" && { least: 1 })}
           onAmount={fields.set("amount")}
           data-autofocus
         />
@@ -232,7 +239,12 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       {form === "close" && <Debts chosen={chosen} />}
       <ActionDetail form={form} fields={fields} />
       {form === "close" && (
-        <TextField label={say("acts.users.typed", { n })} {...fields.bind("typed")} inputMode="numeric" />
+        <TextField
+          label={say("acts.users.typed", { n })}
+          data-no-draft
+          {...fields.bind("typed")}
+          inputMode="numeric"
+        />
       )}
       <ActPreviewList {...preview} />
       <ProblemNotice error={run.error} />

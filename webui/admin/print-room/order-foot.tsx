@@ -92,6 +92,7 @@ function QuoteStep({ order }: OrderProps) {
     <Foot order={order} step="quote" printer={order.printers[0]} error={send.error}>
       <Allowed to="orders.handle">
         <Form
+          record={order.id}
           className={classes.acts}
           action={send}
           isReady={price !== undefined}
@@ -102,6 +103,8 @@ function QuoteStep({ order }: OrderProps) {
               className={classes.inline}
               label={say(typed || order.estimate === undefined ? "orders.price" : "orders.estimate")}
               {...(!typed && price !== undefined && { suggested: price })}
+              aria-required
+              least={0}
               onAmount={(amount) => setTyped({ price: amount })}
             />
           )}

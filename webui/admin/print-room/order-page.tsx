@@ -97,9 +97,15 @@ function AnswerForm({ order, refusal, done }: AnswerFormProps) {
     done,
   );
   return (
-    <Form action={send} isReady={refusal !== undefined || price !== undefined}>
+    <Form record={[order.id, refusal]} action={send} isReady={refusal !== undefined || price !== undefined}>
       {charges && !refusal && (
-        <MoneyInput label={say("orders.price")} first={amount} onAmount={form.set("amount")} />
+        <MoneyInput
+          label={say("orders.price")}
+          first={amount}
+          aria-required
+          least={0}
+          onAmount={form.set("amount")}
+        />
       )}
       <TextareaField
         label={say("orders.answer")}

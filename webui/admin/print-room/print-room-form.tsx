@@ -71,6 +71,7 @@ function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done:
                   w={130}
                   aria-label={say(`orders.${list}.price`)}
                   first={option.price}
+                  isPrice
                   onAmount={(price = 0) => change({ ...option, price })}
                 />
               )}

@@ -1,6 +1,8 @@
 // Multi-select for the printers of a queue or of a terminal.
-import { MultiSelect } from "@mantine/core";
+
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { MultiSelectField } from "../parts/inputs/list-fields.tsx";
 import { useIsInReach } from "../parts/permissions.tsx";
 import { usePrinters } from "../parts/queries.ts";
 
@@ -16,9 +18,10 @@ export function PrintersSelect({ hint, most, printers, change }: Props) {
   const all = usePrinters();
   const isInReach = useIsInReach();
   return (
-    <MultiSelect
+    <MultiSelectField
       label={say("admin.page.printers")}
       description={hint}
+      {...mistakeOf(printers.length === 0 && say("mistake.options"))}
       value={printers}
       onChange={change}
       data={all.filter(isInReach).map(({ name }) => ({ value: name, label: printerName(name) }))}

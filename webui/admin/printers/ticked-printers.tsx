@@ -1,5 +1,6 @@
 // Actions on the ticked printers: one change for all of them, or a copy of another printer's settings.
-import { SegmentedControl, TagsInput, Text } from "@mantine/core";
+
+import { SegmentedControl, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { SharedPrinterChange } from "#features/printers/routes/printer-settings.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -12,6 +13,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { priceTitle } from "#words/money/price-names.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
+import { TagsField } from "../parts/inputs/list-fields.tsx";
 import { UnitInput } from "../parts/inputs/unit-input.tsx";
 import { describeOutcome } from "../parts/lists/bulk-result.ts";
 import { usePrinters } from "../parts/queries.ts";
@@ -67,7 +69,11 @@ function SendingForm({ printers, done, what, children }: SendingProps) {
   });
   const reviewed = useReviewed({ ...change, mutate: () => change.mutate() }, route, input, { act });
   return (
-    <Form action={{ ...reviewed, error: reviewed.error as Error | null }} isReady={what !== undefined}>
+    <Form
+      data-no-draft
+      action={{ ...reviewed, error: reviewed.error as Error | null }}
+      isReady={what !== undefined}
+    >
       {children}
       <FormFoot label={act} row={false} />
     </Form>
@@ -121,7 +127,7 @@ function ChangeForm(props: Props) {
   const inputs: Readonly<Partial<Record<Setting, ReactNode>>> = {
     price: <SelectField label={label} data={prices} {...form.bind("price")} />,
     groups: (
-      <TagsInput
+      <TagsField
         label={label}
         description={say("printers.groups-replaced")}
         value={values.groups}

@@ -70,6 +70,7 @@ function ErasureForm({ user }: { readonly user: UserView }) {
       </List>
       <TextField
         label={say("privacy.erase.typed", { login: user.login })}
+        data-no-draft
         {...form.bind("typed")}
         isVerbatim
       />

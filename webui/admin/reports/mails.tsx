@@ -1,5 +1,6 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
-import { Group, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
+
+import { Group, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "#features/reports/routes/report-mails.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -13,6 +14,7 @@ import { useApi } from "#shared/queries.ts";
 import { mailedRoles, mailSpans } from "#words/choices.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { TagsField } from "../parts/inputs/list-fields.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
@@ -178,7 +180,7 @@ function MailForm() {
           {...form.bind("as")}
         />
       </SimpleGrid>
-      <TagsInput
+      <TagsField
         {...labelled("report.mail.to")}
         data={names}
         // Open the list upwards, or it would cover the button.

@@ -71,6 +71,7 @@ function PageCost() {
               required
               label={say(`admin.price.${ink}`)}
               first={price?.[ink]}
+              isPrice
               onAmount={(amount = 0) => form.setFieldValue(ink, amount)}
             />
           ))}

@@ -168,15 +168,17 @@ export function NetworkForm({ view, network, preset, close }: FormProps) {
   const index = named.findIndex(({ name }) => name === network?.name);
   return (
     <Form
+      record={[network?.name, preset]}
       action={save}
       isReady={typed.name.trim() !== "" && typed.ranges.length > 0}
       onSubmit={() => save.mutate({ named: index < 0 ? [...named, typed] : named.with(index, typed) })}
     >
-      <TextField label={say("networks.name")} {...form.bind("name")} />
+      <TextField label={say("networks.name")} aria-required {...form.bind("name")} />
       <TextareaField
         label={say("networks.ranges")}
         description={say("networks.ranges.hint", { address: here.address })}
         rows={3}
+        aria-required
         {...form.bind("ranges")}
       />
       <NativeSelectField

@@ -99,6 +99,7 @@ function AddressForm({ saved, port, close }: FormProps) {
         <TextField
           {...labelled("public-address.port")}
           inputMode="numeric"
+          aria-required
           {...form.bind("outsidePrintPort")}
         />
       )}

@@ -121,7 +121,12 @@ function NewDeviceForm({ terminal, kind, close }: FormProps) {
     close,
   );
   return (
-    <Form action={add} isReady={chosen !== undefined && (chosen.way === "cable" || box.isReady)} gap="sm">
+    <Form
+      record={[terminal.name, kind]}
+      action={add}
+      isReady={chosen !== undefined && (chosen.way === "cable" || box.isReady)}
+      gap="sm"
+    >
       {chosen && chosen.way !== "cable" && box.field}
       {connections?.length === 0 && <Text size="sm">{say("payment-device.port.none")}</Text>}
       {connections && chosen && (

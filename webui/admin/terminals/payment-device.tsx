@@ -87,7 +87,7 @@ function ChangeForm({ terminal, device, payment, close }: Props & { readonly clo
     close,
   );
   return (
-    <Form action={save} gap="sm" my="xs">
+    <Form record={[terminal.name, device]} action={save} gap="sm" my="xs">
       {hasAddress && <TextField label={say("payment-device.address")} {...form.bind("address")} isVerbatim />}
       <PaymentFields
         device={payment}

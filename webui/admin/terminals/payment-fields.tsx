@@ -1,8 +1,11 @@
 // The fields for the options of each kind of payment device.
+
 import { Button, Checkbox, Group, NumberInput, Stack, TextInput } from "@mantine/core";
+import { useState } from "react";
 import type { PaymentDeviceView, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import type { Bound } from "#shared/forms/form.tsx";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { defined } from "#words/defined.ts";
@@ -182,15 +185,17 @@ function HopperWiring({ value, change }: Bound<Hopper>) {
 
 function ValuesByPosition({ label, value, change }: Bound<number[]> & { readonly label: string }) {
   const { say, language } = useWords();
+  const [isMistyped, setMistyped] = useState(false);
   return (
     <TextInput
       label={label}
       description={say("payment-device.values.hint")}
+      {...mistakeOf(isMistyped && say("page.amount.wrong"))}
       defaultValue={value.map((amount) => formatAmount(language, amount)).join(" ")}
       onChange={({ currentTarget: field }) => {
         const typed = field.value.split(/[ ;]+/).filter((each) => each !== "");
         const amounts = typed.flatMap((each) => readAmount(each) ?? []);
-        field.setCustomValidity(amounts.length < typed.length ? say("page.amount.wrong") : "");
+        setMistyped(amounts.length < typed.length);
         change(amounts);
       }}
     />
@@ -205,6 +210,7 @@ function DispenserFields({ device, readers, options, set }: Props) {
       <MoneyInput
         label={say("payment-device.price")}
         first={options.price}
+        isPrice
         onAmount={(price) => set({ price: price ?? 0 })}
       />
       {!device.simulated && (

@@ -30,7 +30,7 @@ export function DepositForm({ till, close }: Props) {
     close,
   );
   return (
-    <Form action={deposit}>
+    <Form record={till.name} action={deposit}>
       <Text>{say("till.empty.hint")}</Text>
       {payForms.map((kind, i) => (
         <MoneyInput
@@ -73,6 +73,7 @@ export function CountForm({ till, close }: Props) {
   const difference = counted - kinds.reduce((sum, kind) => sum + till.held[kind], topped ?? 0);
   return (
     <Form
+      record={till.name}
       action={count}
       isReady={amounts.cash !== undefined}
       onSubmit={() => {
@@ -85,6 +86,8 @@ export function CountForm({ till, close }: Props) {
           key={kind}
           label={say(till.automatic ? "coins.counted" : `till.form.${kind}`)}
           description={kind === "cash" ? say("till.count.hint") : undefined}
+          aria-required={kind === "cash"}
+          least={0}
           onAmount={(amount) => {
             form.setValues({ amounts: { ...amounts, [kind]: amount } });
             setConfirming(false);
@@ -135,13 +138,19 @@ export function RecountForm({ till, count, name, close }: RecountProps) {
     { onSuccess: close, toast: () => say("till.recount.done", { amount: money(counted) }) },
   );
   return (
-    <Form action={correct} isReady={amounts.cash !== undefined && reason.trim() !== ""}>
+    <Form
+      record={[till, count]}
+      action={correct}
+      isReady={amounts.cash !== undefined && reason.trim() !== ""}
+    >
       <Text c="dimmed">{name}</Text>
       <Text>{say("till.recount.hint")}</Text>
       {payForms.map((kind, i) => (
         <MoneyInput
           key={kind}
           label={say(`till.form.${kind}`)}
+          aria-required={kind === "cash"}
+          least={0}
           onAmount={(amount) => form.setValues({ amounts: { ...amounts, [kind]: amount } })}
           data-autofocus={i === 0 || undefined}
         />
@@ -151,7 +160,7 @@ export function RecountForm({ till, count, name, close }: RecountProps) {
         description={say("till.recount.left.hint")}
         onAmount={form.set("left")}
       />
-      <TextField label={say("admin.credit.reason")} {...form.bind("reason")} />
+      <TextField label={say("admin.credit.reason")} required {...form.bind("reason")} />
       <FormFoot label={say("till.recount")} />
     </Form>
   );

@@ -159,6 +159,7 @@ export function OpeningForm({ till, place }: OpeningFormProps) {
   return (
     <Section title={say("till.open")}>
       <Form
+        record={till.name}
         action={open}
         isReady={float !== undefined && float >= 0}
         onSubmit={() => float !== undefined && float >= 0 && open.mutate(float)}
@@ -170,6 +171,8 @@ export function OpeningForm({ till, place }: OpeningFormProps) {
           size="md"
           {...labelled("till.float")}
           first={till.held.cash}
+          aria-required
+          least={0}
           onAmount={form.set("float")}
           autoFocus={!place}
         />

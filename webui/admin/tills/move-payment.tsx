@@ -47,7 +47,12 @@ export function MovePaymentForm({ till, receipt, done }: Props) {
             <FormFoot label={say("till.move.payment")} />
           </Form>
         ) : (
-          <ReasonForm label={say("admin.credit.reason")} submit={say("till.move.payment")} action={move} />
+          <ReasonForm
+            record={receipt.id}
+            label={say("admin.credit.reason")}
+            submit={say("till.move.payment")}
+            action={move}
+          />
         ))}
     </Stack>
   );

@@ -104,6 +104,7 @@ export function PayOutForm({ till, person, done }: Props) {
   );
   return (
     <Form
+      record={[till.name, person.login]}
       action={payOut}
       isReady={amount > 0 && reason.trim() !== ""}
       onSubmit={() => payOut.mutate(amount)}
@@ -114,10 +115,12 @@ export function PayOutForm({ till, person, done }: Props) {
           w={150}
           label={say("admin.credit.amount")}
           first={most}
+          required
+          least={1}
           onAmount={form.set("amount")}
           autoFocus
         />
-        <TextField flex={1} label={say("admin.credit.reason")} {...form.bind("reason")} />
+        <TextField flex={1} label={say("admin.credit.reason")} required {...form.bind("reason")} />
       </Group>
       <FormFoot label={say("till.pay-out.act", { amount: money(amount) })} size="md" row={false} />
     </Form>

@@ -140,6 +140,7 @@ export function PersonSearch({
         label={say(done ? "till.person" : "till.person.only")}
         placeholder={say("till.person.hint")}
         leftSection={<IconSearch size={20} aria-hidden />}
+        data-no-draft
         {...form.bind("typed")}
         autoFocus
         data-autofocus
@@ -353,6 +354,7 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
   const ready = amount !== undefined && amount > 0;
   return (
     <Form
+      record={[till.name, person.login, asked]}
       action={pay}
       isReady={ready && !pay.isPending}
       onSubmit={form.onSubmit(() => {
@@ -366,6 +368,8 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
           size="lg"
           w={150}
           label={say("admin.credit.amount")}
+          aria-required
+          least={1}
           onAmount={form.set("amount")}
           disabled={pay.isPending}
           autoFocus

@@ -146,11 +146,12 @@ function TillForm({ till, tills, close }: TillFormProps) {
   );
   const remove = useApiAction("DELETE /api/v1/tills/{till}", { params: { till: name } }, close);
   return (
-    <Form action={save} isReady={name !== ""}>
+    <Form record={till?.name} action={save} isReady={name !== ""}>
       <TextField
         label={say("till.title")}
         description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
         inputWrapperOrder={["label", "input", "description", "error"]}
+        aria-required
         {...form.bind("title")}
         data-autofocus
       />

@@ -37,6 +37,7 @@ export function UndoPaymentForm({ till, receipt, done }: Props) {
         </Form>
       ) : (
         <ReasonForm
+          record={receipt.id}
           label={say("admin.credit.reason")}
           description={say("till.undo.counted", names)}
           submit={say("till.undo")}

@@ -57,6 +57,7 @@ function InstallationForm({ disk, name }: { readonly disk: InnerDisk; readonly n
       <Text>{say("disk.install.hint")}</Text>
       <TextField
         label={say("restore.typed", { name: disk.name })}
+        data-no-draft
         value={typed}
         change={setTyped}
         isVerbatim

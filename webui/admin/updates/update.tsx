@@ -87,6 +87,7 @@ function UpdateUploadForm({ canUpdateAll, isAppliance, onSent }: UploadProps) {
         label={say("update.file")}
         description={say(isForAll ? "rollout.file.hint" : "update.file.hint")}
         placeholder={say("update.file.choose")}
+        aria-required
         {...form.getInputProps("file")}
         disabled={install.isPending}
       />

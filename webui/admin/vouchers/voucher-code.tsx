@@ -25,6 +25,7 @@ export function VoucherCodeForm({ person, done }: Props) {
   );
   return (
     <Form
+      data-no-draft
       action={redeem}
       isReady={code.trim().length >= minLengthOf("POST /api/v1/users/{login}/vouchers", "code")}
       gap="sm"
@@ -33,6 +34,8 @@ export function VoucherCodeForm({ person, done }: Props) {
         size="lg"
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
+        aria-required
+        minLength={minLengthOf("POST /api/v1/users/{login}/vouchers", "code")}
         {...form.bind("code")}
         autoFocus
       />

@@ -85,8 +85,8 @@ function BatchForm() {
   return (
     <Form action={create} isReady={title.trim() !== "" && (amount ?? 0) > 0 && creditAs !== undefined}>
       <AtMainBox act="approval" />
-      <TextField {...labelled("voucher.purpose")} {...form.bind("title")} data-autofocus />
-      <MoneyInput label={say("voucher.value")} onAmount={form.set("amount")} />
+      <TextField {...labelled("voucher.purpose")} aria-required {...form.bind("title")} data-autofocus />
+      <MoneyInput label={say("voucher.value")} aria-required least={1} onAmount={form.set("amount")} />
       <NumberInput
         label={say("voucher.count")}
         {...form.getInputProps("count")}

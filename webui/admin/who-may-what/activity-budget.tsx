@@ -54,12 +54,13 @@ export function OpenActivityBudget({ only, done = () => undefined }: Props) {
     onError: () => opened.current === only && only && showToast({ sentence }),
   });
   return (
-    <Form action={open} isReady={name !== "" && isTaken === false} maw={420}>
+    <Form record={only} action={open} isReady={name !== "" && isTaken === false} maw={420}>
       {only === undefined && (
         <Autocomplete
           label={say("budget.open.for")}
           description={say("budget.open.hint")}
           error={isTaken && say("budget.open.listed")}
+          aria-required
           data={choices}
           limit={50}
           value={typed}

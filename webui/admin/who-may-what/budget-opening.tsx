@@ -1,6 +1,7 @@
 // The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
 // department or an activity.
-import { Group, MultiSelect, Stack, Text } from "@mantine/core";
+
+import { Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { BudgetView, ConvertibleQuotaView } from "#features/who-may-what/routes/budgets.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
@@ -13,6 +14,7 @@ import { BudgetBalance } from "#shared/money/budget-balance.tsx";
 import { useApi } from "#shared/queries.ts";
 import { foldForSearch, includesGroup } from "#words/index.ts";
 import { Section } from "../parts/frame/section.tsx";
+import { MultiSelectField } from "../parts/inputs/list-fields.tsx";
 import { Allowed, useIsInReach } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { budgetUrl } from "../parts/urls.ts";
@@ -73,7 +75,7 @@ export function OpenDepartmentBudgets({ only, done = () => undefined }: Departme
   const label = labelOpening(words, budgets);
   return (
     <Stack>
-      <MultiSelect
+      <MultiSelectField
         label={say("budget.new.for")}
         description={say("budget.new.for.hint")}
         data={options}

@@ -235,6 +235,7 @@ function AllocationForm({
   const isReady = amount > 0 && reason.trim() !== "" && (act === "allocate" || amount <= before);
   return (
     <Form
+      record={[budget.purse, act]}
       action={allocate}
       isReady={isReady}
       onSubmit={() => allocate.mutate({ amount: signed, reason: reason.trim() })}
@@ -242,10 +243,13 @@ function AllocationForm({
     >
       <MoneyInput
         label={say("budget.amount")}
+        required
+        least={1}
+        most={act === "allocate" ? undefined : before}
         onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
         data-autofocus
       />
-      <TextField label={say("budget.reason")} {...form.bind("reason")} />
+      <TextField label={say("budget.reason")} required {...form.bind("reason")} />
       {amount > 0 && (
         <Text className="figures">
           {say("person.credit.effect", { before: money(before), after: money(before + signed) })}

@@ -1,10 +1,12 @@
 // The terms of a budget, each edited separately: who is in charge, for whom and when it pays, its refill, each member's
 // share, its warning and its code.
+
 import { Text } from "@mantine/core";
 import { Fragment, type ReactNode } from "react";
 import type { BudgetTerm, BudgetView } from "#features/who-may-what/routes/budgets.ts";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { bindParts } from "#shared/forms/fields.ts";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
@@ -89,7 +91,7 @@ export function BudgetTerms({ budget }: Props) {
       >
         {(bound) => (
           <>
-            <TextField type="date" aria-label={say("budget.terms.lastDay")} {...bound} />
+            <ComingDateField aria-label={say("budget.terms.lastDay")} {...bound} />
             <Hint>{say("budget.terms.lastDay.hint")}</Hint>
           </>
         )}

@@ -63,10 +63,17 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
   );
   const isReady = amount !== undefined && amount > 0;
   return (
-    <Form action={save} isReady={isReady} gap="sm">
+    <Form record={group} action={save} isReady={isReady} gap="sm">
       <AtMainBox act="approval" />
       <Group gap="sm" align="flex-end">
-        <MoneyInput w={160} label={say("grant.amount")} first={amount} onAmount={form.set("amount")} />
+        <MoneyInput
+          w={160}
+          label={say("grant.amount")}
+          first={amount}
+          aria-required
+          least={1}
+          onAmount={form.set("amount")}
+        />
         <SelectField
           w={160}
           label={say("grant.span")}

@@ -1,6 +1,6 @@
 // The custom job fields, which users fill in before they print: a sentence among the rules, and their form.
 
-import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
+import { Button, Checkbox, Group, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { JobFieldView } from "#features/jobs/routes/job-fields.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -14,6 +14,7 @@ import { useApi } from "#shared/queries.ts";
 import { suggestUnusedName } from "#words/index.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { TagsField } from "../parts/inputs/list-fields.tsx";
 
 const maxFields = maxItemsOf("PUT /api/v1/job-fields", "fields");
 
@@ -80,7 +81,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
               maxLength={maxLengthOf("PUT /api/v1/job-fields", "fields.name")}
               disabled={!isNew(i)}
             />
-            <TagsInput
+            <TagsField
               {...labelled("field.choices")}
               value={field.choices ?? []}
               onChange={(choices) => {

@@ -240,7 +240,7 @@ function AddGroupForm({
   return (
     <Form isReady={group.trim() !== ""} onSubmit={() => add(group.trim(), form.reset)}>
       <Group align="flex-end" mt="md">
-        <GroupInput label={say("right.add.group")} {...form.bind("group")} />
+        <GroupInput label={say("right.add.group")} aria-required {...form.bind("group")} />
         <SubmitButton variant="default" loading={isAdding}>
           {say("right.add")}
         </SubmitButton>

@@ -1,5 +1,6 @@
 // The lines of a print rule's conditions, and the palette that adds one. A job must match all of them.
-import { ActionIcon, Checkbox, MultiSelect, SimpleGrid, TagsInput } from "@mantine/core";
+
+import { ActionIcon, Checkbox, SimpleGrid } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useContext, useState } from "react";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
@@ -8,6 +9,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { buildConditionClause, type ConditionName, formatNames } from "#words/printing/rule-conditions.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
+import { MultiSelectField, TagsField } from "../parts/inputs/list-fields.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { WeekdaysField } from "../parts/inputs/weekdays-field.tsx";
@@ -175,7 +177,7 @@ function ConditionField({ name, value: when, change }: Props<Exclude<ConditionNa
   switch (name) {
     case "costOver":
     case "amountLeftUnder":
-      return <MoneyInput label={label} first={number} onAmount={put} />;
+      return <MoneyInput label={label} first={number} isPrice aria-required onAmount={put} />;
     case "title":
       return <TitleField value={when.title ?? ""} change={put} />;
     case "hours":
@@ -193,10 +195,10 @@ function ConditionField({ name, value: when, change }: Props<Exclude<ConditionNa
       );
     case "logins":
     case "queues":
-      return <TagsInput {...list} />;
+      return <TagsField {...list} />;
     case "printers": {
       const data = printers.map((each) => ({ value: each.name, label: printerName(each.name) }));
-      return <MultiSelect {...list} data={data} searchable limit={50} />;
+      return <MultiSelectField {...list} data={data} searchable limit={50} />;
     }
     case "sources":
       return (

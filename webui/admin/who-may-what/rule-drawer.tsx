@@ -1,9 +1,11 @@
 // The drawer in which a print rule is written or changed: models, then its sentence and what it would have done.
+
 import { ActionIcon, Stack } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import { useState } from "react";
 import type { RulesView } from "#features/who-may-what/routes/rules.ts";
 import { useApiAction, useToast } from "#shared/actions.ts";
+import { useKeptChoice } from "#shared/forms/draft-fields.ts";
 import { type Bound, Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, PendingPage } from "#shared/layout/states.tsx";
@@ -116,6 +118,10 @@ interface FormProps extends Bound<Rule>, Pick<Draft, "from"> {
 }
 
 function RuleForm({ value: rule, change, book, from, close }: FormProps) {
+  // The draft keeps the rule as a whole. JSON turns a blank number into null.
+  const keptRule = useKeptChoice(JSON.stringify(rule), (kept) =>
+    change(JSON.parse(kept, (_, value) => value ?? Number.NaN) as Rule),
+  );
   const { say } = useWords();
   const toast = useToast();
   const [was, is] = [from, book].map(({ rules }) => rules.find(({ id }) => id === rule.id));
@@ -139,6 +145,7 @@ function RuleForm({ value: rule, change, book, from, close }: FormProps) {
   );
   return (
     <Form action={save} isReady={isComplete(rule)} className={classes.form}>
+      <input hidden readOnly {...keptRule} />
       <ol className={classes.sentence}>
         <RuleConditions value={rule.when} change={(when) => change({ ...rule, when })} />
         <RuleAction when={rule.when} value={rule.action} change={(action) => change({ ...rule, action })} />

@@ -1,4 +1,5 @@
 // One line of a rule's sentence. Its variable words are chips, and each opens a palette or a small editor below it.
+
 import { Button, Group, Stack } from "@mantine/core";
 import {
   createContext,
@@ -10,6 +11,7 @@ import {
   useRef,
 } from "react";
 import type { Bound } from "#shared/forms/form.tsx";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import type { Clause } from "#words/printing/rule-conditions.ts";
 import classes from "./rule.module.css";
@@ -29,6 +31,7 @@ interface ChipProps {
 }
 
 export function Chip({ name, className = classes.chip, label, isMissing, children }: ChipProps) {
+  const { say } = useWords();
   const { value: open, change } = useContext(OpenChipContext);
   const button = useRef<HTMLButtonElement>(null);
   const isOpen = open === name;
@@ -46,6 +49,7 @@ export function Chip({ name, className = classes.chip, label, isMissing, childre
       aria-label={label}
       aria-expanded={isOpen}
       data-tone={isMissing ? "waiting" : undefined}
+      {...mistakeOf(isMissing && say("rule.incomplete"))}
       onClick={() => change(isOpen ? undefined : name)}
     >
       {children}

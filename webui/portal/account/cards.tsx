@@ -73,6 +73,8 @@ export function MyCards() {
             flex={1}
             label={say("portal.card.add")}
             placeholder={say("portal.card.number")}
+            aria-required
+            minLength={minLengthOf("POST /api/v1/me/cards", "number")}
             {...form.bind("number")}
             maxLength={maxLengthOf("POST /api/v1/me/cards", "number")}
             autoCapitalize="characters"

@@ -81,6 +81,8 @@ function PinForm({ me }: { readonly me: MeView }) {
           label={say("portal.pin")}
           description={say(me.pin ? "portal.pin.there" : "portal.pin.none")}
           placeholder={say("portal.pin.new")}
+          aria-required
+          minLength={minLengthOf("PUT /api/v1/me/pin", "pin")}
           value={pin}
           change={(text) => form.setFieldValue("pin", text.replaceAll(/\D/g, ""))}
           inputMode="numeric"

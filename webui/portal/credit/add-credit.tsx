@@ -104,7 +104,14 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
       {isOther && (
         <Form action={pay} isReady={isReady} onSubmit={() => isReady && pay.mutate(amount)}>
           <Group align="flex-end">
-            <MoneyInput flex={1} label={say("pay.other")} onAmount={form.set("amount")} autoFocus />
+            <MoneyInput
+              flex={1}
+              label={say("pay.other")}
+              aria-required
+              least={method.least}
+              onAmount={form.set("amount")}
+              autoFocus
+            />
             <SubmitButton className="figures">
               {isReady ? say("pay.add", { amount: money(amount) }) : say("pay.title")}
             </SubmitButton>

@@ -63,6 +63,7 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
   }));
   return (
     <Form
+      record={job}
       action={ask}
       onSubmit={form.onSubmit(({ reason }) => ask.mutate(reason))}
       style={{ width: "100%" }}

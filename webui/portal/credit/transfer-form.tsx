@@ -47,11 +47,17 @@ export function TransferForm() {
   };
   return (
     <CollapsibleSection title={say("pay.give")} open>
-      <Form action={transfer} onSubmit={form.onSubmit(({ amount }) => give(amount))} gap="sm">
+      <Form
+        action={transfer}
+        isReady={receiver !== undefined || Boolean(error)}
+        onSubmit={form.onSubmit(({ amount }) => give(amount))}
+        gap="sm"
+      >
         <TextField
           label={say("pay.give.to")}
           description={say("pay.give.hint")}
           isVerbatim
+          aria-required
           {...form.bind("to")}
         />
         {error ? (
@@ -78,12 +84,18 @@ export function TransferForm() {
             </Button>
           ))}
         </Group>
-        <MoneyInput key={transferCount} label={say("pay.give.other")} onAmount={form.set("amount")} />
-        {typedAmount !== undefined && typedAmount > 0 && (
-          <SubmitButton className="figures" disabled={!receiver}>
-            {say("pay.give.act", { amount: money(typedAmount) })}
-          </SubmitButton>
-        )}
+        <MoneyInput
+          key={transferCount}
+          label={say("pay.give.other")}
+          aria-required
+          least={1}
+          onAmount={form.set("amount")}
+        />
+        <SubmitButton className="figures">
+          {typedAmount && typedAmount > 0
+            ? say("pay.give.act", { amount: money(typedAmount) })
+            : say("pay.give")}
+        </SubmitButton>
         <ProblemNotice error={transfer.error} />
         {transfer.isSuccess && (
           <Text role="status">

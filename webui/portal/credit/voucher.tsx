@@ -22,6 +22,8 @@ export function VoucherForm() {
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
         autoCapitalize="characters"
+        aria-required
+        minLength={minLengthOf("POST /api/v1/me/vouchers", "code")}
         {...form.bind("code")}
       />
       <ProblemNotice error={redeem.error} />

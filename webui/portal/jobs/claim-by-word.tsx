@@ -10,7 +10,7 @@ export function ClaimByWord({ job }: { readonly job: string }) {
   const form = useFields({ word: "" });
   const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", { params: { job }, body: form.values });
   return (
-    <Form action={claim} gap="xs">
+    <Form data-no-draft action={claim} gap="xs">
       <TextField
         label={say("portal.from-here.word")}
         description={say("portal.from-here.word.hint")}

@@ -24,7 +24,7 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
     form.setValues({ typed: { ...typed, [name]: value } });
   const isMissing = extras.some(({ name, required }) => required && textOf(name).trim() === "");
   return (
-    <Form action={save} isReady={!isMissing && Object.keys(typed).length > 0} gap="sm">
+    <Form record={job.id} action={save} isReady={!isMissing && Object.keys(typed).length > 0} gap="sm">
       {extras.map(({ name, title, required, choices }) =>
         choices ? (
           <Select

@@ -59,6 +59,7 @@ export function PagePicker({ job, set }: { readonly job: MyJobView; readonly set
       <TextField
         label={say("portal.which-pages", { n: total })}
         placeholder={say("ticket.pages.all")}
+        data-path="pages"
         value={typed}
         maxLength={maxLengthOf("PATCH /api/v1/me/jobs/{job}", "pages")}
         change={setTyped}

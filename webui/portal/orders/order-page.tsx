@@ -1,4 +1,5 @@
 // The page on which a person orders one of their waiting documents from the print room.
+
 import {
   Anchor,
   Group,
@@ -14,8 +15,9 @@ import { Link, Redirect, useLocation, useParams } from "wouter";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import type { Answer } from "#shared/api.ts";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
-import { type Bound, Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { type Bound, Form, SubmitButton } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
 import { maximumOf, maxLengthOf } from "#shared/limits.ts";
@@ -108,7 +110,7 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
         />
       )}
       <FinishingSelect job={job} bindings={room.bindings} value={binding} change={form.set("binding")} />
-      <TextField className={classes.row} type="date" label={say("orders.due")} {...form.bind("due")} />
+      <ComingDateField className={classes.row} label={say("orders.due")} {...form.bind("due")} />
       {job.purses && (
         <div className={classes.payer}>
           <JobPayer job={job} value={job.price === undefined ? undefined : (job.purse ?? "credit")} />
@@ -146,6 +148,7 @@ function ColorAndSides({ job }: { readonly job: MyJobView }) {
   return (
     <>
       <SegmentedControl
+        data-no-draft
         aria-label={say("portal.color")}
         value={job.colored && job.color !== "monochrome" ? "auto" : "monochrome"}
         data={[
@@ -155,6 +158,7 @@ function ColorAndSides({ job }: { readonly job: MyJobView }) {
         onChange={(color) => mutate({ color: color === "auto" ? "auto" : "monochrome" })}
       />
       <SegmentedControl
+        data-no-draft
         aria-label={say("portal.sides")}
         disabled={job.layout === "booklet"}
         value={job.sides === "one-sided" ? "one" : "two"}

@@ -115,13 +115,14 @@ function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
       ))}
       {isOwed && !reveal.data && <Text>{say("visit.left", { amount: money(visit.left) })}</Text>}
       {!reveal.data && (isOwed || visit.vouchers.length > 0) && (
-        <Form action={reveal} className={classes.unprinted}>
+        <Form data-no-draft action={reveal} className={classes.unprinted}>
           <TextField
             label={say("visit.code")}
             description={say("visit.code.lost")}
             error={isWrong && say("visit.code.wrong")}
             size="md"
             inputMode="numeric"
+            data-path="code"
             value={code}
             change={setCode}
             required

@@ -1,4 +1,5 @@
 // The form of all pages. From its action it has the pending state, the error and the limits of its texts.
+// It shows each mistake at its field instead of sending it, and keeps a draft of what is typed.
 
 import {
   Button,
@@ -12,29 +13,42 @@ import {
   TextInput,
   type TextInputProps,
 } from "@mantine/core";
+import { useMergedRef } from "@mantine/hooks";
 import {
-  type ComponentProps,
   createContext,
   type MouseEvent,
   type ReactNode,
   type RefAttributes,
+  type RefObject,
   useContext,
+  useLayoutEffect,
+  useReducer,
+  useRef,
   useState,
 } from "react";
 import type { Action } from "../actions.ts";
-import { Problem } from "../api.ts";
 import { useWords } from "../languages/words.tsx";
 import { ProblemNotice } from "../layout/states.tsx";
 import { routeTable } from "../route-table.ts";
+import { useDraft } from "./draft.ts";
+import { type FieldElement, listFields, showsError } from "./field-elements.ts";
+import { FieldMessage } from "./field-message.tsx";
+import { listMistakes, type Mistake } from "./mistakes.ts";
+import { revealRefusal } from "./reveal-refusal.ts";
 
 export type FormAction = Pick<Action, "isPending" | "error" | "route">;
 
 interface FormState {
   readonly action?: FormAction | undefined;
-  /** False while something is still to be filled in, which disables the button. */
+  /**
+   * False while the form cannot be sent. That disables the button only if no field has a mistake to show when it is
+   * pressed, so mark what is missing as required.
+   */
   readonly isReady?: boolean;
   /** Replaces the notice of the action's error. */
   readonly problem?: ReactNode;
+  /** What the form is about, such as a job's id, unless the page's address says so. Each record has its own draft. */
+  readonly record?: unknown;
 }
 
 /** Submitting runs the action. One that takes an input needs `onSubmit`. */
@@ -42,31 +56,80 @@ type Submission =
   | { readonly onSubmit: () => void }
   | { readonly onSubmit?: never; readonly action: FormAction & { readonly mutate: () => void } };
 
-const FormContext = createContext<FormState>({});
+const FormContext = createContext<FormState & { readonly endDraft?: () => void }>({});
 
 /** Stacks its fields. It usually ends with a {@link FormFoot}. */
 export function Form(
-  props: Omit<StackProps, "onSubmit"> &
-    RefAttributes<HTMLDivElement> &
-    Pick<ComponentProps<"form">, "noValidate"> &
-    FormState &
-    Submission,
+  props: Omit<StackProps, "onSubmit"> & RefAttributes<HTMLDivElement> & FormState & Submission,
 ) {
-  const { action, isReady = true, problem, onSubmit: _, ...layout } = props;
+  const { action, isReady = true, problem, record, onSubmit: _, ref, children, ...layout } = props;
+  const element = useRef<HTMLDivElement>(null);
+  const { hasMistakes, messages, recheck, check } = useMistakes(element);
+  const draft = useDraft(element, record, action);
   return (
-    <FormContext value={{ action, isReady, problem }}>
+    <FormContext value={{ action, isReady: isReady || hasMistakes, problem, endDraft: draft.end }}>
       <Stack
         component="form"
+        {...{ noValidate: true }}
         {...layout}
+        ref={useMergedRef(element, ref)}
+        onChange={({ target }) => {
+          draft.noteEdit(target);
+          recheck();
+        }}
+        onClickCapture={draft.noteUse}
+        onKeyDownCapture={draft.noteUse}
+        onBlur={recheck}
         onSubmit={(event) => {
           event.preventDefault();
-          if (!isReady || action?.isPending) return;
+          if (event.target !== (element.current as Element) || action?.isPending) return;
+          if (!check() || !isReady) return;
+          draft.end();
           if (props.onSubmit) props.onSubmit();
           else props.action.mutate();
         }}
-      />
+      >
+        {children}
+        {messages}
+      </Stack>
     </FormContext>
   );
+}
+
+/** For each form, the function that shows its mistakes, and returns true if there are none. */
+const checks = new WeakMap<Element, () => boolean>();
+
+/** Follows the mistakes in a form. Those that `check` has found are shown until they are mended. */
+function useMistakes(form: RefObject<HTMLElement | null>) {
+  const words = useWords();
+  const [, recheck] = useReducer((count: number) => count + 1, 0);
+  const [checked, setChecked] = useState<readonly FieldElement[]>([]);
+  const [hasMistakes, setHasMistakes] = useState(false);
+  const [shown, setShown] = useState<readonly Mistake[]>([]);
+  const list = (): Mistake[] => (form.current ? listMistakes(form.current, words) : []);
+  useLayoutEffect(() => {
+    if (form.current) checks.set(form.current, check);
+    const mistakes = list();
+    setHasMistakes(mistakes.length > 0 || Boolean(form.current?.querySelector("[aria-invalid=true]")));
+    const left = mistakes.filter(({ field }) => checked.includes(field));
+    if (left.length < checked.length) setChecked(left.map(({ field }) => field));
+    const next = left.filter(({ field }) => !showsError(field));
+    const isSame = ({ field, sentence }: Mistake, i: number): boolean =>
+      field === shown[i]?.field && sentence === shown[i].sentence;
+    if (next.length !== shown.length || !next.every(isSame)) setShown(next);
+  });
+  const check = (): boolean => {
+    const fields = list().map(({ field }) => field);
+    setChecked(fields);
+    if (form.current) revealRefusal(form.current);
+    return fields.length === 0;
+  };
+  const messages = shown.map(({ field, sentence }) => (
+    <FieldMessage key={field.id || sentence} field={field}>
+      {sentence}
+    </FieldMessage>
+  ));
+  return { hasMistakes, messages, recheck, check };
 }
 
 /** The form's button alone, for example in one row with a field. */
@@ -88,13 +151,21 @@ interface FootProps extends ButtonProps {
 /** The action's error, then the form's button. Its children are further buttons. */
 export function FormFoot({ label, otherError, cancel, row, children, ...button }: FootProps) {
   const { say } = useWords();
-  const { action, problem } = useContext(FormContext);
+  const { action, problem, endDraft } = useContext(FormContext);
   const buttons = (
     <>
       <SubmitButton {...button}>{label}</SubmitButton>
       {children}
       {cancel && (
-        <Button variant="subtle" color="gray" size={button.size ?? "sm"} onClick={cancel}>
+        <Button
+          variant="subtle"
+          color="gray"
+          size={button.size ?? "sm"}
+          onClick={() => {
+            endDraft?.();
+            cancel();
+          }}
+        >
           {say("page.cancel")}
         </Button>
       )}
@@ -108,17 +179,25 @@ export function FormFoot({ label, otherError, cancel, row, children, ...button }
   );
 }
 
+/** Returns the click handler of a form's second button, which shows the mistakes as the first does. */
+export const ifNoMistakes =
+  (act: () => void) =>
+  ({ currentTarget: { form } }: MouseEvent<HTMLButtonElement>): void => {
+    if (form && checks.get(form)?.()) act();
+  };
+
 /**
- * Returns the click handler of a button that acts on fields outside a {@link Form}. A half-typed date or a mistyped
- * amount reads as an empty field, so the handler points at such a field instead, as a form does.
+ * Returns the click handler of a button that acts on fields outside a {@link Form}. A half-typed date or a
+ * mistyped amount reads as an empty field, so the handler points at such a field instead.
  */
 export const ifFieldsAreReadable =
   (act: () => void) =>
   ({ currentTarget }: MouseEvent<HTMLElement>): void => {
-    const fields = (currentTarget.closest("[role=dialog]") ?? document).querySelectorAll("input");
-    const unreadable = [...fields].find(({ validity }) => validity.badInput || validity.customError);
-    if (unreadable) unreadable.reportValidity();
-    else act();
+    const unreadable = listFields(currentTarget.closest("[role=dialog]") ?? document).find(
+      (field) => field.dataset["mistake"] || field.validity.badInput,
+    );
+    if (!unreadable) act();
+    else unreadable.focus();
   };
 
 /** What every field takes. `form.bind(name)` provides it. */
@@ -143,12 +222,10 @@ const latestByType: Readonly<Record<string, string>> = {
 
 /**
  * A line of text, a date or a time. If it is bound to a name that the form's route has too, it takes that field's
- * limit, and is marked when the box refuses it. A browser reports a half-typed date as empty, and without any event,
- * so the field checks when it is left.
+ * limit. A browser reports a half-typed date as empty, and without any event, so the field checks when it is left.
  */
 export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
-  const { route = "", error } = useContext(FormContext).action ?? {};
-  const isRefused = error instanceof Problem && error.with.field === (props["data-path"] ?? null);
+  const { route = "" } = useContext(FormContext).action ?? {};
   const { say } = useWords();
   const [isHalfTyped, setHalfTyped] = useState(false);
   return (
@@ -156,7 +233,6 @@ export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
       autoComplete="off"
       max={latestByType[props.type ?? ""]}
       maxLength={routeTable[route]?.fields[props["data-path"] ?? ""]?.maxLength}
-      error={isRefused}
       {...(isVerbatim && verbatim)}
       {...props}
       {...(isHalfTyped && props.value === "" && { error: say("page.date.incomplete") })}

@@ -30,10 +30,14 @@ import {
   useContext,
   useEffect,
   useEffectEvent,
+  useLayoutEffect,
+  useRef,
   useState,
 } from "react";
 import { Problem, UnreachableError } from "../api.ts";
-import { findRefusedLabel, type LabelledField } from "../forms/refused-field.ts";
+import { listFields, showsError } from "../forms/field-elements.ts";
+import { FieldMessage } from "../forms/field-message.tsx";
+import { findRefusedField } from "../forms/refused-field.ts";
 import { useWords } from "../languages/words.tsx";
 import classes from "./states.module.css";
 import type { Tone } from "./theme.ts";
@@ -92,38 +96,59 @@ export function LoadError({ error }: { readonly error: unknown }) {
 /** The console provides a component that links a refusal to the setting that it asks for. */
 export const RefusalLinkContext = createContext<ComponentType<{ readonly problem: Problem }>>(() => null);
 
-/** Lists the bound fields of the form around `element`. A label's first node leaves out the star of a required one. */
-const listFieldsAround = (element: Element | null): LabelledField[] =>
-  Array.from(
-    element?.closest("form, [role=dialog]")?.querySelectorAll<HTMLInputElement>("[data-path], [data-part]") ??
-      [],
-    (input) => ({
-      path: input.dataset["path"] ?? input.dataset["part"] ?? "",
-      label: input.labels?.[0]?.firstChild?.textContent ?? input.getAttribute("aria-label") ?? "",
-    }),
-  );
+/** Looks in the form around a notice, or else beside the notice. */
+function findFieldNear(notice: Element, problem: Problem): Element | undefined {
+  const fields = listFields(notice.closest("form") ?? notice.parentElement ?? notice).map((element) => {
+    const { path, part, amount } = element.dataset;
+    return {
+      element,
+      path: path ?? part ?? (amount === undefined ? "" : "amount"),
+      value: amount ?? element.value ?? "",
+    };
+  });
+  return findRefusedField(fields, problem)?.element;
+}
 
-/** Shows an error: the box's own message for a refusal, or a generic one otherwise. An invalid field goes by its label. */
+/** Shows an error: the box's own message for a refusal, or a generic one otherwise. */
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
-  const RefusalLink = useContext(RefusalLinkContext);
-  const [alert, setAlert] = useState<Element | null>(null);
   if (error === null || error === undefined) return null;
-  const describe = ({ with: facts, fieldDetail: detail, message }: Problem): string => {
-    const field = detail && findRefusedLabel(listFieldsAround(alert), facts.field ?? "");
-    return field ? say("page.invalid", { field, detail }) : message;
-  };
-  const sentence =
-    error instanceof Problem
-      ? describe(error)
-      : error instanceof UnreachableError
-        ? `${say("page.lost")}.`
-        : say("page.bug");
+  if (error instanceof Problem) return <RefusalNotice problem={error} />;
+  const sentence = error instanceof UnreachableError ? `${say("page.lost")}.` : say("page.bug");
+  return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
+}
+
+/** A refusal that is about one field stands under that field, until the field is changed. */
+function RefusalNotice({ problem }: { readonly problem: Problem }) {
+  const RefusalLink = useContext(RefusalLinkContext);
+  const alert = useRef<HTMLDivElement>(null);
+  const [placed, setPlaced] = useState<{ readonly problem: Problem; readonly field?: Element }>();
+  useLayoutEffect(() => {
+    const field = alert.current && findFieldNear(alert.current, problem);
+    if (!field || showsError(field)) return;
+    setPlaced({ problem, field });
+    if (!field.closest("form")) field.scrollIntoView({ block: "nearest" });
+    const withdraw = ({ target }: Event): void => void (target === field && setPlaced({ problem }));
+    // On the document, so that React has read the new value before the page is drawn again.
+    const change = field.localName === "select" ? "change" : "input";
+    document.addEventListener(change, withdraw);
+    return () => document.removeEventListener(change, withdraw);
+  }, [problem]);
+  const link = <RefusalLink problem={problem} />;
+  if (placed?.problem !== problem)
+    return (
+      <ErrorAlert role="alert" ref={alert}>
+        {problem.message}
+        {link}
+      </ErrorAlert>
+    );
   return (
-    <ErrorAlert role="alert" ref={setAlert}>
-      {sentence}
-      {error instanceof Problem && <RefusalLink problem={error} />}
-    </ErrorAlert>
+    placed.field && (
+      <FieldMessage field={placed.field}>
+        {problem.advice ?? problem.message}
+        {link}
+      </FieldMessage>
+    )
   );
 }
 

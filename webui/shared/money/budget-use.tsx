@@ -142,6 +142,7 @@ interface MembersProps extends Props {
   /** The console's picker. A head may not search among people, and types a login. */
   readonly PersonPicker?: ComponentType<{
     readonly label: string;
+    readonly "aria-required": boolean;
     readonly chosen: string | undefined;
     readonly choose: (login: string | undefined) => void;
   }>;
@@ -232,17 +233,30 @@ export function BudgetMembers({
         hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>
       )}
       {mayChangeMembers && (
-        <Form action={add} isReady={typed.trim() !== ""} onSubmit={() => add.mutate(typed.trim())}>
+        <Form
+          record={budget.purse}
+          action={add}
+          isReady={typed.trim() !== ""}
+          onSubmit={() => add.mutate(typed.trim())}
+        >
           <Group align="flex-end" wrap="nowrap" gap="xs">
             <Box flex={1}>
               {PersonPicker ? (
                 <PersonPicker
                   label={say("budget.member.new")}
+                  aria-required
                   chosen={typed || undefined}
                   choose={(login = "") => setTyped(login)}
                 />
               ) : (
-                <TextField label={say("budget.member.login")} value={typed} change={setTyped} isVerbatim />
+                <TextField
+                  label={say("budget.member.login")}
+                  aria-required
+                  data-path="login"
+                  value={typed}
+                  change={setTyped}
+                  isVerbatim
+                />
               )}
             </Box>
             <SubmitButton variant="default">{say("budget.member.add")}</SubmitButton>

@@ -45,7 +45,7 @@ function ResumePointForm({ rest, choose }: Omit<Props, "isEditing">) {
   const [copy, setCopy] = useState(String(rest.copy ?? 1));
   const action = useAction(() => choose({ page: Number(page), copy: Number(copy) }));
   return (
-    <Form action={action} gap="sm">
+    <Form data-no-draft action={action} gap="sm">
       <Group grow align="flex-end">
         {rest.copy !== undefined && (
           <TextField {...numberProps} label={say("rest.copy")} value={copy} change={setCopy} />

@@ -65,7 +65,7 @@ function NameForm({ initial, action, save }: NameFormProps) {
     refetch: false,
   });
   return (
-    <Form action={request} gap="xs">
+    <Form record={[action, initial]} action={request} gap="xs">
       <Group align="flex-end" gap="xs">
         <TextField
           label={say("factor.passkey.name")}

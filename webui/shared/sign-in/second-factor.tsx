@@ -71,7 +71,7 @@ function AuthenticatorSetup({ secret, address, isOn, done }: AuthenticatorSetupP
     { onSuccess: ({ recovery }) => done(recovery), onError: () => setCode(""), refetch: false },
   );
   return (
-    <Form action={save} gap="sm">
+    <Form data-no-draft action={save} gap="sm">
       <Text>{say("factor.scan")}</Text>
       <div style={{ maxWidth: 220, background: "white", borderRadius: 8 }}>
         <Code text={address} label={say("factor.picture")} className={undefined} />
@@ -126,7 +126,7 @@ function DisableForm() {
     { onError: () => setCode(""), refetch: "awaited" },
   );
   return (
-    <Form action={disable} gap={0}>
+    <Form data-no-draft action={disable} gap={0}>
       <Group align="flex-end">
         <CodeInput label={say("factor.code")} value={code} change={setCode} />
         <SubmitButton variant="default" c="var(--quoin-danger)">

@@ -1,5 +1,6 @@
 // Provides the signed-in user's session, or shows the sign-in form. When a session ends, the page keeps nothing
 // of it, because the next person may already sit there.
+
 import { Alert } from "@mantine/core";
 import { IconCloudOff } from "@tabler/icons-react";
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query";
@@ -18,6 +19,7 @@ import type { SessionView } from "#features/sign-in/routes/session.ts";
 import { allLanguages } from "#words/index.ts";
 import { callApi, Problem, setCsrfToken } from "../api.ts";
 import { CutOffNotice } from "../cut-off-notice.tsx";
+import { DraftOwnerContext, keepOnlyDraftsOf } from "../forms/draft-store.ts";
 import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../languages/words.tsx";
 import { lazyComponent } from "../layout/lazy-component.tsx";
 import { PageSpinner, UnreachableNotice } from "../layout/states.tsx";
@@ -104,6 +106,9 @@ export function SignedIn(props: SignedInProps) {
     setEnded(true);
     if (needsReload) reloadPage();
   }, [isOver, needsReload, client]);
+  useEffect(() => {
+    if (session !== undefined) keepOnlyDraftsOf(session?.login);
+  }, [session]);
   if (session && shownLogin === undefined) setShownLogin(session.login);
   if (isPending || needsReload || isOver !== hasEnded) return <PageSpinner />;
   if (data === undefined) return <UnreachableNotice />;
@@ -130,7 +135,9 @@ export function SignedIn(props: SignedInProps) {
             <PrinterTitlesContext value={session.printerTitles}>
               <LiveUpdates key={String(expectsRestarts)} isSilent={expectsRestarts} />
               <CutOffNotice />
-              <SessionContext value={session}>{children}</SessionContext>
+              <SessionContext value={session}>
+                <DraftOwnerContext value={session.login}>{children}</DraftOwnerContext>
+              </SessionContext>
             </PrinterTitlesContext>
           </TimeZoneContext>
         </CurrencyContext>
@@ -195,7 +202,7 @@ const dropSession = (client: QueryClient): void => void client.setQueryData(sess
 /** Reloads the page, which discards all of its state, including running uploads. */
 const reloadPage = (): void => location.reload();
 
-/** Removes what a session has left outside the page's own content, such as unsaved settings. */
+/** Removes what a session has left outside the page's own content, such as the drafts of forms. */
 function forgetPerson(): void {
   sessionStorage.clear();
   document.title = "Quoin";

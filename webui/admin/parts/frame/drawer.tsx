@@ -6,7 +6,6 @@ import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { revealRefusal } from "../reveal-refusal.ts";
 
 interface AsideControls {
   /** The item that is open in the drawer, as the URL names it. */
@@ -94,7 +93,7 @@ export function Aside({
           {beside}
           <Drawer.CloseButton ml="auto" aria-label={say("page.close")} />
         </Group>
-        <Drawer.Body onSubmit={revealRefusal}>{children}</Drawer.Body>
+        <Drawer.Body>{children}</Drawer.Body>
       </Drawer.Content>
     </Drawer.Root>
   );

@@ -73,6 +73,7 @@ export function ActivityPicker({ label, except, chosen, choose }: Props) {
         {listed.map((activity) => (
           <Radio
             key={activity.name}
+            required
             name="activity"
             classNames={{ root: classes.row ?? "", labelWrapper: classes.label ?? "" }}
             mod={{ chosen: activity.name === chosen?.name }}

@@ -1,4 +1,5 @@
 // The button and the field with which a user chooses files.
+
 import {
   Button,
   type ButtonProps,
@@ -8,6 +9,7 @@ import {
   type FileInputProps,
 } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 
 const icon = <IconUpload size={18} aria-hidden />;
@@ -25,10 +27,14 @@ export function UploadButton<Many extends boolean = false>({
   );
 }
 
-export function FileField<Many extends boolean = false>(props: FileInputProps<Many>) {
+export function FileField<Many extends boolean = false>({
+  "aria-required": isNeeded,
+  ...props
+}: FileInputProps<Many>) {
   const { say } = useWords();
   return (
     <FileInput
+      {...mistakeOf(isNeeded && [props.value ?? []].flat().length === 0 && say("admin.file.needed"))}
       clearable
       leftSection={icon}
       clearButtonProps={{ "aria-label": say("page.close") }}

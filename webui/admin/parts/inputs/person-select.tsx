@@ -1,7 +1,10 @@
 // User picker that works with any number of users, because the box searches as the text is typed.
+
 import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type KeyboardEvent, useEffect, useState } from "react";
+import { useKeptChoice } from "#shared/forms/draft-fields.ts";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
@@ -15,11 +18,12 @@ interface Props {
   readonly autoFocus?: true;
   /** Set where a visitor's code may stand for a login. */
   readonly takesCode?: true;
+  readonly "aria-required"?: boolean;
   readonly chosen: string | undefined;
   readonly choose: (login: string | undefined) => void;
 }
 
-export function PersonSelect({ label, isBare, chosen, choose, autoFocus, takesCode }: Props) {
+export function PersonSelect({ label, isBare, chosen, choose, autoFocus, takesCode, ...rest }: Props) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
   const [isOpen, setOpen] = useState(false);
@@ -58,6 +62,9 @@ export function PersonSelect({ label, isBare, chosen, choose, autoFocus, takesCo
   return (
     <Select
       {...(isBare ? { "aria-label": label } : { label })}
+      {...mistakeOf(rest["aria-required"] && chosen === undefined && say("mistake.options"))}
+      {...rest}
+      {...useKeptChoice(chosen ?? null, (login) => choose(login ?? undefined))}
       placeholder={say("admin.person.search")}
       value={chosen ?? null}
       onChange={(login) => choose(login ?? undefined)}

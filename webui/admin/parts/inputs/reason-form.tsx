@@ -8,17 +8,24 @@ import { useWords } from "#shared/languages/words.tsx";
 interface Props {
   readonly label: string;
   readonly description?: string;
+  /** What the reason is given for, as {@link Form} takes it. */
+  readonly record: unknown;
   readonly submit: string;
   readonly action: FormAction & { readonly mutate: (reason: string) => void };
   /** Further buttons. */
   readonly children?: ReactNode;
 }
 
-export function ReasonForm({ submit, action, children, ...field }: Props) {
+export function ReasonForm({ submit, record, action, children, ...field }: Props) {
   const { say } = useWords();
   const form = useFields({ reason: "" }, { validate: { reason: isNotEmpty(say("home.reason.missing")) } });
   return (
-    <Form action={action} onSubmit={form.onSubmit(({ reason }) => action.mutate(reason.trim()))} gap="xs">
+    <Form
+      record={record}
+      action={action}
+      onSubmit={form.onSubmit(({ reason }) => action.mutate(reason.trim()))}
+      gap="xs"
+    >
       <TextField {...field} autoFocus data-autofocus {...form.bind("reason")} />
       <FormFoot label={submit}>{children}</FormFoot>
     </Form>

@@ -10,6 +10,7 @@ export function ReasonInput(props: ComponentProps<typeof TextField>) {
     <TextField
       {...labelled("admin.credit.reason")}
       maxLength={maxLengthOf("POST /api/v1/users/{login}/top-ups", "reason")}
+      required
       {...props}
     />
   );

@@ -1,6 +1,7 @@
 // Inputs for the organisational units that a user belongs to (site, department, groups, activities). The
 // administrator picks an existing unit by its title, or types a new name.
-import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
+
+import { Autocomplete, type AutocompleteProps } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
 import type { Bound } from "#shared/forms/form.tsx";
@@ -12,6 +13,7 @@ import { foldTyping } from "#words/index.ts";
 import { useClassChoices } from "../class-groups.ts";
 import type { UnitKind } from "../unit-kinds.ts";
 import { useUnitNames } from "../unit-names.ts";
+import { TagsField } from "./list-fields.tsx";
 
 interface FieldState {
   readonly label?: string;
@@ -48,7 +50,10 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
 }
 
 interface GroupInputProps
-  extends Pick<AutocompleteProps, "label" | "description" | "placeholder" | "aria-label" | "flex"> {
+  extends Pick<
+    AutocompleteProps,
+    "label" | "description" | "placeholder" | "aria-label" | "aria-required" | "flex"
+  > {
   readonly value: string;
   readonly change: (group: string) => void;
 }
@@ -109,7 +114,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
       : undefined;
   return (
     <>
-      <TagsInput
+      <TagsField
         label={say(kind === "group" ? "admin.account.groups" : "admin.page.activities")}
         value={words.map((unitName) => (unitName === everyActivity ? everyActivityLabel : shownOf(unitName)))}
         onChange={update}

@@ -38,7 +38,7 @@ const hostSettings = ["names", "network.domains"];
 export function SettingsForm({ view, box, names, close, children }: Props) {
   const { say, language } = useWords();
   const show = (setting: SettingView, value = setting.value): string => toTypedText(setting, value, language);
-  const { form, edits, save, error, isPending, leave } = useSettingsEdits({ view, box, names, close });
+  const { form, edits, save, error, isPending } = useSettingsEdits({ view, box, close });
   const hostCheck = useHostCheck(hostSettings.map((name) => edits[name] ?? "").join(" "));
   const errors = new Map(
     error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail]) : [],
@@ -54,13 +54,19 @@ export function SettingsForm({ view, box, names, close, children }: Props) {
   const submit = (removed = {}): void => save({ ...toChanges(edits, shown, language), ...removed });
   return (
     <Form
+      action={{ isPending, error }}
+      record={[names, box]}
       isReady={!shown.every(isFixedSetting)}
       onSubmit={() => hostCheck.submit(() => submit())}
       gap="sm"
       maw={560}
     >
       {shown.map((setting) => (
-        <div key={setting.name} data-setting={names.length > 1 ? setting.name : undefined}>
+        <div
+          key={setting.name}
+          data-no-draft={setting.secret || undefined}
+          data-setting={names.length > 1 ? setting.name : undefined}
+        >
           <SettingInput
             setting={setting}
             value={edits[setting.name] ?? show(setting)}
@@ -85,7 +91,7 @@ export function SettingsForm({ view, box, names, close, children }: Props) {
         <SubmitButton loading={isPending || hostCheck.isChecking}>
           {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "page.save")}
         </SubmitButton>
-        <Button variant="default" onClick={leave}>
+        <Button variant="default" onClick={close}>
           {say("settings.undo")}
         </Button>
         {names.length === 1 && first?.source === "box" && (
@@ -119,30 +125,12 @@ const toChanges = (
     }),
   );
 
-/**
- * Holds the edits and saves them. Edits other than secrets are kept in sessionStorage, so that they survive a
- * reload.
- */
-function useSettingsEdits({ view, box, names, close }: Props) {
+/** Holds the edits and saves them. */
+function useSettingsEdits({ view, box, close }: Omit<Props, "names">) {
   const client = useQueryClient();
-  const storageKey = `quoin-settings ${names.join(" ")}${box ?? ""}`;
   const meant = box ? { box } : {};
   const since = useRef(view.revision);
-  const isSecret = (name: string): boolean => view.settings.some((each) => each.name === name && each.secret);
-  const form = useFields<{ edits: Edits }>(
-    { edits: loadEdits(storageKey) },
-    {
-      onValuesChange: ({ edits }) =>
-        sessionStorage.setItem(
-          storageKey,
-          JSON.stringify(Object.entries(edits).filter(([name]) => !isSecret(name))),
-        ),
-    },
-  );
-  const leave = (): void => {
-    sessionStorage.removeItem(storageKey);
-    close();
-  };
+  const form = useFields<{ edits: Edits }>({ edits: {} });
   const { mutate, error, isPending } = useAction(async (values: Record<string, string | null>) => {
     try {
       const saved = await callApi("PATCH /api/v1/settings", {
@@ -155,14 +143,6 @@ function useSettingsEdits({ view, box, names, close }: Props) {
         since.current = (await callApi("GET /api/v1/settings", { query: meant })).revision;
       throw refusal;
     }
-  }, leave);
-  return { form, edits: form.values.edits, save: mutate, error, isPending, leave };
-}
-
-function loadEdits(storageKey: string): Edits {
-  try {
-    return Object.fromEntries(JSON.parse(sessionStorage.getItem(storageKey) ?? "[]") as [string, string][]);
-  } catch {
-    return {};
-  }
+  }, close);
+  return { form, edits: form.values.edits, save: mutate, error, isPending };
 }

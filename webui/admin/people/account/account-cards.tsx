@@ -91,7 +91,14 @@ function AddCardForm({ login, cards, close }: AddCardProps) {
   const isReady = number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
     <Form action={add} isReady={isReady} gap="xs">
-      <TextField label={say("admin.secrets.card")} {...form.bind("number")} autoFocus spellCheck={false} />
+      <TextField
+        label={say("admin.secrets.card")}
+        aria-required
+        minLength={minLengthOf("POST /api/v1/users/{login}/cards", "number")}
+        {...form.bind("number")}
+        autoFocus
+        spellCheck={false}
+      />
       <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
       {cards > 0 && (
         <CheckboxField

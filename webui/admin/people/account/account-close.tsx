@@ -65,7 +65,12 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
       )}
       {typed !== "" && <EndingKeys logins={[user.login]} />}
       <TextField label={say("admin.close.reason")} {...form.bind("reason")} />
-      <TextField label={say("admin.close.typed", { login: user.login })} {...form.bind("typed")} isVerbatim />
+      <TextField
+        label={say("admin.close.typed", { login: user.login })}
+        data-no-draft
+        {...form.bind("typed")}
+        isVerbatim
+      />
       <FormFoot
         label={isHarmful ? say("consequences.anyway", { act }) : act}
         variant="default"

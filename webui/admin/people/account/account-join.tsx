@@ -51,7 +51,7 @@ function JoinForm({ user }: { readonly user: UserView }) {
   return (
     <Form action={join} isReady={view !== undefined} gap="sm">
       <Text size="sm">{say("admin.join.hint", { login: user.login })}</Text>
-      <PersonSelect label={say("admin.join.into")} chosen={into} choose={setInto} />
+      <PersonSelect aria-required label={say("admin.join.into")} chosen={into} choose={setInto} />
       {into !== undefined &&
         (view ? (
           <Consequences view={view} stays={say("admin.join.stays", { login: into })} />

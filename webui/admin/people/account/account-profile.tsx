@@ -1,11 +1,13 @@
 // The fields of a user's profile. Each is shown as text, and is edited and saved separately.
-import { TagsInput, Text, VisuallyHidden } from "@mantine/core";
+
+import { Text, VisuallyHidden } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { ActivityOffer } from "#admin/parts/activity-offer.tsx";
 import { EditableFact, Facts } from "#admin/parts/facts.tsx";
 import { Section } from "#admin/parts/frame/section.tsx";
 import { CountInput } from "#admin/parts/inputs/count-input.tsx";
 import { ExpiryInput } from "#admin/parts/inputs/expiry-input.tsx";
+import { TagsField } from "#admin/parts/inputs/list-fields.tsx";
 import { TextareaField } from "#admin/parts/inputs/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "#admin/parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "#admin/parts/permissions.tsx";
@@ -225,7 +227,7 @@ function LoginsFact({ user }: Props) {
   return (
     <ValueFact label={label} {...useField(user, "logins")(user.logins ?? [], (logins) => logins.join(", "))}>
       {({ value: logins, change }) => (
-        <TagsInput
+        <TagsField
           aria-label={label}
           description={say("admin.account.logins.hint")}
           value={logins}
@@ -248,6 +250,7 @@ function ExpiryFact({ user }: Props) {
     <ValueFact label={label} {...useField(user, "endsAt")(user.endsAt ?? 0, format)}>
       {({ change }) => (
         <ExpiryInput
+          mayBePast
           label={label}
           description={say("admin.account.endsAt.hint")}
           first={user.endsAt}

@@ -1,6 +1,8 @@
 // Shows and edits a user's roles, and the sites and departments to which the roles apply.
-import { Alert, Checkbox, TagsInput } from "@mantine/core";
+
+import { Alert, Checkbox } from "@mantine/core";
 import { useState } from "react";
+import { TagsField } from "#admin/parts/inputs/list-fields.tsx";
 import { AtMainBox } from "#admin/parts/main-box.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { useUnitNames } from "#admin/parts/unit-names.ts";
@@ -141,7 +143,7 @@ function UnitsInput({ kind, label, units, change }: UnitsInputProps) {
   const [typed, setTyped] = useState("");
   const { shownOf, wordOf, choices } = useUnitNames(kind, typed);
   return (
-    <TagsInput
+    <TagsField
       label={label}
       description={say("roles.everywhere")}
       value={units.map(shownOf)}

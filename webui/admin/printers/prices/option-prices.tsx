@@ -93,6 +93,7 @@ function AmountFields({ names, labelOf, prices, onChange }: AmountFieldsProps) {
           key={name}
           label={labelOf(name)}
           first={initialPrices.get(name)}
+          isPrice
           onAmount={(amount) => setAmount(name, amount)}
         />
       ))}

@@ -203,8 +203,18 @@ function BasePriceFields({
   const canFinish = first.finishing !== 0 || printers.some(({ finishes }) => finishes);
   return (
     <>
-      <MoneyInput {...bindAmount("mono")} data-autofocus={field === "mono" || undefined} />
-      <MoneyInput {...bindAmount("color")} data-autofocus={field === "color" || undefined} />
+      <MoneyInput
+        isPrice
+        aria-required
+        {...bindAmount("mono")}
+        data-autofocus={field === "mono" || undefined}
+      />
+      <MoneyInput
+        isPrice
+        aria-required
+        {...bindAmount("color")}
+        data-autofocus={field === "color" || undefined}
+      />
       {(["a3", "a5", "duplex"] as const).map((name) => (
         <FactorInput
           key={name}
@@ -217,7 +227,12 @@ function BasePriceFields({
       {priceAmounts
         .filter((name) => name !== "finishing" || canFinish)
         .map((name) => (
-          <MoneyInput key={name} {...bindAmount(name)} description={say(`admin.price.${name}.hint`)} />
+          <MoneyInput
+            key={name}
+            isPrice
+            {...bindAmount(name)}
+            description={say(`admin.price.${name}.hint`)}
+          />
         ))}
     </>
   );

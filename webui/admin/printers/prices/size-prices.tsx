@@ -93,6 +93,7 @@ export function SizePrices({
                 key={ink}
                 label={say(`admin.price.${by}.${ink}`)}
                 first={draft[ink]}
+                isPrice
                 onAmount={(amount) => change({ ...draft, [ink]: amount })}
               />
             ))}

@@ -52,6 +52,7 @@ export function TariffTable({ prices, change }: Props) {
           disabled={size === "a4" && !isDuplex}
           rightSection={null}
           first={own}
+          isPrice
           onAmount={(amount) => change(defined({ ...tariff, [key]: amount }))}
         />
       </Table.Td>

@@ -22,6 +22,7 @@ export function CalibrationQuestions({ calibration: { questions, sheets = 0 }, a
     );
   return (
     <Form
+      data-no-draft
       action={answer}
       isReady={shown.every((question) => answers[question] !== undefined)}
       onSubmit={() => answer.mutate(answers)}
@@ -33,6 +34,7 @@ export function CalibrationQuestions({ calibration: { questions, sheets = 0 }, a
             key={question}
             label={say("calibration.ask.sheets")}
             description={say("calibration.ask.sheets.hint", { n: sheets })}
+            aria-required
             value={answers.sheets ?? ""}
             onChange={setSheets}
             min={0}
@@ -74,8 +76,8 @@ function YesOrNo({ label, value, change }: Bound<boolean | undefined> & { readon
       onChange={(chosen) => change(chosen === "true")}
     >
       <Group mt={6} gap="xl">
-        <Radio value="true" label={say("calibration.yes")} />
-        <Radio value="false" label={say("calibration.no")} />
+        <Radio required value="true" label={say("calibration.yes")} />
+        <Radio required value="false" label={say("calibration.no")} />
       </Group>
     </Radio.Group>
   );

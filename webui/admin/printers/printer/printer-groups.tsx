@@ -1,5 +1,6 @@
 // Field for the printer groups that a printer belongs to. Access rights can be set per group.
-import { TagsInput } from "@mantine/core";
+
+import { TagsField } from "#admin/parts/inputs/list-fields.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
@@ -25,7 +26,7 @@ export function PrinterGroups({
   );
   return (
     <>
-      <TagsInput
+      <TagsField
         mb="md"
         {...labelled("right.printer.groups")}
         value={groups}

@@ -1,8 +1,10 @@
 // Queue form fields that choose whether the box converts the output of a computer's printer driver, or passes
 // it to the printer unchanged. They explain the risks of passing it on unchanged. Also lists the jobs passed
 // on in that way for which the printer counted more pages than the box did.
-import { Alert, Button, Group, MultiSelect, Stack, Text } from "@mantine/core";
+
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
+import { MultiSelectField } from "#admin/parts/inputs/list-fields.tsx";
 import { RadioField } from "#admin/parts/inputs/radio-field.tsx";
 import type { QueueDriverView } from "#features/printers/routes/drivers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
@@ -95,7 +97,7 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
             value={driver.language}
             change={(language) => edit({ language })}
           />
-          <MultiSelect
+          <MultiSelectField
             {...labelled("admin.queue.driver.printers")}
             data={printers.map((name) => ({ value: name, label: printerName(name) }))}
             value={driver.printers.filter((name) => printers.includes(name))}

@@ -1,6 +1,7 @@
 // Fields that set who can print to a queue, and the trusted computers whose users need not confirm their
 // identity.
-import { TagsInput } from "@mantine/core";
+
+import { TagsField } from "#admin/parts/inputs/list-fields.tsx";
 import { RadioField } from "#admin/parts/inputs/radio-field.tsx";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import type { QueueView } from "#features/printers/routes/queues.ts";
@@ -33,7 +34,7 @@ export function SenderFields({ least, trusted }: Props) {
         {...least}
       />
       <Allowed to="queues.change">
-        <TagsInput
+        <TagsField
           {...labelled("queue.trusted")}
           placeholder={trusted.value.length === 0 ? say("queue.trusted.add") : ""}
           value={trusted.value}

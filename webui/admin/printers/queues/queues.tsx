@@ -111,7 +111,13 @@ function ZoneCheck() {
   return (
     <Form action={check} isReady={domain.trim() !== ""} gap="sm">
       <Group align="flex-end">
-        <TextField flex={1} {...labelled("admin.queues.zone.domain")} {...form.bind("domain")} isVerbatim />
+        <TextField
+          flex={1}
+          {...labelled("admin.queues.zone.domain")}
+          aria-required
+          {...form.bind("domain")}
+          isVerbatim
+        />
         <SubmitButton variant="default">{say("admin.queues.zone.check")}</SubmitButton>
       </Group>
       <ProblemNotice error={check.error} />

@@ -208,6 +208,7 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
     <WordForm save={name.trim() === "" ? undefined : save}>
       <Autocomplete
         label={say("may.group.name")}
+        aria-required
         description={choices.length > 0 && say("may.group.class")}
         {...form.getInputProps("name")}
         data={choices}

@@ -46,6 +46,7 @@ export function ShareWordForm({ card, price }: CardProps & { readonly price?: st
       )}
       <NumberInput
         label={say("may.share.label")}
+        aria-required
         {...form.getInputProps("percent")}
         allowNegative={false}
         max={10_000}

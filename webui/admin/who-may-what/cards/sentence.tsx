@@ -75,9 +75,13 @@ function keepOpenForOwnList(event: SyntheticEvent): void {
   if (event.target instanceof Node && !event.currentTarget.contains(event.target)) event.stopPropagation();
 }
 
+/** The card and the sentence in which a form was opened, which tell its draft from those of other words. */
+const OpenerContext = createContext<unknown>(undefined);
+
 /** A button that opens a form beside it. */
 export function Opener({ label, title, children, className = classes.mend, tone, isIcon }: OpenerProps) {
   const [isOpen, setOpen] = useState(false);
+  const [place, setPlace] = useState<unknown>();
   const heading = useId();
   const usedIn = useRef<HTMLElement | null>(null);
   // A change can remove the button that began it. The keyboard then goes on from its card.
@@ -105,6 +109,10 @@ export function Opener({ label, title, children, className = classes.mend, tone,
           aria-label={isIcon ? title : undefined}
           onClick={({ currentTarget }) => {
             usedIn.current = currentTarget.closest("article");
+            setPlace([
+              usedIn.current?.querySelector("h2, h3")?.textContent,
+              currentTarget.parentElement?.parentElement?.textContent,
+            ]);
             setOpen(!isOpen);
           }}
         >
@@ -120,7 +128,9 @@ export function Opener({ label, title, children, className = classes.mend, tone,
         <Text id={heading} fw={600} mb="xs">
           {title}
         </Text>
-        <CloseContext value={() => setOpen(false)}>{children}</CloseContext>
+        <CloseContext value={() => setOpen(false)}>
+          <OpenerContext value={place}>{children}</OpenerContext>
+        </CloseContext>
       </Popover.Dropdown>
     </Popover>
   );
@@ -182,7 +192,13 @@ export function WordForm({ save, remove, label, note, children }: WordFormProps)
   const close = useClose();
   const action = useAction((run: () => Promise<unknown>) => run(), close);
   return (
-    <Form action={action} isReady={save !== undefined} onSubmit={() => save && action.mutate(save)} gap="sm">
+    <Form
+      action={action}
+      record={useContext(OpenerContext)}
+      isReady={save !== undefined}
+      onSubmit={() => save && action.mutate(save)}
+      gap="sm"
+    >
       {children}
       {note && (
         <Text size="sm" fw={550}>
