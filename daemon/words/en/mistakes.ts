@@ -22,7 +22,7 @@ export const mistakes = {
   "mistake.past": "Choose a date and time in the future.",
   "mistake.too-early": "Choose {day} or a later day.",
   "mistake.too-late": "Choose {day} or an earlier day.",
-  "mistake.amount.coin": "Round the amount to the nearest {coin}, like {example}",
+  "mistake.amount.coin": "The smallest coin is {coin}. Type an amount like {example}",
   "mistake.amount.least": "Type an amount of {amount} or more.",
   "mistake.amount.most": "Type an amount up to {amount}.",
   "mistake.login": "Use letters, digits and . _ + @ - ' & only, without spaces. 64 at most.",

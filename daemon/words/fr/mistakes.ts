@@ -28,7 +28,7 @@ export const mistakes: Translation<typeof english> = {
   "mistake.past": "Choisissez une date et une heure à venir.",
   "mistake.too-early": "Choisissez le {day} ou un jour suivant.",
   "mistake.too-late": "Choisissez le {day} ou un jour précédent.",
-  "mistake.amount.coin": "Arrondissez le montant à {coin} près, comme {example}",
+  "mistake.amount.coin": "La plus petite pièce vaut {coin}. Saisissez par exemple {example}",
   "mistake.amount.least": "Saisissez un montant d'au moins {amount}.",
   "mistake.amount.most": "Saisissez un montant de {amount} au plus.",
   "mistake.login": "Utilisez des lettres, des chiffres et . _ + @ - ' &, sans espace. 64 au plus.",

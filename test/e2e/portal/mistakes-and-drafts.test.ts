@@ -105,7 +105,7 @@ test("a payment's draft stays with its person, and ends when it is sent or cance
   await amount.fill("0.001");
   await page.getByRole("dialog").getByLabel("Reason").fill("");
   await amount.press("Enter");
-  assert.equal(await readMessage(page, amount), "Round the amount to the nearest €0.01, like 0.01");
+  assert.equal(await readMessage(page, amount), "The smallest coin is €0.01. Type an amount like 0.01");
   await picture("mistake-cent");
   await amount.fill("7");
   await open("hugo");

@@ -17,7 +17,7 @@ export function FieldMessage({ field, children }: { readonly field: Element; rea
     };
   });
   return createPortal(
-    <Input.Error id={id} role="alert" mt={5} data-added>
+    <Input.Error id={id} role="alert" size="md" mt={5} data-added>
       {children}
     </Input.Error>,
     frameOf(field),

@@ -127,7 +127,7 @@ function RefusalNotice({ problem }: { readonly problem: Problem }) {
     const field = alert.current && findFieldNear(alert.current, problem);
     if (!field || showsError(field)) return;
     setPlaced({ problem, field });
-    if (!field.closest("form")) field.scrollIntoView({ block: "nearest" });
+    if (!field.closest("form")) field.scrollIntoView({ block: "center" });
     const withdraw = ({ target }: Event): void => void (target === field && setPlaced({ problem }));
     // On the document, so that React has read the new value before the page is drawn again.
     const change = field.localName === "select" ? "change" : "input";
