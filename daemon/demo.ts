@@ -12,7 +12,7 @@ import { DemoDirectory, findFreePort } from "./demo/directory.ts";
 import { buildDemoPdf } from "./demo/documents.ts";
 import { reportDemoFailure } from "./demo/failure.ts";
 import { runLibraryDemo } from "./demo/library.ts";
-import { hasNetwork, openScreen, printDemoLinks, printShellHints } from "./demo/links.ts";
+import { hasNetwork, openScreen, printDemoLinks, printOfficeHint, printShellHints } from "./demo/links.ts";
 import { openPastBox } from "./demo/past-box.ts";
 import { startStripe } from "./demo/payments/stripe-server.ts";
 import { type DemoPrintResult, printOnce, printWithCups } from "./demo/print-once.ts";
@@ -194,6 +194,7 @@ listen: { ldaps: "127.0.0.1:${await findFreePort()}" }
   printLine(`Printed pages (paper/), delivered scans (cloud/) and an invoice to check are in ${data}.`);
   const panel = servers.use(await startCopierPanel(box));
   printLine(`The library's copier asks the box who signs in on its own panel: ${panel.address}`);
+  await printOfficeHint(printLine);
   printShellHints(box, "amelie", printLine);
   return result;
 }

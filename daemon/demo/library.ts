@@ -8,7 +8,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { systemRandom, uuidv7 } from "#runtime/random.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { type FakePatron, sipAccount, startLibrarySystem } from "./library-system.ts";
-import { printPhoneHint, printShellHints } from "./links.ts";
+import { printOfficeHint, printPhoneHint, printShellHints } from "./links.ts";
 import { openPastBox } from "./past-box.ts";
 import { startStripe } from "./payments/stripe-server.ts";
 import { type SchoolPrinter, schoolCopier } from "./school.ts";
@@ -80,6 +80,7 @@ A simulated library system knows three patrons, each with the PIN ${pin}:
   ${newcomer.barcode}  ${newcomer.name} gets an account at her first sign-in
   ${lostCard.barcode}  ${lostCard.name} has reported his card lost
 Printed pages land in ${paper}.`);
+  await printOfficeHint(printLine);
   printPhoneHint(onNetwork ? new URL("/guest", http) : undefined, printLine);
   printShellHints(box, login, printLine);
 }

@@ -2,6 +2,7 @@
 // network.
 import { networkInterfaces } from "node:os";
 import { renderUnicodeCompact } from "uqr";
+import { listPackagesForOffice } from "#printing/documents/convert/pdf-converters.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { wholeSchoolPrinters } from "./whole-school.ts";
 
@@ -45,6 +46,16 @@ export function printDemoLinks(
   kiosk    ${screen}  (beside it, a simulation: cards, keys, and hands on the printers)
 The bar at the top of the console and the portal shows them as a pupil, a teacher, the cashier and others.`);
   printPhoneHint(onNetwork ? new URL("/", http) : undefined, printLine);
+}
+
+/** Says what this machine lacks for Word files, if anything. */
+export async function printOfficeHint(printLine: PrintLine): Promise<void> {
+  const packages = await listPackagesForOffice();
+  if (packages.length > 0)
+    printLine(
+      `Word and other office files are refused, or change their layout: this machine lacks packages for them.
+  sudo apt install ${packages.join(" ")}`,
+    );
 }
 
 /** Prints the QR code of a page that phones reach, or else how to let them in. */

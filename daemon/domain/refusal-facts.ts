@@ -151,7 +151,7 @@ export interface RefusalFacts extends ExtraFacts {
   "document-empty": None;
   // `other` names a printer that accepts the format. `noPdf`: a PDF would be refused too.
   "document-format-not-supported": { name?: string; format?: string; other?: string } & RestStart &
-    Flags<"noPdf" | "apple" | "archive" | "ebook" | "picture" | "recording">;
+    Flags<"noPdf" | "apple" | "archive" | "ebook" | "office" | "picture" | "recording">;
   "document-locked": None; // the document needs a password that cannot be asked for
   "document-lost": None; // the job waits, but its file is gone, as after a restore
   "document-password-error": None;

@@ -1,4 +1,5 @@
 // Recognises the kinds of file that people send and that do not print, so that the refusal says what to do.
+import { officeFormats } from "#domain/jobs/document.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { listEntryNames } from "./office-archive.ts";
 
@@ -15,6 +16,10 @@ interface UnprintableKind {
 const unsupported = "document-format-not-supported";
 
 export const drawingRefusal = refuse("document-for-program", { drawing: 1 });
+
+/** Refuses a known format that is not taken. No printer reads an office file: the box lacks the programs for it. */
+export const refuseFormat = (format: string): Refusal<typeof unsupported> =>
+  officeFormats.some((each) => each === format) ? refuse(unsupported, { office: 1 }) : refuse(unsupported);
 
 /** The first kind that matches counts. Text files are recognised in `text-kind.ts`. */
 const kinds: readonly UnprintableKind[] = [
@@ -64,7 +69,7 @@ const startBytes = 262;
 
 /** Builds the refusal for a declared media type that the box does not take. */
 export const refuseMediaType = (declared: string): Refusal =>
-  kinds.find(({ type }) => type?.test(declared))?.refusal ?? refuse(unsupported);
+  kinds.find(({ type }) => type?.test(declared))?.refusal ?? refuseFormat(declared);
 
 /** Builds the refusal for a binary file in none of the box's formats, from as much of it as has arrived. */
 export function refuseBinaryFile(bytes: Uint8Array): Refusal {

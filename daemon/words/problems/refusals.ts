@@ -201,6 +201,7 @@ export const refusalRules = {
       apple: ["apple"],
       archive: ["archive"],
       ebook: ["ebook"],
+      office: ["office"],
       picture: ["picture"],
       recording: ["recording"],
     },

@@ -2,6 +2,7 @@
 // known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
 // names the owner in a separate control file. A document that arrives before its control file therefore waits
 // in an encrypted temporary file.
+import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
 import type { Core } from "#core.ts";
 import { unknownAddress } from "#domain/access/network-address.ts";
 import type { ClientNetwork } from "#domain/access/place-networks.ts";
@@ -81,7 +82,7 @@ export function createLegacyJobs({
         formatAsOriginal(queue, format) ??
         (isRefusal(format) || acceptsFormat(queue, format)
           ? format
-          : refuse("document-format-not-supported"));
+          : refuseFormat(format));
       if (isRefusal(acceptedFormat)) service.notifyRefusal(submission, acceptedFormat);
       const outcome = isRefusal(acceptedFormat)
         ? acceptedFormat

@@ -1,5 +1,6 @@
 // Accepts uploaded documents: detects their format, then submits them like any print client's.
 
+import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
@@ -47,7 +48,7 @@ export const createUploader =
             getQueueOffer(queue, { reads, query: accounting.query.bind(accounting) }),
           ).includes(format);
         if (!isAccepted || (format === "text/plain" && !mayBeText(declared)))
-          return refuse("document-format-not-supported");
+          return refuseFormat(format);
         const job = await intake.submit(
           {
             queue,

@@ -5,7 +5,7 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type RecognizedDocument, recognizeDocument } from "#printing/documents/format-detection.ts";
-import { refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
+import { refuseFormat, refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
 import { listAcceptedFormats, type QueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";
@@ -83,13 +83,11 @@ export async function openIncomingDocument(
   if (original) return { ...found, format: original };
   if (!isRefusal(format) && listAcceptedFormats(offer).includes(format)) return { ...found, format };
   found.close();
-  return isRefusal(format) ? format : unknownFormat;
+  return isRefusal(format) ? format : refuseFormat(format);
 }
 
 /** Distinguishes a response, which ends the operation, from any other result. */
 export const isIppResponse = (value: object): value is IppResponse => "status" in value;
-
-const unknownFormat = refuse("document-format-not-supported");
 
 /** Builds the response that refuses a document's format, with a message that `lp` shows to its user. */
 export function formatRefusalResponse(

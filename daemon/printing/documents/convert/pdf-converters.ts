@@ -4,7 +4,7 @@ import { constants, existsSync, realpathSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
-import { findProgram, hasScratch, type Sandbox } from "#runtime/sandbox.ts";
+import { findProgram, findSandbox, hasScratch, type Sandbox } from "#runtime/sandbox.ts";
 
 /** Font of Debian's fonts-dejavu-core. */
 export const textFont = "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf";
@@ -120,9 +120,16 @@ export type OfficePackage = keyof typeof officePackageFiles;
 
 /** Lists what an installed LibreOffice lacks. A machine without it takes no office documents, and lacks nothing. */
 export async function listMissingOfficePackages(): Promise<string[]> {
-  const program = await findProgram("soffice");
-  if (program === undefined) return [];
-  return Object.entries(officePackageFiles)
-    .filter(([, file]) => !(file.startsWith("/") ? existsSync(file) : hasLibreOfficeLibrary(program, file)))
-    .map(([name]) => name);
+  return (await findProgram("soffice")) === undefined ? [] : listPackagesForOffice();
+}
+
+/** Lists the packages that this machine would need to print every office document as it was laid out. */
+export async function listPackagesForOffice(): Promise<string[]> {
+  const [program, { bubblewrap }] = await Promise.all([findProgram("soffice"), findSandbox()]);
+  const isPresent = (file: string): boolean =>
+    file.startsWith("/") ? existsSync(file) : program !== undefined && hasLibreOfficeLibrary(program, file);
+  return [
+    ...(bubblewrap === undefined ? ["bubblewrap"] : []),
+    ...Object.entries(officePackageFiles).flatMap(([name, file]) => (isPresent(file) ? [] : name)),
+  ];
 }

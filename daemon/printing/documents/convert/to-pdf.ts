@@ -1,6 +1,7 @@
 // Converts a document to PDF. The code runs in a sandboxed inspector process, which has no network and little
 // memory. Each converter program that it starts gets tighter limits, and can write only to the inspector's
 // in-memory folder.
+import { refuseFormat } from "../unprintable-kinds.ts";
 import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
@@ -53,7 +54,7 @@ export async function toPdf(
   if (format === "application/pdf") return document;
   const path = installed.found[format];
   const converter = converters[format];
-  if (path === undefined || converter === undefined) return refuse("document-format-not-supported");
+  if (path === undefined || converter === undefined) return refuseFormat(format);
   const output = await converter(document, path, installed.sandbox, limits, installed);
   if (isRefusal(output) || "append" in output) return output;
   return holdDocument(output, { maxBytes: limits.maxBytes, directory: tmpfsDirectory });

@@ -121,7 +121,9 @@ async function print(
     await copyDurably(order, file, watcher.signal);
     log = await openPaperLog(directory);
     const final = await logImpressions(log, deps, order, watcher, file);
-    return await readEvidence(directory, order.reference, final);
+    const evidence = await readEvidence(directory, order.reference, final);
+    if (evidence.impressions === 0) await rm(file);
+    return evidence;
   } catch (error) {
     const reasons = [watcher.signal.aborted ? "job-canceled-by-user" : reasonOf(error)];
     return {

@@ -20,7 +20,7 @@ export interface PrintedSide {
   readonly impression: number;
   readonly file: string;
   readonly format: string;
-  /** The document's page on this side, numbered from 1; with n-up, the first of them. */
+  /** The page of `file` that is on this side, numbered from 1. */
   readonly page: number;
   readonly monochrome: boolean;
   readonly at: number;
@@ -101,14 +101,14 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
 
 const directoryOf = (uri: URL): string => path.resolve(decodeURIComponent(uri.pathname));
 
-function applyUriFeatures(
-  { storesFiles: _, ...capabilities }: Capabilities,
-  query: URLSearchParams,
-): Capabilities {
+/** The printer's file stands for its paper, so the box itself must select the pages, make the copies and remove colour. */
+function applyUriFeatures(capabilities: Capabilities, query: URLSearchParams): Capabilities {
   const hasFeature = (ability: string): boolean => query.get(ability) !== "no";
   return {
     ...capabilities,
     makeModel: "Quoin Simulation",
+    pageRanges: false,
+    copies: 1,
     color: hasFeature("color"),
     colorModes: hasFeature("color") ? ["auto", "monochrome", "color"] : ["monochrome"],
     duplex: hasFeature("duplex"),
@@ -183,16 +183,13 @@ class SimulatedPrinterState implements SimulatedPrinter {
 
   onSidePrinted(side: FolderSide): void {
     const { reference, impression, ticket, file, format, sides } = side;
-    const first = ((impression - 1) % sides) * ticket.numberUp + 1;
-    const { pageRanges = [[1, Number.MAX_SAFE_INTEGER]], color } = ticket;
-    const page = nthSelectedPage(first, pageRanges);
     this.#sides.push({
       reference,
       impression,
       file,
       format,
-      page,
-      monochrome: color === "monochrome",
+      page: ((impression - 1) % sides) + 1,
+      monochrome: ticket.color === "monochrome",
       at: this.#clock.now(),
     });
     if (this.#sides.length > maxSides) this.#sides.shift();
@@ -209,14 +206,4 @@ class SimulatedPrinterState implements SimulatedPrinter {
       signal.addEventListener("abort", wake, { once: true });
     });
   }
-}
-
-/** Returns the number of the n-th page within the selected ranges. */
-function nthSelectedPage(n: number, ranges: readonly (readonly [number, number])[]): number {
-  let left = n;
-  for (const [from, to] of ranges) {
-    if (left <= to - from + 1) return from + left - 1;
-    left -= to - from + 1;
-  }
-  return n;
 }
