@@ -46,18 +46,9 @@ export const firstRunShots: readonly Shot[] = [
     },
     // Compare only the form, because the list shows whatever devices are on this machine's network.
     says: (page) => page.locator("form").last(),
-    last: ({ page, say }) => page.getByRole("button", { name: say("first-run.printer.add") }).click(),
-  },
-  {
-    name: "first-run-calibration",
-    as: "new-box",
-    see: async (seen) => {
-      const { page, say } = seen;
-      await page.getByRole("button", { name: say("admin.printer.calibrate") }).click();
-      await page.getByText(say("calibration.open")).waitFor();
-    },
     last: async (seen) => {
       const { page, say } = seen;
+      await page.getByRole("button", { name: say("first-run.printer.add") }).click();
       await clickNext(seen);
       await waitForHeading(seen, say("first-run.terminal"));
       const buttons = [say("first-run.next"), say("first-run.skip")];
@@ -84,14 +75,7 @@ export const firstRunShots: readonly Shot[] = [
     name: "first-run-prices",
     as: "new-box",
     see: (seen) => waitForHeading(seen, seen.say("first-run.prices")),
-    last: async (seen) => {
-      const { page, say } = seen;
-      await clickNext(seen);
-      for (const step of ["mail", "backup"] as const) {
-        await waitForHeading(seen, say(`first-run.${step}`));
-        await page.getByRole("button", { name: say("first-run.skip") }).click();
-      }
-    },
+    last: clickNext,
   },
   {
     name: "first-run-ready",

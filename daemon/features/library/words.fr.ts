@@ -27,7 +27,8 @@ export const library: Translation<typeof english> = {
   "cli.library.removed": "La connexion par carte de bibliothèque est arrêtée. Comptes et crédits restent.",
   "service.test.library": "Le système accepte le boîtier. Aucune carte de lecteur n'a été essayée.",
   "patrons.barcode": "Numéro de carte",
-  "patrons.barcode.hint": "Pour le test seulement. Choisissez un lecteur dont le nom porte un accent.",
+  "patrons.barcode.hint":
+    "Facultatif : une vraie carte, pour essayer la connexion. Un nom accentué vérifie aussi les accents.",
   "patrons.test": "Lancer le test",
   "patrons.pin": "PIN de la carte",
   "patrons.card.unchecked":

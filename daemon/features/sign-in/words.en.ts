@@ -301,7 +301,7 @@ export const signIn = {
   "cli.sign-in-refreshed": "The metadata of {name} is up to date.",
 
   "recovery.title": "Administrator's recovery code",
-  "recovery.hint": "It lets you back in once, if you lose your password or your second factor.",
+  "recovery.hint": "It lets you back in once, if you can no longer sign in.",
   "recovery.keep": "It is shown only now. Write it down, and lock it away from the box.",
   "recovery.noted": "I have written the code down",
   "recovery.made": "The code of {at} opens the account {login}. A new code replaces it.",

@@ -318,8 +318,7 @@ export const signIn: Translation<typeof english> = {
   "cli.sign-in-refreshed": "Les métadonnées de {name} sont à jour.",
 
   "recovery.title": "Code de récupération de l'administrateur",
-  "recovery.hint":
-    "Il vous rend l'accès une fois, si vous perdez votre mot de passe ou votre second facteur.",
+  "recovery.hint": "Il vous rend l'accès une fois, si vous ne pouvez plus vous connecter.",
   "recovery.keep": "Il n'est affiché que maintenant. Notez-le, et gardez-le sous clé, loin du boîtier.",
   "recovery.noted": "J'ai noté le code",
   "recovery.made": "Le code du {at} ouvre le compte {login}. Un nouveau code le remplace.",

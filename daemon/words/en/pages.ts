@@ -24,15 +24,14 @@ export const pages = {
   "page.copied": "Copied",
   "page.saved": "Saved.",
 
-  "setup.title": "Welcome to {box}",
-  "setup.hint": "This box has no administrator yet. It will be you.",
+  "setup.title": "Welcome to Quoin",
+  "setup.hint": "The box “{box}” has no administrator yet. It will be you.",
   "setup.code": "Code of this box",
   "setup.code.where": "On the box's label or screen, or where you started it.",
   "setup.name": "Your name",
-  "setup.login.hint": "Will you connect a directory? Choose a login that isn't in it.",
   "setup.password": `Password, ${minPasswordLength} characters or more`,
   "setup.begin": "Begin",
-  "setup.token": "Or join other boxes with a token",
+  "setup.token": "Token from the other boxes",
   "setup.token.hint": "In their console: Devices, Boxes, Add a box.",
   "setup.console": "This box has no administrator yet. Open {page} and type this code: {code}",
 

@@ -227,7 +227,7 @@ export const settings = {
   },
   "library.url": {
     label: "SIP2 address",
-    what: "Ask your supplier for a sip2s:// address. With sip2://, PINs travel unencrypted.",
+    what: "Type sip2s://server:port. Without encryption, type sip2://server:port; PINs can then be intercepted.",
   },
   "library.institution": { label: "Institution code", what: "In Koha, the code of your branch." },
   "library.user": { label: "SIP2 account", what: "The box signs in with it." },

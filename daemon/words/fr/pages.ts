@@ -26,15 +26,14 @@ export const pages: Translation<typeof english> = {
   "page.copied": "Copié",
   "page.saved": "Enregistré.",
 
-  "setup.title": "Bienvenue sur {box}",
-  "setup.hint": "Ce boîtier n'a pas encore d'administrateur. Ce sera vous.",
+  "setup.title": "Bienvenue dans Quoin",
+  "setup.hint": "Le boîtier « {box} » n'a pas encore d'administrateur. Ce sera vous.",
   "setup.code": "Code du boîtier",
   "setup.code.where": "Sur l'étiquette ou l'écran du boîtier, ou là où vous l'avez démarré.",
   "setup.name": "Votre nom",
-  "setup.login.hint": "Si vous reliez un annuaire, choisissez un identifiant qui n'y figure pas.",
   "setup.password": `Mot de passe, ${minPasswordLength} caractères au moins`,
   "setup.begin": "Commencer",
-  "setup.token": "Ou rejoindre d'autres boîtiers avec un jeton",
+  "setup.token": "Jeton des autres boîtiers",
   "setup.token.hint": "Dans leur console : Appareils, Boîtiers, Ajouter un boîtier.",
   "setup.console": "Ce boîtier n'a pas encore d'administrateur. Ouvrez {page} et tapez ce code : {code}",
 

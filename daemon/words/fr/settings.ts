@@ -311,7 +311,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "library.url": {
     label: "Adresse SIP2",
-    what: "Demandez une adresse sip2s:// à votre fournisseur. Avec sip2://, les PIN ne sont pas chiffrés.",
+    what: "Écrivez sip2s://serveur:port. Sans chiffrement, écrivez sip2://serveur:port : les PIN circulent alors en clair.",
     mustBe: "sip2s://HÔTE:PORT, ou sip2://HÔTE:PORT sans chiffrement",
   },
   "library.institution": {

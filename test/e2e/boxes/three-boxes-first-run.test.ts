@@ -77,7 +77,8 @@ async function joinWithCode(window: Window, box: TestBox, token: string): Promis
   await page.goto(`${box.ready.http}/admin`);
   await page.getByLabel("Code du boîtier").fill(code);
   await show(window, "new");
-  await page.getByLabel("Ou rejoindre d'autres boîtiers avec un jeton").fill(token);
+  await press(page, "Rejoindre des boîtiers déjà installés");
+  await page.getByLabel("Jeton des autres boîtiers").fill(token);
   await press(page, "Rejoindre et redémarrer");
   await page.getByText("Ce boîtier fait partie de l'ensemble.").waitFor(long);
 }

@@ -167,7 +167,7 @@ test("the console prints a free, logged test page or explains why not, and finds
     [],
     "nothing is searched before somebody presses for it",
   );
-  await page.getByRole("button", { name: "Chercher des imprimantes" }).click();
+  await page.getByRole("button", { name: "Chercher sur le réseau" }).click();
   await page.getByRole("button", { name: "Quoin Fake Printer" }).click();
   await picture("admin-printer-moved", true);
   if (isSweep) await accessible();
@@ -225,7 +225,7 @@ test("a printer switched on during discovery is suggested with its model, but no
   await page.clock.install();
   await page.getByRole("button", { name: "Ajouter une imprimante" }).first().click();
   const searched = page.waitForResponse("**/api/v1/discovery/printers");
-  await page.getByRole("button", { name: "Chercher des imprimantes" }).click();
+  await page.getByRole("button", { name: "Chercher sur le réseau" }).click();
   await searched;
   const printer = await startIppeveprinter();
   t.after(printer.close);

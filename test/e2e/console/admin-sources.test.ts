@@ -110,6 +110,7 @@ test("the console sets up an LDAP client certificate and a fallback server, whic
   await form.getByRole("combobox", { name: "Type d'annuaire" }).click();
   await page.getByRole("option", { name: "OpenLDAP" }).click();
   await form.getByLabel("Adresse", { exact: true }).fill(gone);
+  await form.getByRole("button", { name: "Avancé" }).click();
   await form.getByLabel("Autres serveurs", { exact: true }).fill(server.secure);
   await form.getByLabel("Base de recherche", { exact: true }).fill(baseOf(realm));
   const choose = (name: string, text: string) =>

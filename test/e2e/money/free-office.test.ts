@@ -128,8 +128,6 @@ async function setUpOffice(window: Window, box: BoxProcess, printerUri: string):
   await window.assertAccessible();
   await show(window, "who-pays");
   await press(page, "Continue");
-  await heading(page, /mail/i);
-  await press(page, "Skip this step");
   await heading(page, /^8\d people can print/);
   await show(window, "ready");
   return slips;

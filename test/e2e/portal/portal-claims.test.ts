@@ -126,6 +126,7 @@ test("a new place believes a first name as a login only from the network that it
   assert.deepEqual([await whose("amelie"), await whose("mobile")], [undefined, undefined]);
 
   await page.goto(new URL("/admin/first-run/ready", box.ready.http).href);
+  await page.getByRole("button", { name: "Avancé" }).click();
   await page.getByRole("heading", { name: say("fr", "first-run.networks.logins") }).waitFor();
   await picture("first-run-networks");
   await assertAccessible();

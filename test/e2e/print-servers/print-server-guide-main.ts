@@ -91,10 +91,6 @@ async function completeSetupAssistant(page: Page, address: string, code: string)
   await page.getByRole("heading", { level: 1, name: text("first-run.prices") }).waitFor();
   await picture(page, "prices");
   await press(page, "first-run.next");
-  await page.getByRole("heading", { level: 1, name: text("first-run.mail") }).waitFor();
-  await press(page, "first-run.skip");
-  await page.getByRole("heading", { level: 1, name: text("first-run.backup") }).waitFor();
-  await press(page, "first-run.skip");
   await page.getByRole("heading", { level: 1, name: text("first-run.ready") }).waitFor();
   await picture(page, "ready");
 }

@@ -35,8 +35,8 @@ import { addRule } from "../support/browser/rule-drawer.ts";
 
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const timeout = 2 * browserTestMs;
-const maxActs = 71;
-const maxActsToFirstPage = 36;
+const maxActs = 70;
+const maxActsToFirstPage = 35;
 const realm = "valcreuse";
 const departments = ["Chimie", "Physique", "Histoire", "Lettres"];
 
@@ -129,7 +129,6 @@ async function connect(t: TestContext, preset: string, reader?: PcProx) {
   }
   await press(page, "Continuer");
 
-  await press(page, /^Relier un annuaire/);
   await page.getByRole("combobox", { name: "Type d'annuaire" }).click();
   await page.getByRole("option", { name: preset }).click();
   await page.getByLabel("Adresse", { exact: true }).fill(ldap.secure);
@@ -162,19 +161,23 @@ async function readPayers({ client }: BoxProcess, login: string) {
 async function choosePayers(window: Window): Promise<void> {
   const { page } = window;
   await see(page, "Qui paie");
+  const warning = page.getByText(/^Sans crédit offert, il faut payer/);
+  await warning.waitFor();
   await press(page, "sans crédit offert");
   await page.getByLabel("Montant par personne", { exact: true }).fill("5");
   await page.keyboard.press("Enter");
   await waitForAmount(page.getByRole("button", { name: /^avec 5,00\s€ offerts chaque semestre$/ }));
+  await warning.waitFor({ state: "detached" });
   await press(page, "permise");
   await page.getByRole("menuitem", { name: "interdite" }).click();
   await page.getByLabel("Budget de Chimie").fill("300");
   await page.getByText("1 membre du personnel est sans département.").waitFor();
   await show(window, "payers");
-  await press(page, /^Ouvrir 4 budgets · 780,00\s€$/);
+  await press(page, "Enregistrer et ouvrir 4 budgets");
 }
 
 async function connectMail(page: Page, port: number): Promise<void> {
+  await page.getByRole("link", { name: "Régler la messagerie" }).click();
   await press(page, say("fr", "mail.other-server"));
   const drawer = page.getByRole("dialog");
   const setting = (name: "server" | "sender" | "port" | "encryption") =>
@@ -247,8 +250,6 @@ test(`a faculty with one directory for students and staff is set up in at most $
   await choosePayers(window);
   await using smtp = await startSmtpServer();
   await connectMail(page, smtp.port);
-  await see(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
 
   await see(page, "56 personnes peuvent imprimer");
   await waitForAmount(page.getByText(/5,00\s€ offerts, soit 100 pages/));
@@ -296,13 +297,9 @@ test(`a faculty's first page is released at a reader without a screen within ${m
   timeout,
 }, async (t) => {
   const reader = new PcProx(() => systemClock.monotonic());
-  const { window, page, acts, printer } = await connect(t, "OpenLDAP", reader);
+  const { box, window, page, acts, printer } = await connect(t, "OpenLDAP", reader);
   await press(page, "Ajouter 59 personnes");
-  await press(page, /^Ouvrir 4 budgets/);
-  await see(page, "L'envoi des e-mails");
-  await press(page, "Passer cette étape");
-  await see(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
+  await press(page, "Enregistrer et ouvrir 4 budgets");
   await page.getByText(/^Ce terminal n'a pas d'écran/).waitFor();
   await show(window, "reader-alone");
   await press(page, "Essayer avec ma carte");
@@ -310,6 +307,8 @@ test(`a faculty's first page is released at a reader without a screen within ${m
   reader.hold(card);
   await page.getByText(/C'est imprimé et compté/).waitFor();
   assert.equal(printer.paper.length, 3);
+  const { tills } = await box.client.call("GET /api/v1/tills", {});
+  assert.equal(tills.length, 1, "students who pay first have a place to pay");
   const cardsShown = 2;
   t.diagnostic(`${acts.length + cardsShown} acts`);
   assert.ok(acts.length + cardsShown <= maxActsToFirstPage, acts.join("\n"));
@@ -323,11 +322,7 @@ test("SupAnn's affiliations are sorted like groups, and budgets that were left o
   assert.match(await readCounts(page), /44 étudiants 13 membres du personnel 2 autres personnes/);
   await press(page, "Ajouter 59 personnes");
   await page.getByRole("checkbox", { name: "Lettres" }).uncheck();
-  await press(page, /^Ouvrir 3 budgets/);
-  await see(page, "L'envoi des e-mails");
-  await press(page, "Passer cette étape");
-  await see(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
+  await press(page, "Enregistrer et ouvrir 3 budgets");
   await see(page, "9 personnes peuvent imprimer");
   await page
     .getByRole("listitem")

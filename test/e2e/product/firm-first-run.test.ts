@@ -82,10 +82,6 @@ async function setUpFirm(window: Window, box: BoxProcess, printerUri: string): P
   await page.getByText("300 activités figurent sous Personnes › Activités.").waitFor();
   await show(window, "who-pays");
   await press(page, "Continuer");
-  await see(page, /mail|courri|messagerie/i);
-  await press(page, "Passer cette étape");
-  await see(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
   await see(page, "2 personnes peuvent imprimer, et vous aussi");
 }
 

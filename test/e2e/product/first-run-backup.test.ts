@@ -1,4 +1,4 @@
-// Tests the first run's step on copies in a browser, with a loop device as the stick.
+// Tests the first run's step on backups in a browser, with a loop device as the stick.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtemp, readdir, readFile, rmdir, truncate, writeFile } from "node:fs/promises";
@@ -72,14 +72,14 @@ test("one press on a plugged-in stick makes a copy that a new box restores with 
   assert.equal((await fetchUser(await restartBoxProcess(t, data))).balance, 50_000);
 });
 
-test("skipping the step leaves a task, and only the choice of no copies ends it", {
+test("skipping the step leaves a task, and only the choice of no backups ends it", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
   const { page, picture } = await openConsole(t, box, { language: "en" }, stepUrl);
   await page.getByRole("button", { name: "Skip this step" }).click();
-  await page.getByRole("link", { name: "Choose where copies go" }).click();
+  await page.getByRole("link", { name: "Choose where backups go" }).click();
   await page.getByRole("radio", { name: /^A shared folder/ }).click();
   await page.getByLabel("Folder for the backups").waitFor();
   await picture("first-run-backup-share");
@@ -87,7 +87,7 @@ test("skipping the step leaves a task, and only the choice of no copies ends it"
   await page.getByRole("radio", { name: /^Nowhere/ }).click();
   await picture("first-run-backup-nowhere-phone", true);
   assert.deepEqual(await readTasks(box), ["waiting", "backup-none"]);
-  await page.getByRole("button", { name: "Go on without copies" }).click();
+  await page.getByRole("button", { name: "Go on without backups" }).click();
   await page.waitForURL(/\/admin$/);
   assert.deepEqual(await readTasks(box), ["declined"]);
 });

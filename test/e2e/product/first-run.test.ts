@@ -38,7 +38,7 @@ import { readText } from "../support/slip-reader.ts";
 const skip = needs("chromium-headless-shell");
 const secret = "a long enough secret";
 const laptop = { width: 1366, height: 768 };
-const maxActs = 51;
+const maxActs = 50;
 
 /** The extended test run checks every page with axe, and the usual one only these. */
 const checked = ["prices", "pupils"];
@@ -224,7 +224,7 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   await choose(page, "en pages offertes, puis de leur crédit", "en pages offertes seulement");
   await press(page, /^avec 100 pages chaque mois, dont 20 en couleur/);
   await page.getByLabel("Pages offertes par élève").fill("10");
-  await press(page, /^Ouvrir 3 budgets/);
+  await press(page, "Enregistrer et ouvrir 3 budgets");
   await page.getByRole("alert").getByText("Un nombre de 0 au total des pages offertes.").waitFor();
   await press(page, /^avec 10 pages/);
   await page.getByLabel("Pages offertes par élève").fill("100");
@@ -233,8 +233,9 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   await page.getByLabel("Montant par personne et par an").fill("25");
   await page.keyboard.press("Enter");
   await show(window, "prices");
-  await press(page, /^Ouvrir 3 budgets · 750,00/);
+  await press(page, "Enregistrer et ouvrir 3 budgets");
 
+  await page.getByRole("link", { name: "Régler la messagerie" }).click();
   await heading(page, "L'envoi des e-mails");
   await press(page, say("fr", "mail.other-server"));
   const drawer = page.getByRole("dialog");
@@ -252,8 +253,6 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   await show(window, "mail");
   await press(page, "Continuer");
 
-  await heading(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
   await heading(page, "330 personnes peuvent imprimer");
   await press(page, "Imprimer un essai");
   await waitForAmount(page.getByText(/C'est imprimé et compté\s: 0,30.*remboursé/));
@@ -414,16 +413,12 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await press(one.page, "Add without a slip");
   await heading(one.page, "Who pays?");
   await press(one.page, "Skip this step");
-  await heading(one.page, "Sending mail");
+  await one.page.getByText("The test needs a printer and a price.").waitFor();
   assert.partialDeepStrictEqual(await after.quoin("user", "show", "amelie.brunel"), {
     cards: 1,
     balance: 50_000,
     own: 0,
   });
-  await press(one.page, "Skip this step");
-  await heading(one.page, "Copies of the accounts");
-  await press(one.page, "Skip this step");
-  await one.page.getByText("The test needs a printer and a price.").waitFor();
   await press(one.page, "Open the console");
 
   const checklist = one.page.getByRole("region", { name: "First steps" });
@@ -440,7 +435,7 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
   assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), [
     "Add name and logo",
-    "Choose where copies go",
+    "Choose where backups go",
     "Print a test",
   ]);
   assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
@@ -508,8 +503,8 @@ test("the setup assistant proposes a share of a class's budget, beyond which a p
   await page.getByText("Soit 40 pages en noir.").waitFor();
   await show(window, "share");
   await page.getByLabel("Part par membre").fill("0,10");
-  await press(page, /^Ouvrir 1 budget/);
-  await heading(page, "L'envoi des e-mails");
+  await press(page, "Enregistrer et ouvrir 1 budget");
+  await heading(page, /peuvent imprimer/);
   const pupil = await sendWithSlip(t, browser, box, slips, "noe.abadie");
   await waitForAmount(pupil.page.getByText(/reste 0,10.€ sur 0,10.€.*payer vous-même/));
   await show(pupil, "share-refused");

@@ -24,7 +24,7 @@ import {
   type Window,
 } from "../support/browser/browser.ts";
 
-const maxActs = 36;
+const maxActs = 35;
 const timeout = 3 * browserTestMs;
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
@@ -108,14 +108,6 @@ async function touch(tablet: Page, name: string | RegExp): Promise<void> {
   await button.click();
 }
 
-async function skipMailAndCopies(page: Page): Promise<void> {
-  await press(page, "Continuer");
-  await see(page, /mail/);
-  await press(page, "Passer cette étape");
-  await see(page, "Les copies des comptes");
-  await press(page, "Passer cette étape");
-}
-
 type Run = Awaited<ReturnType<typeof reachTerminalStep>>;
 
 const openPage = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
@@ -143,7 +135,7 @@ async function checkStaffPrinter({ box: { client }, page }: Run): Promise<void> 
   await press(page, /^à toutes les imprimantes sauf/);
   await page.getByRole("dialog").getByText("Salle des profs").click();
   await press(page, "Continuer");
-  await see(page, /mail/);
+  await page.waitForURL(/ready$/);
   assert.deepEqual(await listDenied(), ["print-color", "fax"]);
 }
 
@@ -207,7 +199,7 @@ test(`a school gets reader, screen, copier and till, and a card prints within ${
   await press(page, "à toutes les imprimantes");
   await page.getByRole("dialog").getByText("Salle des profs").click();
   await show(window, "who-pays");
-  await skipMailAndCopies(page);
+  await press(page, "Continuer");
   await page.getByText("La carte 7BB26E devient la vôtre").waitFor();
   await press(page, "Essayer avec ma carte");
   await page.getByText(/^L'essai vous attend/).waitFor();
@@ -249,12 +241,14 @@ test("with only a screen, the terminal follows the chosen printer, and a code pr
     .getByText(/Atelier/)
     .first()
     .waitFor();
-  await page.getByText(/^Pas de réponse de Accueil, Atelier/).waitFor();
+  await page.getByText(/^Accueil, Atelier photocopie aussi/).waitFor();
   assert.equal(await part(page, "Copieur").count(), 0);
   await show(window, "silent-copier");
   await press(page, "Continuer");
   await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
-  await skipMailAndCopies(page);
+  await press(page, "Continuer");
+  await press(page, "Imprimer un essai");
+  await page.getByText(/^C'est imprimé et compté/).waitFor();
   await press(page, "Essayer avec mon code");
   const [code = ""] = /\d+/.exec((await page.getByText(/^Votre code est/).textContent()) ?? "") ?? [];
   await page.getByText(/^L'essai vous attend/).waitFor();
@@ -263,7 +257,7 @@ test("with only a screen, the terminal follows the chosen printer, and a code pr
   await tablet.keyboard.type(code, { delay: 150 });
   await tablet.keyboard.press("Enter");
   await touch(tablet, /^Imprimer|^Tout imprimer/);
-  await untilEqual("the paper", () => run.printers.map(({ paper }) => paper.length), [0, 3]);
+  await untilEqual("the paper", () => run.printers.map(({ paper }) => paper.length), [0, 6]);
   assert.deepEqual((await box.client.call("GET /api/v1/tills", {})).tills, []);
 });
 
@@ -301,7 +295,7 @@ test("a network reader is added by its address, and the last page takes only the
   await showCard("04A1B2C3", () => page.getByText("Carte lue").isVisible());
   await press(page, "Continuer");
   await bringList(page, ["Identifiant;Nom;Prénom", "camille;Roux;Camille", "idris;Belkacem;Idris"]);
-  await skipMailAndCopies(page);
+  await press(page, "Continuer");
   await Promise.all([whenListening(), press(page, "Présenter une autre carte")]);
   const offer = page.getByText("La carte 04D4E5F6 devient la vôtre");
   await show(window, "no-card");

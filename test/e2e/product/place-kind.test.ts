@@ -57,8 +57,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await page.getByLabel("Identifiant").fill("odile");
   await page.getByLabel(/Mot de passe, 8/).fill(password);
   await press("Commencer");
-  await page.getByRole("checkbox", { name: "Récupération par clé USB", checked: false }).click();
-  await page.getByRole("checkbox", { checked: true }).waitFor();
+  await heading("Code de récupération de l'administrateur");
   await show(window, "recovery");
   await press("J'ai noté le code");
   await page.getByRole("radio", { name: /^Bibliothèque/ }).click();
@@ -71,10 +70,6 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await show(window, "prices");
   await press("Continuer");
   await heading("Votre logiciel de bibliothèque");
-  await press("Passer cette étape");
-  await heading("Les photocopies à pièces");
-  await press("Passer cette étape");
-  await heading("Les copies des comptes");
   await press("Passer cette étape");
   await page.getByRole("button", { name: say("fr", "first-run.finish") }).waitFor();
   await assertCalendarYear(client);

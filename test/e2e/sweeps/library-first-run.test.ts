@@ -189,6 +189,7 @@ test("a new library has sold a photocopy and a patron's print after at most 36 a
   await fill("Mot de passe SIP2", sipAccount.password);
   await show("patrons");
   await press("Enregistrer");
+  await act(page.getByRole("link", { name: "Relier copieur et monnayeur" }).click());
   await setUpCopier(librarian, module);
   const tablet = countActs(await openWindow(t, browser, { size: sizes.kiosk }));
   await tablet.page.addInitScript("localStorage.setItem('quoin-simulation', 'no')");
@@ -197,8 +198,6 @@ test("a new library has sold a photocopy and a patron's print after at most 36 a
   await page.getByText(say("fr", "first-run.reader.plug"), { exact: true }).waitFor();
   await show("photocopy");
   await press("Continuer");
-  await see("Les copies des comptes");
-  await press("Passer cette étape");
   await see("Imprimez un essai");
   await show("ready");
 

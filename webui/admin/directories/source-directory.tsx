@@ -63,6 +63,8 @@ interface Props {
   readonly domains: ReactNode;
 }
 
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "center" });
+
 /** Fields for a directory: connection, test, schedule and attribute mapping. */
 export function DirectoryFields({
   directory,
@@ -97,17 +99,22 @@ export function DirectoryFields({
   return (
     <>
       <ConnectionFields directory={directory} change={change} password={password} />
-      <ClientCertificateField directory={directory} change={change} {...key} />
       <TrialButton
         action={{ ...trial, mutate: () => trial.mutate(directory) }}
         disabled={address === "" || base === ""}
       />
-      {trial.data && <SampleUsers trial={trial.data} trust={trust} />}
+      {trial.data && (
+        <div ref={reveal}>
+          <SampleUsers trial={trial.data} trust={trust} />
+        </div>
+      )}
       {people.length > 0 && people.every(({ cards }) => cards.length === 0) && (
         <Hint>{say("source.try.no-cards")}</Hint>
       )}
-      <ScheduleFields {...bindParts(directory, change)("schedule")} />
       <AdvancedSection>
+        <FallbacksField directory={directory} change={change} />
+        <ClientCertificateField directory={directory} change={change} {...key} />
+        <ScheduleFields {...bindParts(directory, change)("schedule")} />
         <AttributeMapping directory={directory} change={change} attributes={trial.data?.attributes ?? []} />
         {domains}
       </AdvancedSection>
@@ -138,7 +145,6 @@ function ConnectionFields({ directory, change, password }: Omit<Props, "source" 
         }
         {...requiredText}
       />
-      <FallbacksField directory={directory} change={change} />
       {[address, ...(directory.fallbacks ?? []).map((server) => server.address)].some((each) =>
         each.startsWith("ldap://"),
       ) && <SwitchField label={say("source.start-tls")} {...bind("startTls")} />}

@@ -29,7 +29,7 @@ import { SourceListPreview } from "./source-list.tsx";
 
 interface Props {
   readonly source?: SourceView | undefined;
-  /** The title that is proposed for a new source. */
+  /** The title of a new source, which is then not asked for. */
   readonly firstTitle?: string | undefined;
   /**
    * Called after saving. If a new user source was added, it receives that source's name, so that the caller
@@ -129,7 +129,7 @@ function DirectoryForm({
           {say("source.scim.hint")} {say("source.scim.next")}
         </Text>
       )}
-      {!(isScim && source) && nameField}
+      {!(source ? isScim : firstTitle) && nameField}
       {isScim ? (
         source && (
           <PushedFields source={source} scim={scim} change={form.set("scim")}>

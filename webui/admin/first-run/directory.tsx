@@ -21,8 +21,9 @@ import { WizardStep } from "./step.tsx";
 
 interface Props {
   readonly isStaffOnly: boolean;
+  readonly back: (() => void) | undefined;
   /** Leads to the other ways of adding people. */
-  readonly back: () => void;
+  readonly showLists: () => void;
   readonly next: () => void;
 }
 
@@ -31,7 +32,12 @@ export function DirectoryStep({ source, ...props }: Props & { readonly source: S
   const [isEditing, setEditing] = useState(false);
   if (source && !isEditing) return <ReadDirectory source={source} edit={() => setEditing(true)} {...props} />;
   return (
-    <WizardStep title={say("first-run.directory")} back={source ? () => setEditing(false) : props.back}>
+    <WizardStep
+      title={say("first-run.directory")}
+      back={source ? () => setEditing(false) : props.back}
+      skip={source ? undefined : props.next}
+      links={<ListsLink showLists={props.showLists} />}
+    >
       <Stack maw={640}>
         <ReloadableForm>
           <SourceForm
@@ -42,6 +48,14 @@ export function DirectoryStep({ source, ...props }: Props & { readonly source: S
         </ReloadableForm>
       </Stack>
     </WizardStep>
+  );
+}
+
+function ListsLink({ showLists }: Pick<Props, "showLists">) {
+  return (
+    <Anchor component="button" type="button" size="sm" onClick={showLists}>
+      {useWords().say("first-run.directory.lists")}
+    </Anchor>
   );
 }
 
@@ -71,6 +85,7 @@ function ReadDirectory(props: ReadProps) {
       title={say("first-run.directory")}
       back={back}
       skip={next}
+      links={<ListsLink showLists={props.showLists} />}
       actions={
         <>
           <Button variant="default" onClick={edit}>
@@ -96,6 +111,7 @@ function Audiences({
   isStaffOnly,
   edit,
   back,
+  showLists,
   next,
 }: ReadProps & { readonly preview: SourcePreview; readonly known: readonly UnitView[] }) {
   const words = useWords();
@@ -135,7 +151,8 @@ function Audiences({
       title={say(isStaffOnly ? "first-run.audiences.staff" : "first-run.audiences")}
       hint={say("first-run.audiences.hint")}
       back={back}
-      note={isAdding ? describeSourceState(words, source) : say("first-run.audiences.later")}
+      links={<ListsLink showLists={showLists} />}
+      note={isAdding && describeSourceState(words, source)}
       actions={
         <Button loading={isAdding} onClick={() => add.mutate()}>
           {added.n > 0 ? say("first-run.audiences.add", { n: added.n }) : say("first-run.next")}

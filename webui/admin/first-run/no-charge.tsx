@@ -62,7 +62,7 @@ export function ChargingChoice({
 export function NoChargeLink({ onClick }: { readonly onClick: () => void }) {
   return (
     <Anchor component="button" type="button" size="sm" onClick={onClick}>
-      {useWords().say("place.charges.nothing")}
+      {useWords().say("first-run.only-count")}
     </Anchor>
   );
 }

@@ -31,15 +31,23 @@ export function PeopleStep(props: StepProps) {
   if (!sources) return <Pending error={error} height={320} />;
   const isStaffOnly = placePresets[props.choice.kind].audience === "none";
   const [source] = sources;
-  if ((way ?? (source ? "directory" : "list")) === "list")
+  const hasDirectory = source !== undefined || props.choice.kind === "university";
+  if ((way ?? (hasDirectory ? "directory" : "list")) === "list")
     return <ListsStep {...props} isStaffOnly={isStaffOnly} connect={() => setWay("directory")} />;
-  const back = (): void => setWay("list");
+  const showLists = (): void => setWay("list");
+  const back = way ? showLists : props.back;
   return isElsewhere("directory-run") ? (
     <WizardStep title={say("first-run.directory")} back={back} skip={props.next}>
       <AtMainBox act="directory-run" />
     </WizardStep>
   ) : (
-    <DirectoryStep source={source} isStaffOnly={isStaffOnly} back={back} next={props.next} />
+    <DirectoryStep
+      source={source}
+      isStaffOnly={isStaffOnly}
+      back={back}
+      showLists={showLists}
+      next={props.next}
+    />
   );
 }
 

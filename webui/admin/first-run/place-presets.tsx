@@ -84,7 +84,7 @@ export function PlacePresets({ choice: { kind, payers }, choose, habits, childre
         <PresetLine Icon={IconCalendar} title={say("place.preset.calendar")}>
           <Sentence text="place.year" words={{ day }} />
         </PresetLine>
-        {placePresets[kind].audience !== "none" && (
+        {isWalkIn(kind) && (
           <PresetLine Icon={IconCoins} title={say("first-run.step.prices")}>
             <Sentence text="place.audience" words={{ pays: audiencePays }} />
             <Sentence text="place.staff" words={{ pays: staffPays }} />

@@ -8,7 +8,7 @@ import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { TitledNameInput, titleToStore } from "../parts/inputs/name-input.tsx";
@@ -16,7 +16,6 @@ import { printersQuery } from "../parts/queries.ts";
 import { PrinterSearch } from "../printers/find-printer.tsx";
 import { PrinterContactNotice } from "../printers/printer/printer-form.tsx";
 import { isPasswordRefused, noLogin, PrinterLogin } from "../printers/printer/printer-login.tsx";
-import { AddedPrinter } from "./calibration.tsx";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
@@ -124,8 +123,10 @@ function AddedPrinters({ printers }: { readonly printers: readonly PrinterView[]
   const { say } = useWords();
   return (
     <Section isBare title={say("first-run.printer.added")}>
-      {printers.slice(0, maxShownPrinters).map((printer) => (
-        <AddedPrinter key={printer.name} printer={printer} />
+      {printers.slice(0, maxShownPrinters).map(({ name, title = name }) => (
+        <Stack key={name} role="group" aria-label={title}>
+          <StatusBadge tone="ready">{title}</StatusBadge>
+        </Stack>
       ))}
     </Section>
   );

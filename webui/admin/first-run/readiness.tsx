@@ -142,7 +142,7 @@ function BlockedLine({ line, school }: { readonly line: Line; readonly school: S
         </AsideButton>
       ) : cause === "credit" || cause === "no-budget" ? (
         <LinkButton href={stepUrl("prices")}>
-          {say(cause === "credit" ? "first-run.do.prices" : "first-run.mend.budgets")}
+          {say(cause === "credit" ? "first-run.mend.gift" : "first-run.mend.budgets")}
         </LinkButton>
       ) : (
         <Button

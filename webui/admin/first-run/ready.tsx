@@ -18,6 +18,7 @@ import { isWalkIn } from "#words/place-kinds.ts";
 import { firstStepsQuery } from "../diagnosis/queries.ts";
 import { NetworkPanel } from "../network/network-panel.tsx";
 import { isLeftToDo, stepUrl } from "../parts/first-steps.ts";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { printersQuery, statusQuery } from "../parts/queries.ts";
@@ -32,7 +33,7 @@ import type { StepProps } from "./step-props.ts";
 import { useTerminalWay } from "./terminal-way.ts";
 import { TestPrint } from "./test-print.tsx";
 
-export function ReadyStep({ card, setCard, next, back }: StepProps) {
+export function ReadyStep({ card, setCard, isDone, next, back }: StepProps) {
   const { terminal } = useFirstTerminal();
   const way = useTerminalWay(terminal, { card, setCard });
   const { say, charges } = useWords();
@@ -61,6 +62,8 @@ export function ReadyStep({ card, setCard, next, back }: StepProps) {
   const printer = printers.find(
     ({ name }) => name === ((way && terminal?.printers[0]) ?? queue?.printers[0]),
   );
+  const canTest = printer !== undefined && (school.price !== undefined || !charges);
+  const awaitsTest = canTest && !isDone;
   const waiting = steps.filter(({ step, state }) => step !== "ready" && state === "waiting");
   return (
     <WizardStep
@@ -69,8 +72,10 @@ export function ReadyStep({ card, setCard, next, back }: StepProps) {
       note={waiting.some(isLeftToDo) && say("first-run.ready.waiting.hint")}
       actions={
         <>
-          <ActionButton action={openPortal}>{say("first-run.portal")}</ActionButton>
-          <Button onClick={next}>{say("first-run.finish")}</Button>
+          {!awaitsTest && <ActionButton action={openPortal}>{say("first-run.portal")}</ActionButton>}
+          <Button variant={awaitsTest ? "default" : "filled"} onClick={next}>
+            {say("first-run.finish")}
+          </Button>
         </>
       }
     >
@@ -79,17 +84,19 @@ export function ReadyStep({ card, setCard, next, back }: StepProps) {
         <Stack gap="xl">
           <Readiness readiness={readiness} school={school} />
           <Section isBare title={say("first-run.test")}>
-            {printer && (school.price || !charges) ? (
+            {canTest ? (
               <TestPrint
                 person={login}
                 printer={printer.name}
                 title={printer.title ?? printer.name}
-                way={way}
+                // Typing a code would make the first page wait.
+                way={awaitsTest && way?.by === "code" ? undefined : way}
+                isFirst={awaitsTest}
               />
             ) : (
               <Text>{say("first-run.test.needs")}</Text>
             )}
-            <Text>{way ? way.outcome : say("first-run.terminal.without")}</Text>
+            <Text>{way ? way.outcome : say("first-run.ready.page")}</Text>
           </Section>
           {!status.clock.trusted && <ClockQuestion now={status.now} />}
           {waiting.length > 0 && (
@@ -103,8 +110,15 @@ export function ReadyStep({ card, setCard, next, back }: StepProps) {
           )}
         </Stack>
         <Stack gap="xl">
-          {queue && <Poster status={status} uri={queue.secureUri ?? queue.uri} />}
-          <SenderNetworks />
+          {queue && <Poster status={status} />}
+          <AdvancedSection>
+            {queue && (
+              <Text size="sm" className="wraps">
+                {say("first-run.how.queue")} <b>{queue.secureUri ?? queue.uri}</b>
+              </Text>
+            )}
+            <SenderNetworks />
+          </AdvancedSection>
         </Stack>
       </div>
     </WizardStep>
@@ -135,7 +149,7 @@ function ClockQuestion({ now }: { readonly now: number }) {
   );
 }
 
-function Poster({ status, uri }: { readonly status: StatusView; readonly uri: string }) {
+function Poster({ status }: { readonly status: StatusView }) {
   const { say } = useWords();
   const { data: place } = useQuery(establishmentQuery);
   const origin = useLinkOrigin(status.https ?? status.http);
@@ -157,9 +171,6 @@ function Poster({ status, uri }: { readonly status: StatusView; readonly uri: st
           {say("first-run.how.outside")}
         </Anchor>
       )}
-      <Text size="sm" className="wraps">
-        {say("first-run.how.queue")} <b>{uri}</b>
-      </Text>
     </div>
   );
 }

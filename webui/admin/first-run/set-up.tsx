@@ -1,6 +1,6 @@
 // Creates the first administrator of a new box, using the setup code from the box's own console, then
 // continues to the setup wizard. With a token instead, the box joins other boxes and needs neither.
-import { Divider, Group } from "@mantine/core";
+import { Anchor, Group } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
@@ -19,7 +19,7 @@ import { toFullLanguage, toUrlName } from "#words/index.ts";
 import { pollUntil } from "../cluster-management/restart-wait.ts";
 import { extractToken, TokenField } from "../cluster-management/token-field.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
-import { NewRecoveryCode, StickChoice } from "../sign-in/recovery-code.tsx";
+import { NewRecoveryCode } from "../sign-in/recovery-code.tsx";
 import { RecoveryKey } from "../updates/disk.tsx";
 import classes from "./step.module.css";
 
@@ -62,7 +62,7 @@ function FirstAdminStep({ box }: { readonly box: string }) {
       </Group>
       {!unnoted && (
         <>
-          <PageHead title={say("setup.title", { box })} hint={say("setup.hint")} />
+          <PageHead title={say("setup.title")} hint={say("setup.hint", { box })} />
           <FirstAdminForm done={goOn} />
         </>
       )}
@@ -70,7 +70,6 @@ function FirstAdminStep({ box }: { readonly box: string }) {
         <>
           <PageHead title={say("recovery.title")} hint={say("recovery.hint")} />
           <NewRecoveryCode code={code} done={() => goOn({ diskKey })} />
-          <StickChoice />
         </>
       )}
       {!code && diskKey && (
@@ -98,7 +97,7 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
   const { say, language, labelled } = useWords();
   const client = useQueryClient();
   const [token, setToken] = useState("");
-  const isJoining = token.trim() !== "";
+  const [isJoining, setJoining] = useState(false);
   const join = useMutation({ mutationFn: () => joinCluster(form.values.code, token) });
   const form = useFields({ code: readCodeFromUrl(), name: "", login: "", password: "" });
   const setUp = useMutation({
@@ -146,18 +145,30 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
           />
           <TextField
             label={say("sign-in.login")}
-            description={say("setup.login.hint")}
             autoComplete="username"
             isVerbatim
             {...bindField("login")}
           />
           <PasswordField label={say("setup.password")} {...newPasswordProps} {...bindField("password")} />
           <FormFoot label={say("setup.begin")} w="fit-content" row={false} />
-          <Divider />
         </>
       )}
-      <TokenField {...labelled("setup.token")} value={token} change={setToken} />
-      {isJoining && <FormFoot label={say("boxes.join.act")} w="fit-content" row={false} />}
+      {isJoining ? (
+        <>
+          <TokenField
+            {...labelled("setup.token")}
+            value={token}
+            change={setToken}
+            required
+            withAsterisk={false}
+          />
+          <FormFoot label={say("boxes.join.act")} cancel={() => setJoining(false)} />
+        </>
+      ) : (
+        <Anchor component="button" type="button" size="sm" ta="left" mt="lg" onClick={() => setJoining(true)}>
+          {say("first-run.join")}
+        </Anchor>
+      )}
     </Form>
   );
 }

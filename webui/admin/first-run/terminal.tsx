@@ -128,6 +128,7 @@ export function TerminalStep({ card, setCard, next, back }: StepProps) {
   return (
     <WizardStep
       title={say(isReady ? "first-run.terminal.ready" : "first-run.terminal")}
+      hint={isBegun ? undefined : say("first-run.terminal.hint")}
       back={back}
       note={say(`first-run.terminal.${note}`)}
       actions={

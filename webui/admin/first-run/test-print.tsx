@@ -28,9 +28,11 @@ interface Props {
   readonly printer: string;
   readonly title: string;
   readonly way: TerminalWay | undefined;
+  /** True until the place has printed a page. The test is then the page's main act. */
+  readonly isFirst: boolean;
 }
 
-export function TestPrint({ person, printer, title, way }: Props) {
+export function TestPrint({ person, printer, title, way, isFirst }: Props) {
   const { say, money } = useWords();
   const print = useAction(async (isAtTerminal: boolean) => {
     if (isAtTerminal) await way?.prepare?.();
@@ -58,18 +60,23 @@ export function TestPrint({ person, printer, title, way }: Props) {
   // A card that is shown sooner leaves the test waiting.
   const isCounted = currentJob?.impressions !== undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver);
+  const isCardReady = way?.by === "card" && way.prepare !== undefined;
   return (
     <Stack gap="xs">
       <Text>{say(staysCharged ? "first-run.test.charged" : "first-run.test.hint", { printer: title })}</Text>
       {way?.hint && <WayHint way={way} />}
       <Group gap="xs">
         {way && (
-          <Button variant="default" disabled={!way.prepare || isUnderWay} onClick={() => print.mutate(true)}>
+          <Button
+            variant={isFirst && isCardReady ? "filled" : "default"}
+            disabled={!way.prepare || isUnderWay}
+            onClick={() => print.mutate(true)}
+          >
             {say(`first-run.test.with.${way.by}`)}
           </Button>
         )}
         <Button
-          variant={way ? "subtle" : "default"}
+          variant={isFirst && !isCardReady ? "filled" : "default"}
           loading={isUnderWay && !(awaited && isCounted)}
           onClick={() => print.mutate(false)}
         >
@@ -108,11 +115,11 @@ export function TestPrint({ person, printer, title, way }: Props) {
   );
 }
 
-function WayHint({ way: { hint, changeCard } }: { readonly way: TerminalWay }) {
+function WayHint({ way: { by, hint, changeCard } }: { readonly way: TerminalWay }) {
   const { say } = useWords();
   return (
     <>
-      <Text>{hint}</Text>
+      <Text fw={by === "code" ? 600 : 400}>{hint}</Text>
       {changeCard && (
         <Anchor component="button" type="button" ta="left" onClick={changeCard}>
           {say("first-run.test.card.other")}

@@ -1,5 +1,5 @@
 // Setup wizard step that says what a page costs and who pays for the public and for staff, and opens the budgets.
-import { Button, Stack } from "@mantine/core";
+import { Alert, Button, Stack } from "@mantine/core";
 import { IconCoins, IconFolders, IconUser, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -15,7 +15,7 @@ import { stepUrl } from "../parts/first-steps.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { saveChargesNothing } from "../settings/charging-card.tsx";
 import { everybody } from "../who-may-what/cards/overview.ts";
-import { labelOpening, NewBudgetsTable, useNewBudgets } from "../who-may-what/new-budgets.tsx";
+import { NewBudgetsTable, useNewBudgets } from "../who-may-what/new-budgets.tsx";
 import { isValidShare, proposedShare, ShareFields } from "../who-may-what/share-fields.tsx";
 import { type ChargingAnswer, ChargingChoice, NoChargeLink, NoChargeStep } from "./no-charge.tsx";
 import {
@@ -76,7 +76,8 @@ function toPlan(school: School, { kind, payers }: PlaceChoice): PayingPlan {
     noColorClasses:
       noColor.departments.length > 0 ? noColor.departments : findYoungestClasses(pupils.departments),
     staffPrinters: school.staffPrinters,
-    takesCash: placePresets[kind].tabs.includes("cash-desk") && !school.price,
+    // A new place has no other way to add credit.
+    takesCash: placePresets[kind].audience !== "none" && !school.price,
     // Without a group of staff, the establishment can pay for nobody.
     staff: staff ?? (findGroups(school, { kind, payers }).staff.length > 0 ? payers.staff : "department"),
     monoPrice: price?.mono ?? defaultPrice.mono,
@@ -169,6 +170,9 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
   }, next);
   const isReady =
     ofClasses.isReady && ofStaff.isReady && (ofClasses.rows.length === 0 || isValidShare(share));
+  const mustPayFirst =
+    audience === "enrolled" && groups.pupils.length > 0 && pupils === "prepaid" && form.values.gift === 0;
+  const opened = ofClasses.ticked.length + ofStaff.ticked.length;
   const [mistake] = Object.values(form.errors);
   return (
     <WizardStep
@@ -180,7 +184,7 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
       note={ofStaff.withoutDepartment > 0 && say("first-run.no-department", { n: ofStaff.withoutDepartment })}
       actions={
         <Button type="submit" form={formId} loading={save.isPending} disabled={!isReady}>
-          {labelOpening(words, ofClasses, ofStaff) ?? say("first-run.next")}
+          {opened > 0 ? say("first-run.budgets.open", { n: opened }) : say("first-run.next")}
         </Button>
       }
     >
@@ -192,6 +196,11 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
         gap="lg"
       >
         <PayingLines form={form} school={school} choice={choice} stopCharging={stopCharging} />
+        {mustPayFirst && (
+          <Alert color="yellow" role="note">
+            {say("first-run.pay-first")}
+          </Alert>
+        )}
         {mistake && <ErrorAlert role="alert">{mistake}</ErrorAlert>}
         {colorBan === "classes" && <NoColorClasses form={form} classes={school.pupils.departments} />}
         {ofClasses.rows.length > 0 && (

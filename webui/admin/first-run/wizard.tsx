@@ -77,10 +77,13 @@ export function SetupWizard() {
   return <CurrentStep kind={place.kind} run={run} current={current} done={done} />;
 }
 
-/** A library gets its till with the presets of the first step. Its patrons need no mail, so that can wait. */
+/** A first page needs none of these. The last step and the home page lead to them. */
+const laterSteps: readonly StepName[] = ["photocopy", "mail", "backup"];
+
+/** A library gets its till with the presets of the first step. */
 const listSteps = (kind: PlaceKind): StepName[] =>
   firstStepsOf(kind, placeCharges()).filter(
-    (name) => kind !== "library" || (name !== "payment" && name !== "mail"),
+    (name) => !laterSteps.includes(name) && (kind !== "library" || name !== "payment"),
   );
 
 interface ProgressProps {
@@ -101,9 +104,10 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
       ? chosen
       : { kind, payers: placePresets[kind].payers };
   const steps = listSteps(choice.kind);
-  // A step that this kind does without still opens by its address.
+  // A step that is not listed still opens by its address.
   const index = steps.findIndex((name) => firstSteps.indexOf(name) >= firstSteps.indexOf(current));
-  const [previous, following] = [steps[index - 1], steps[steps[index] === current ? index + 1 : index]];
+  const following = steps[steps[index] === current ? index + 1 : index];
+  const previous = laterSteps.includes(current) ? following : steps[index - 1];
   const advance = useApiAction(
     "PUT /api/v1/first-run",
     (step: StepName | "done") => ({ body: { step } }),

@@ -12,9 +12,9 @@ import { settingsQuery } from "../parts/queries.ts";
 import { SettingsForm } from "../parts/settings/settings-form.tsx";
 import { CardFields, noCard, TrialResult, testLibrary } from "./library-trial.tsx";
 
-const names = ["url", "institution", "user", "password", "location", "certificate"].map(
-  (name) => `library.${name}`,
-);
+const names = ["url", "institution", "user", "password"].map((name) => `library.${name}`);
+/** Few systems need these, so they wait until a test has failed. */
+const rareNames = ["location", "certificate", "cardAlone"].map((name) => `library.${name}`);
 
 async function testIfSetUp(card: typeof noCard) {
   if ((await callApi("GET /api/v1/unused-services")).names.includes("library")) return undefined;
@@ -29,12 +29,11 @@ export function LibrarySetup({ next }: Slots["library-setup"]) {
   const toast = useToast();
   const card = useFields(noCard);
   const trial = useAction(testIfSetUp, (service) => {
-    if (!service?.test?.passed || service.read) return setRound(round + 1);
+    if (!service?.test?.passed) return setRound(round + 1);
     toast({ sentence: service.test.sentence });
     next();
   });
-  // The sentence of a failed test may point to this switch.
-  const shownNames = trial.data?.test?.passed === false ? [...names, "library.cardAlone"] : names;
+  const shownNames = trial.data?.test?.passed === false ? [...names, ...rareNames] : names;
   return (
     <Stack maw={560}>
       {view ? (

@@ -59,9 +59,7 @@ export function PrinterSearch({ chosen, choose }: Props) {
   return (
     <Stack gap="sm">
       <Group justify="space-between" mih={36}>
-        <Text fw={550} id="found-printers">
-          {say("discovery.title")}
-        </Text>
+        {isSearching && <Text fw={550}>{say("discovery.title")}</Text>}
         {isSearching && !found.isFetched && (
           <Group gap="xs" role="status">
             <Loader size="xs" aria-hidden />
@@ -80,12 +78,12 @@ export function PrinterSearch({ chosen, choose }: Props) {
         )}
       </Group>
       <ProblemNotice error={found.error} />
-      {found.data && allPrinters.length === 0 && (
+      {isSearching && found.data && allPrinters.length === 0 && (
         <Text role="status">
           {say("discovery.none")} {say("discovery.none.hint")}
         </Text>
       )}
-      <Stack component="ul" gap="xs" className={classes.list} aria-labelledby="found-printers">
+      <Stack component="ul" gap="xs" className={classes.list} aria-label={say("discovery.title")}>
         {allPrinters.map((printer) => (
           <li key={printer.uri}>
             {printer.moved ? (

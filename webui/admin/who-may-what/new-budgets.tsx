@@ -100,8 +100,7 @@ export function useNewBudgets({
 type NewBudgets = ReturnType<typeof useNewBudgets>;
 
 /** The label of the button that opens the ticked budgets. Undefined if there are none. */
-export function labelOpening({ say, money }: Words, ...tables: readonly NewBudgets[]): string | undefined {
-  const rows = tables.flatMap(({ ticked }) => ticked);
+export function labelOpening({ say, money }: Words, { ticked: rows }: NewBudgets): string | undefined {
   return rows.length > 0
     ? say("budget.new.open", { n: rows.length, total: money(sum(rows, "amount")) })
     : undefined;

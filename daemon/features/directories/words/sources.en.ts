@@ -88,7 +88,7 @@ export const sources = {
   "source.authority": "Certificate authority (PEM)",
   "source.try": "Try with ten people",
   "source.try.none": "Nobody found. Check the base and the filter.",
-  "source.try.no-cards": "None of them has a card. Under Advanced, choose where cards come from.",
+  "source.try.no-cards": "None of them has a card. If the directory holds cards, say where under Advanced.",
   "source.try.found": {
     one: "{n} real person, as they would arrive",
     other: "{n} real people, as they would arrive",

@@ -91,7 +91,7 @@ export const sources: Translation<typeof english> = {
   "source.authority": "Autorité de certification (PEM)",
   "source.try": "Essayer sur dix personnes",
   "source.try.none": "Personne. Vérifiez la base et le filtre.",
-  "source.try.no-cards": "Aucune n'a de carte. Sous Avancé, choisissez d'où viennent les cartes.",
+  "source.try.no-cards": "Aucune n'a de carte. Si l'annuaire contient des cartes, indiquez où sous Avancé.",
   "source.try.found": {
     one: "{n} vraie personne, telle qu'elle arriverait",
     other: "{n} vraies personnes, telles qu'elles arriveraient",

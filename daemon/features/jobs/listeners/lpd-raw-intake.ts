@@ -2,7 +2,7 @@
 // known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
 // names the owner in a separate control file. A document that arrives before its control file therefore waits
 // in an encrypted temporary file.
-import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
+
 import type { Core } from "#core.ts";
 import { unknownAddress } from "#domain/access/network-address.ts";
 import type { ClientNetwork } from "#domain/access/place-networks.ts";
@@ -12,7 +12,7 @@ import { formatAsOriginal } from "#domain/jobs/driver-passthrough.ts";
 import type { JobSource } from "#domain/jobs/job.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
-import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { PrintService } from "#ipp/server/print-service-interface.ts";
 import { getQueueOffer, listAcceptedFormats } from "#ipp/server/queue-capabilities.ts";
 import { stripControlCharacters } from "#ipp/server/request-validation.ts";
@@ -21,6 +21,7 @@ import type { LpdService } from "#lpd/conversation.ts";
 import type { LpdDocument } from "#lpd/received-job.ts";
 import { Scratch } from "#printing/documents/convert/encrypted-temp-file.ts";
 import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
 import { identifySender } from "#printing/jobs/job-sender.ts";
 import { isFault } from "#runtime/faults.ts";
 
@@ -80,9 +81,7 @@ export function createLegacyJobs({
       if (isEmpty) return undefined;
       const acceptedFormat =
         formatAsOriginal(queue, format) ??
-        (isRefusal(format) || acceptsFormat(queue, format)
-          ? format
-          : refuseFormat(format));
+        (isRefusal(format) || acceptsFormat(queue, format) ? format : refuseFormat(format));
       if (isRefusal(acceptedFormat)) service.notifyRefusal(submission, acceptedFormat);
       const outcome = isRefusal(acceptedFormat)
         ? acceptedFormat

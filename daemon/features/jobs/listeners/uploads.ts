@@ -1,6 +1,5 @@
 // Accepts uploaded documents: detects their format, then submits them like any print client's.
 
-import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
@@ -11,6 +10,7 @@ import { defaultTicket } from "#domain/printers/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { getQueueOffer, listAcceptedFormats } from "#ipp/server/queue-capabilities.ts";
 import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { refuseFormat } from "#printing/documents/unprintable-kinds.ts";
 import type { Intake } from "#printing/jobs/intake/intake.ts";
 import { identifySender } from "#printing/jobs/job-sender.ts";
 
@@ -47,8 +47,7 @@ export const createUploader =
           listAcceptedFormats(
             getQueueOffer(queue, { reads, query: accounting.query.bind(accounting) }),
           ).includes(format);
-        if (!isAccepted || (format === "text/plain" && !mayBeText(declared)))
-          return refuseFormat(format);
+        if (!isAccepted || (format === "text/plain" && !mayBeText(declared))) return refuseFormat(format);
         const job = await intake.submit(
           {
             queue,

@@ -23,7 +23,8 @@ export const documents = {
     "This is an archive, such as a ZIP. Unpack it, then send each document.",
   "refused.document-format-not-supported.ebook":
     "This is an e-book. Print it from your reading app, or send a PDF.",
-  "refused.document-format-not-supported.office": "Word and other office files can't be printed here. Save it as a PDF and send that.",
+  "refused.document-format-not-supported.office":
+    "Word and other office files can't be printed here. Save it as a PDF and send that.",
   "refused.document-format-not-supported.picture":
     "This kind of picture can't be printed here. Save it as a JPEG and send that.",
   "refused.document-format-not-supported.recording":

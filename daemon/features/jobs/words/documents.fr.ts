@@ -28,7 +28,8 @@ export const documents: Translation<typeof english> = {
     "C'est une archive, comme un ZIP. Décompressez-la, puis envoyez chaque document.",
   "refused.document-format-not-supported.ebook":
     "C'est un livre numérique. Imprimez-le depuis votre application de lecture, ou envoyez un PDF.",
-  "refused.document-format-not-supported.office": "Les fichiers Word et bureautiques ne s'impriment pas ici. Enregistrez-le en PDF, puis envoyez ce PDF.",
+  "refused.document-format-not-supported.office":
+    "Les fichiers Word et bureautiques ne s'impriment pas ici. Enregistrez-le en PDF, puis envoyez ce PDF.",
   "refused.document-format-not-supported.picture":
     "Ce type d'image ne s'imprime pas ici. Enregistrez-la en JPEG, puis renvoyez-la.",
   "refused.document-format-not-supported.recording":

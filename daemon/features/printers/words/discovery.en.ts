@@ -9,7 +9,7 @@ export const discovery = {
   "discovery.repeats": "This list updates automatically.",
   "discovery.none": "No printer found.",
   "discovery.none.hint": "Check that it is on, or type its address.",
-  "discovery.search": "Find printers",
+  "discovery.search": "Search the network",
   "discovery.added": "Already added: {name}",
   "discovery.moved": "{name} has a new address",
   "discovery.moved.act": "Use this address",

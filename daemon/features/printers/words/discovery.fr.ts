@@ -11,7 +11,7 @@ export const discovery: Translation<typeof english> = {
   "discovery.repeats": "Cette liste se met à jour automatiquement.",
   "discovery.none": "Aucune imprimante trouvée.",
   "discovery.none.hint": "Vérifiez qu'elle est allumée, ou tapez son adresse.",
-  "discovery.search": "Chercher des imprimantes",
+  "discovery.search": "Chercher sur le réseau",
   "discovery.added": "Déjà ajoutée : {name}",
   "discovery.moved": "{name} a une nouvelle adresse",
   "discovery.moved.act": "Utiliser cette adresse",

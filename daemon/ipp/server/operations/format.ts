@@ -1,7 +1,7 @@
 // Determines a document's format, from what the client declared or from its first bytes.
 import { type DocumentFormat, xpsFormat } from "#domain/jobs/document.ts";
 import { formatAsOriginal } from "#domain/jobs/driver-passthrough.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type RecognizedDocument, recognizeDocument } from "#printing/documents/format-detection.ts";

@@ -1,14 +1,15 @@
 // Converts a document to PDF. The code runs in a sandboxed inspector process, which has no network and little
 // memory. Each converter program that it starts gets tighter limits, and can write only to the inspector's
 // in-memory folder.
-import { refuseFormat } from "../unprintable-kinds.ts";
+
 import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { inspectJpeg } from "../inspect/pictures/jpeg.ts";
 import { createPwgDecoder } from "../inspect/raster/pwg.ts";
 import { createUrfDecoder } from "../inspect/raster/urf.ts";
+import { refuseFormat } from "../unprintable-kinds.ts";
 import type { Converter, PdfLimits } from "./converter-interface.ts";
 import { convertOfficeToPdf } from "./office/office-pdf.ts";
 import type { PdfConverters } from "./pdf-converters.ts";

@@ -96,7 +96,7 @@ test("changing the pages in the step “Who pays” keeps the other limits of th
   const body = { pages: 100, color: 10, sheets: true };
   await box.client.call("PUT /api/v1/quotas/{kind}/{name}", { params, body });
   const { page } = await openConsole(t, box, {}, "/admin/first-run/prices");
-  await page.getByRole("button", { name: say("fr", "place.charges.nothing") }).click();
+  await page.getByRole("button", { name: say("fr", "first-run.only-count") }).click();
   await page.getByRole("button", { name: say("fr", "place.limit.pages", { n: 100 }) }).click();
   await page.getByLabel(say("fr", "place.limit.field")).fill("200");
   await page.keyboard.press("Escape");

@@ -29,7 +29,8 @@ const typedSteps: Readonly<Record<string, (page: Page, run: FirstRun) => Promise
     await press(page, "Add this printer");
     await page.getByRole("button", { name: "Add this printer" }).waitFor({ state: "detached" });
   },
-  async person(page, { people }) {
+  async person(page, { kind, people }) {
+    if (kind === "university") await press(page, "Import a list instead");
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Choose a file")]);
     await chooser.setFiles({ name: "pupils.csv", mimeType: "text/csv", buffer: Buffer.from(people) });
     await Promise.all([page.waitForEvent("download"), press(page, /^Create \d+ accounts/)]);
@@ -37,7 +38,7 @@ const typedSteps: Readonly<Record<string, (page: Page, run: FirstRun) => Promise
 };
 
 /** These steps need a server or a device of the site's own. */
-const skippedSteps: readonly string[] = ["terminal", "mail", "patrons", "photocopy", "backup"];
+const skippedSteps: readonly string[] = ["terminal", "patrons"];
 
 /** Begins on the page that a new box shows, and ends on the console's home page. */
 export async function keepPreselectedAnswers(page: Page, run: FirstRun): Promise<void> {
@@ -51,7 +52,10 @@ export async function keepPreselectedAnswers(page: Page, run: FirstRun): Promise
   for (let step = "place"; step !== "admin"; step = page.url().split("/").at(-1) ?? "") {
     const before = page.url();
     await typedSteps[step]?.(page, run);
-    await press(page, skippedSteps.includes(step) ? "Skip this step" : /^(Continue|Open .*)$/);
+    await press(
+      page,
+      skippedSteps.includes(step) ? "Skip this step" : /^(Continue|Save and open .*|Open the console)$/,
+    );
     await page.waitForURL((url) => url.href !== before);
   }
 }

@@ -1,6 +1,6 @@
 // Tests the simulated printer: missing features, stop reasons, and the pages in its tray.
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
@@ -122,26 +122,26 @@ test("a simulated printer that is off neither accepts jobs nor responds", async 
   assert.deepEqual(following.handles, []);
 });
 
-test("each simulated output side records its page number, for any copies and ranges", async (t) => {
+test("each simulated side records its page of the printer's file", async (t) => {
   const { device, hand } = await openSimulated(t);
-  const order = buildPrintOrder(4, {
-    ticket: {
-      copies: 2,
-      pageRanges: [
-        [2, 2],
-        [5, 6],
-      ],
-      color: "monochrome",
-    },
-  });
-  await device.print(order, createRecordingWatcher());
+  await device.print(buildPrintOrder(2, { ticket: { color: "monochrome" } }), createRecordingWatcher());
   assert.deepEqual(
     hand.sides.map(({ page, monochrome }) => [page, monochrome]),
     [
+      [1, true],
       [2, true],
-      [5, true],
-      [2, true],
-      [5, true],
     ],
   );
+});
+
+test("a job that is stopped before its first side leaves no file", async (t) => {
+  const { device, hand, uri } = await openSimulated(t);
+  hand.setTrouble("jam");
+  const stop = new AbortController();
+  await device.print(buildPrintOrder(2), {
+    ...createRecordingWatcher(),
+    signal: stop.signal,
+    progress: () => stop.abort(),
+  });
+  assert.deepEqual(await readdir(new URL(uri).pathname), ["paper.jsonl"]);
 });
