@@ -20,6 +20,8 @@ export async function start(core: StartupCore, needs: FirstRunNeeds): Promise<Fi
     refundTest: await openTestRefunds(core),
     async *testDocument() {
       yield buildCalibrationPdf("Quoin");
+      // With this comment, a second test is not taken for a document that was sent twice.
+      yield Buffer.from(`% ${core.clock.now()}\n`);
     },
   };
 }

@@ -205,9 +205,12 @@ export function SampleUsers({
         <ServerProblem key={failure.server} problem={failure} trust={trust} />
       ))}
       <Text fw={550}>{say("source.try.found", { n: people.filter(({ id }) => id !== "").length })}</Text>
-      {people.map((person) => (
-        <SampleUser key={`${person.id} ${person.login}`} person={person} />
-      ))}
+      {/* The list scrolls, so that the form's button stays in sight. */}
+      <Stack gap="xs" mah={200} tabIndex={0} style={{ overflowY: "auto" }}>
+        {people.map((person) => (
+          <SampleUser key={`${person.id} ${person.login}`} person={person} />
+        ))}
+      </Stack>
     </Stack>
   );
 }

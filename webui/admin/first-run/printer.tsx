@@ -68,7 +68,7 @@ export function PrinterStep({ run, choice, isDone, next, back }: StepProps) {
       title={say("first-run.printer")}
       hint={say("first-run.printer.hint")}
       back={back}
-      skip={isDone && !isChosen ? undefined : next}
+      skip={(isDone && !isChosen) || add.isPending ? undefined : next}
       actions={
         isDone && !isChosen ? (
           <Button key="next" onClick={next}>
