@@ -93,6 +93,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     checking: isChecking(row),
     color: price ? price.impressionsColor > 0 : hasColor(row),
     ...defined({ impressions, colorEstimated: price && row.job.document?.facts?.estimated }),
+    ...(price?.impressionsColor ? { impressionsColor: price.impressionsColor } : {}),
     ...defined({ reflow: price && row.job.document?.facts?.reflow }),
     ...(offer ? { printer: offer.printer } : {}),
     ...(price ? { price: price.total, ...defined({ offer: price.offered, resized: price.resized }) } : {}),

@@ -90,6 +90,8 @@ export interface RowView {
   /** Printed sides, or the document's page count if there is no quote. */
   readonly impressions?: number;
   readonly color: boolean;
+  /** How many of the quote's sides are in colour, if any. */
+  readonly impressionsColor?: number;
   /** The sizes of the document's pages, such as "A1", unless all have the usual one. */
   readonly pageSizes?: string;
   readonly twoSided?: true;

@@ -216,7 +216,7 @@ function weaknessesOf({
   boxes,
 }: RegisterFacts): readonly string[] {
   const found = [
-    ...linesIf(!safePages, "Les pages ne sont pas chiffrées : un mot de passe peut être intercepté."),
+    ...linesIf(!safePages, "La connexion n'est pas sécurisée : un mot de passe peut être intercepté."),
     ...linesIf(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),
     ...openWays.map((way) => `${way} : ces données circulent en clair.`),
     ...linesIf(!secondFactor, "Les administrateurs se connectent avec un seul mot de passe."),

@@ -29,7 +29,7 @@ import type { SignInContext } from "./service.ts";
 import { enterFromService } from "./service-entry.ts";
 import { buildSessionView, endSessions, openSession } from "./sessions.ts";
 import { listOfferedProviders, refreshProvider, removeProvider, setProvider } from "./sign-in-services.ts";
-import { type FindServiceProblem, fetchServiceProblems } from "./ways-in.ts";
+import { type FindServiceProblem, fetchServiceProblems, listDirectories } from "./ways-in.ts";
 
 /**
  * Says whether the user has no authenticator app yet. Such a user has no code with which to prove their identity,
@@ -155,6 +155,7 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   "GET /api/v1/session/services": (context) => ({
     services: listOfferedProviders(context).map(({ name, title = name }) => ({ name, title })),
     ...(context.config.library.url === undefined ? {} : { libraryCards: true as const }),
+    ...(listDirectories(context).length > 0 ? { directoryPasswords: true as const } : {}),
     ...(context.mailer.isSetUp && context.accounting.query({ name: "every-box-updated" })
       ? { resetsPasswords: true as const }
       : {}),

@@ -30,7 +30,7 @@ export async function hasWorkingProvider(context: Core & SessionService): Promis
   return listOfferedProviders(context).some((provider) => !findProblem(provider));
 }
 
-const listDirectories = ({ accounting }: Core): readonly string[] =>
+export const listDirectories = ({ accounting }: Core): readonly string[] =>
   listPasswordSources(accounting.query({ name: "sources" }));
 
 /** Returns the test of whether a person can get in only through a sign-in service. */

@@ -386,9 +386,9 @@ export const signIn: Translation<typeof english> = {
   "factor.needed.hint": "Activez-la maintenant pour ouvrir la console.",
   "factor.needed.portal":
     "Activez la connexion en deux étapes pour gérer votre budget ou exercer votre rôle.",
-  "doctor.second-factor-roles": "Un mot de passe peut suffire à ouvrir la console.",
+  "doctor.second-factor-roles": "La console est mal protégée : un mot de passe volé suffit à l'ouvrir.",
   "doctor.second-factor-roles.remedy": "Exigez la connexion en deux étapes des personnes qui ont un rôle.",
-  "doctor.second-factor-heads": "Un mot de passe peut suffire à gérer un budget.",
+  "doctor.second-factor-heads": "Les budgets sont mal protégés : un mot de passe volé suffit à les gérer.",
   "doctor.second-factor-heads.remedy": "Exigez la connexion en deux étapes des responsables de budget.",
   "factor.continue": "Continuer",
   "factor.remove": "Désactiver la connexion en deux étapes",

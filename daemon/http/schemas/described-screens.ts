@@ -107,6 +107,10 @@ const listedJob = z
     pageSizes: optionalString.describe(
       "The sizes of the document's pages, such as `A1`, unless all have the usual one.",
     ),
+    impressionsColor: z
+      .int()
+      .exactOptional()
+      .describe("How many of the quote's sides are in colour, if any."),
     twoSided: optionalFlag,
     sentTwice: optionalFlag,
     unverified: optionalFlag,

@@ -1,4 +1,5 @@
 // The list of the terminal without scripts, and the page that comes before a print if there is more to read. Pure.
+
 import { money } from "#domain/money/money.ts";
 import { sumBy } from "#domain/sum.ts";
 import {
@@ -11,6 +12,7 @@ import {
 } from "#words/money/offered-pages.ts";
 import { paidBySentence, payerLabel } from "#words/money/purses.ts";
 import { hintSentences } from "#words/printing/document-hints.ts";
+import { describeInk } from "#words/printing/ink.ts";
 import { missingSentence } from "#words/printing/photocopy-sentences.ts";
 import { needsBlackKey, wayLabel, whereToPaySentence } from "#words/printing/release-steps.ts";
 import { shortAddressText } from "#words/short-address.ts";
@@ -130,7 +132,7 @@ function describeDocument(row: RowView, order: OrderView | undefined, viewer: Pa
     row.unverified && say("job.unverified"),
     row.impressions && say("screen.pages", { n: row.impressions }),
     row.pageSizes,
-    row.impressions && say(row.color ? "screen.color" : "screen.mono"),
+    describeInk(language, row),
     row.twoSided && say("sides.two-sided-long-edge"),
     order && order.printers.length > 1 && printerText(viewer, row.printer),
     row.paidBy && payerLabel(language, row.paidBy),

@@ -40,6 +40,7 @@ export const pages = {
   "sign-in.password": "Password",
   "page.reveal": "Show",
   "sign-in.enter": "Sign in",
+  "sign-in.usual-password": "Use your usual login and password.",
   "sign-in.hint": "No password yet? Ask at the front desk.",
   "sign-in.add-printer": "Add a printer to this device",
   "sign-in.trust": "The browser warned you? Trust this box",

@@ -79,7 +79,7 @@ export const portal = {
   "portal.which-pages": { one: "Pages, of {n}", other: "Pages, of {n}" },
   "portal.missing": "Not enough credit. You need {missing} more.",
   "portal.console": "Open the console",
-  "portal.collect": "Then print from here, or at a terminal with your card.",
+  "portal.collect": "Then come back here to print it.",
   "portal.received": "Document received, payment due",
   "portal.together": { one: "{n} document chosen", other: "{n} documents chosen" },
   "portal.together.all": { one: "Choose all ({n})", other: "Choose all ({n})" },

@@ -42,6 +42,7 @@ export const pages: Translation<typeof english> = {
   "sign-in.password": "Mot de passe",
   "page.reveal": "Afficher",
   "sign-in.enter": "Se connecter",
+  "sign-in.usual-password": "Utilisez votre identifiant et votre mot de passe habituels.",
   "sign-in.hint": "Pas de mot de passe ? Demandez-le à l'accueil.",
   "sign-in.add-printer": "Ajouter une imprimante à cet appareil",
   "sign-in.trust": "Le navigateur vous a averti ? Faire confiance à ce boîtier",

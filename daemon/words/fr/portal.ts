@@ -82,7 +82,7 @@ export const portal: Translation<typeof english> = {
   "portal.which-pages": { one: "Pages, sur {n}", other: "Pages, sur {n}" },
   "portal.missing": "Crédit insuffisant : il manque {missing}.",
   "portal.console": "Ouvrir la console",
-  "portal.collect": "Imprimez ensuite d'ici, ou à un terminal avec votre carte.",
+  "portal.collect": "Revenez ensuite ici pour l'imprimer.",
   "portal.received": "Document reçu, à payer",
   "portal.together": { one: "{n} document choisi", other: "{n} documents choisis" },
   "portal.together.all": { one: "Tout choisir ({n})", other: "Tout choisir ({n})" },

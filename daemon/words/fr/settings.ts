@@ -31,7 +31,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   "listen.http": { label: "Pages et API, sans chiffrement", what: "Adresse des pages et de l'API." },
   "listen.https": {
     label: "Pages et API, avec TLS",
-    what: "Adresse des pages chiffrées, nécessaires aux mots de passe. Vide : aucune.",
+    what: "Adresse de la connexion sécurisée, nécessaire aux mots de passe. Vide : aucune.",
   },
   "listen.ipp": { label: "Impression", what: "Adresse d'impression par IPP." },
   "listen.ipps": {

@@ -52,9 +52,9 @@ test("the home page names a missing program's package, and turns on encryption w
   await page.getByText("Ouvrez la console de ce boîtier-là.").waitFor();
   await picture("admin-home-findings", true);
   await accessible();
-  await page.getByRole("link", { name: "Chiffrer les pages" }).click();
+  await page.getByRole("link", { name: "Sécuriser la connexion" }).click();
   await page.unrouteAll({ behavior: "ignoreErrors" });
-  await page.getByRole("button", { name: "Chiffrer les pages" }).click();
+  await page.getByRole("button", { name: "Sécuriser la connexion" }).click();
   await page.getByRole("button", { name: say("fr", "settings.restart.now") }).waitFor();
   await picture("admin-encrypt-pages");
   const { settings } = await box.client.call("GET /api/v1/settings", {});

@@ -114,7 +114,7 @@ test("the console remembers the chosen language", { skip, timeout }, async (t) =
   await other.page.goto(new URL("/admin", box.ready.http).href);
   await submitSignIn(other.page, params.login, "en");
   await other.page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
-  const finding = other.page.getByText("ne sont pas chiffrées");
+  const finding = other.page.getByText("pas sécurisée");
   const more = other.page.getByRole("button", { name: /^Voir (l.autre|les \d+ autres)/ });
   await finding.or(more).first().waitFor();
   for (const button of await more.all()) await button.click();

@@ -55,7 +55,7 @@ test("after an LDAP directory is added and synced in the console, its users have
   await form.getByLabel("Activités").fill("departmentNumber");
   await form.getByLabel("Activités").press("Tab");
   await form.getByRole("button", { name: "Essayer sur dix personnes" }).click();
-  await form.getByText("signé par une autorité inconnue").waitFor();
+  await form.getByText("ne connaît pas encore le certificat").waitFor();
   await picture("admin-source-certificate");
   await form.getByRole("button", { name: "Faire confiance à ce certificat" }).click();
   await form.getByText("10 vraies personnes").waitFor();

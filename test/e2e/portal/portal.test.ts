@@ -101,7 +101,7 @@ test("on a phone a user sees a priced job, changes its copies, prints it and fin
   assert.equal(lines.length, 3, "a head, a charge, a top-up");
   await tab(page, "portal.account").click();
   await page.getByRole("row", { name: /Impression 100 %/ }).waitFor();
-  await waitForAmount(page.getByText("6 feuilles, soit 0,00 arbre"));
+  await waitForAmount(page.getByText("6 feuilles", { exact: true }));
   await picture("portal-use");
   await accessible();
 });

@@ -25,7 +25,7 @@ test("the console offers three scripts for Windows, and says that a box without 
     const script = await (await fetch(`${box.ready.http}${href}`)).text();
     assert.match(script.split("\n", 1).join(), heading);
   }
-  await page.getByText("Activez d'abord les pages chiffrées").waitFor();
+  await page.getByText("Activez d'abord la connexion sécurisée").waitFor();
   await picture("console-windows-scripts");
   await assertAccessible();
   await page.setViewportSize(sizes.phone);

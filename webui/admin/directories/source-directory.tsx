@@ -166,7 +166,7 @@ type Trust = (fingerprint: string, server?: string) => void;
 
 /** Says why a server could not be read, and offers to trust its certificate if that is the reason. */
 function ServerProblem({
-  problem: { sentence, fingerprint, server },
+  problem: { code, sentence, fingerprint, server },
   trust,
 }: {
   readonly problem: NonNullable<TrialResult["problem"]>;
@@ -174,8 +174,11 @@ function ServerProblem({
 }) {
   const { say } = useWords();
   if (!trust || fingerprint === undefined) return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
+  // The usual sentence sends the reader to another page, but here the remedy is the button.
+  const problem = say("source.trust.unknown");
+  const unknown = server === undefined ? problem : say("source.problem.at", { server, problem });
   return (
-    <Alert color="red" title={sentence}>
+    <Alert color="red" title={code === "certificate-unknown" ? unknown : sentence}>
       <Stack gap="xs" align="flex-start">
         <Text size="sm" className="wraps">
           {say("source.trust.hint", { fingerprint })}

@@ -5,6 +5,7 @@ import { useWords, type Words } from "#shared/languages/words.tsx";
 import { messageSentence } from "#words/messages.ts";
 import { refusedPriceKey } from "#words/money/missing-price.ts";
 import { offerSentences, priceOrOfferedText, sumOffered } from "#words/money/offered-pages.ts";
+import { describeInk } from "#words/printing/ink.ts";
 import { endCausesSentence } from "#words/printing/print-end.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { differenceSentences } from "#words/printing/size-change.ts";
@@ -53,8 +54,6 @@ export function useJobWording(): JobWording {
 function buildJobWording(words: Words): JobWording {
   const { language, say, money, currency } = words;
   const wording = buildWording(words);
-  const ink = ({ color, impressions }: ListRow): string =>
-    impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono");
   const amount = ({ impressions, copies }: ListRow): string => {
     // Show the pages per copy, if the total divides evenly by the number of copies. Two copies with 6 pages
     // in total are shown as "3 pages × 2", because "6 pages × 2" would read as twelve pages.
@@ -119,7 +118,7 @@ function buildJobWording(words: Words): JobWording {
       ];
     },
     amount,
-    facts: (row) => [amount(row), row.pageSizes, ink(row)].filter(Boolean).join(" · "),
+    facts: (row) => [amount(row), row.pageSizes, describeInk(language, row)].filter(Boolean).join(" · "),
     offer: (...rows) => offerSentences(words, sumOffered(rows)),
     price: ({ price, offer, refusal, checking, away, lock }) =>
       away

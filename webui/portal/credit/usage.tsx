@@ -105,17 +105,20 @@ function UsageTable({ of }: { readonly of: Services }) {
 
 type PaperUseProps = Use["paper"] & Pick<Use, "sheets" | "spared">;
 
+/** Anything less would read as "0.00 of a tree". */
+const leastShownTrees = 0.01;
+
 function PaperUse({ trees, sheetsPerTree, source, sheets, spared }: PaperUseProps) {
   const { say, language } = useWords();
+  const used = say("portal.use.sheets", { n: sheets });
   return (
     <Group gap="sm" wrap="nowrap" align="flex-start">
       <IconLeaf aria-hidden color="var(--mantine-color-teal-text)" style={{ flexShrink: 0 }} />
       <div>
         <Text className="figures">
-          {say("portal.paper.trees", {
-            sheets: say("portal.use.sheets", { n: sheets }),
-            trees: formatDecimal(language, trees, 2),
-          })}
+          {trees < leastShownTrees
+            ? used
+            : say("portal.paper.trees", { sheets: used, trees: formatDecimal(language, trees, 2) })}
         </Text>
         {spared > 0 && <Text className="figures">{say("portal.paper.spared", { n: spared })}</Text>}
         <Hint className="figures">{say("portal.paper.source", { n: sheetsPerTree, source })}</Hint>

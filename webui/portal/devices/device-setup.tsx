@@ -64,6 +64,10 @@ export function DeviceSetup(props: Props) {
   return (
     <>
       <Heading {...props} />
+      <Group gap="xs">
+        <Hint>{say("adding.upload")}</Hint>
+        {uploadButton}
+      </Group>
       {props.queueChoice}
       {usesPassword ? (
         <Steps>
@@ -97,10 +101,6 @@ export function DeviceSetup(props: Props) {
           </Anchor>
         </Stack>
       )}
-      <Group gap="xs">
-        <Hint>{say("adding.upload")}</Hint>
-        {uploadButton}
-      </Group>
     </>
   );
 }

@@ -83,8 +83,8 @@ const needsCode = (error: unknown): error is Problem =>
 
 function SignInForm({ entered }: Pick<Props, "entered">) {
   const { say } = useWords();
-  const takesCards =
-    useApi("GET /api/v1/session/services").data?.libraryCards && !location.pathname.startsWith("/admin");
+  const { data: ways } = useApi("GET /api/v1/session/services");
+  const takesCards = ways?.libraryCards && !location.pathname.startsWith("/admin");
   const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");
   const signIn = useApiAction(
@@ -135,7 +135,7 @@ function SignInForm({ entered }: Pick<Props, "entered">) {
       />
       <OwnDeviceChoice />
       <FormFoot label={say("sign-in.enter")} size="md" row={false} />
-      <Hint>{say("sign-in.hint")}</Hint>
+      <Hint>{say(ways?.directoryPasswords ? "sign-in.usual-password" : "sign-in.hint")}</Hint>
       <SignInServiceButtons />
     </Form>
   );

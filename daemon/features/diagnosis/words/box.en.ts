@@ -13,7 +13,7 @@ export const box = {
     "The box does not know this proxy. An administrator must name it under “Reverse proxies”.",
   "door.unknown-host": "The box doesn't know that name. Use its address or local name.",
   "door.no-such-route": "There is no such address. The list is at /api/openapi.json.",
-  "door.tls-required": "This needs an encrypted connection. Open the address with https://.",
+  "door.tls-required": "This needs a secure connection. Open the address with https://.",
   "door.second-factor-required": "Set up two-step sign-in in your account first.",
   "door.too-many-requests": "Too many requests from your account. Try again in a moment.",
   "door.too-many-tries": "Too many tries with a wrong token. Try again in a quarter of an hour.",
@@ -174,7 +174,7 @@ export const box = {
   "doctor.sandbox-network": "The programs that open documents can read this box's files.",
   "doctor.sandbox-network.remedy":
     "Install bubblewrap. For a container, see “Installing a box” in the manual.",
-  "doctor.no-tls": "The box's pages are not encrypted: passwords can be intercepted.",
+  "doctor.no-tls": "The connection to the box is not secure: passwords can be intercepted.",
   "doctor.no-tls.remedy": "Start the box with --https 0.0.0.0:8443.",
 
   "doctor.not-running": "No box is running on the data in {data}.",

@@ -16,7 +16,7 @@ export const box: Translation<typeof english> = {
     "Le boîtier ne connaît pas ce proxy. Un administrateur doit l'inscrire sous « Proxys inverses ».",
   "door.unknown-host": "Le boîtier ne connaît pas ce nom. Utilisez son adresse ou son nom local.",
   "door.no-such-route": "Cette adresse n'existe pas. La liste est à /api/openapi.json.",
-  "door.tls-required": "Il faut une connexion chiffrée. Ouvrez l'adresse en https://.",
+  "door.tls-required": "Il faut une connexion sécurisée. Ouvrez l'adresse en https://.",
   "door.second-factor-required": "Activez d'abord la connexion en deux étapes dans votre compte.",
   "door.too-many-requests": "Trop de demandes depuis votre compte. Réessayez dans un instant.",
   "door.too-many-tries": "Trop d'essais avec un mauvais jeton. Réessayez dans un quart d'heure.",
@@ -191,7 +191,7 @@ export const box: Translation<typeof english> = {
     "Les programmes qui ouvrent les documents peuvent lire les fichiers de ce boîtier.",
   "doctor.sandbox-network.remedy":
     "Installez bubblewrap. Pour un conteneur, voyez « Installer un boîtier » dans le manuel.",
-  "doctor.no-tls": "Les pages du boîtier ne sont pas chiffrées : on peut intercepter les mots de passe.",
+  "doctor.no-tls": "La connexion au boîtier n'est pas sécurisée : on peut intercepter les mots de passe.",
   "doctor.no-tls.remedy": "Démarrez le boîtier avec --https 0.0.0.0:8443.",
 
   "doctor.not-running": "Aucun boîtier ne tourne avec les données de {data}.",

@@ -37,6 +37,15 @@ const workingDayMs = 8 * hourMs;
 
 type Withheld = "shared" | "late" | "name" | "busy";
 
+function mayBeNamed({ accounting }: ClaimContext, sender: Sender, me: User): boolean {
+  const { fits = [me.id] } = readName(sender, accounting);
+  return fits.includes(me.id) || resemblesPerson(sender.named, me);
+}
+
+/** A job that the desk has given to somebody else still counts for the person whose name it bears. */
+const wasSentBy = (context: ClaimContext, sender: Sender, me: User): boolean =>
+  sender.user === me.id || (sender.steps?.includes("assigned") === true && mayBeNamed(context, sender, me));
+
 /** Says why a job from the claimant's address is not offered to them. */
 function whyWithheld(context: ClaimContext, claimant: Claimant, job: Job): Withheld | undefined {
   const { accounting, clock } = context;
@@ -48,8 +57,7 @@ function whyWithheld(context: ClaimContext, claimant: Claimant, job: Job): Withh
   )
     return "shared";
   if (age >= claimWithinMs) return "late";
-  const { fits = [me.id] } = readName(job.sender, accounting);
-  if (!fits.includes(me.id) && !resemblesPerson(job.sender.named, me)) return "name";
+  if (!mayBeNamed(context, job.sender, me)) return "name";
   return maySenderBe(job, me.id, browser.address) && wasAloneFor(context, claimant, age) ? undefined : "busy";
 }
 
@@ -95,7 +103,7 @@ export function listUnclaimedJobs(
     latest &&
     accounting
       .query({ name: "senders-at", address, withinMs: clock.now() - latest.createdAt })
-      .some(({ user }) => user === claimant.me.id);
+      .some((sender) => wasSentBy(context, sender, claimant.me));
   return { jobs, withheld: hasSentAgain ? undefined : reasons.at(-1) };
 }
 

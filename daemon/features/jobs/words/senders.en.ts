@@ -70,7 +70,7 @@ export const senders = {
   "portal.withheld": "Missing a document?",
   "portal.withheld.shared": "This network doesn't show who sent it.",
   "portal.withheld.busy": "Somebody else was signed in here. Print it again in five minutes.",
-  "portal.withheld.name": "This device sends somebody else's name.",
+  "portal.withheld.name": "A document came from this device under a name that isn't yours.",
   "portal.withheld.late": "One came without a name over ten minutes ago. Print it again.",
   "portal.withheld.ways": "You can send the file from this page, or ask at the desk.",
   "portal.job.more": "More actions",

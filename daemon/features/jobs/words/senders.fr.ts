@@ -72,7 +72,7 @@ export const senders: Translation<typeof english> = {
   "portal.withheld": "Il manque un document ?",
   "portal.withheld.shared": "Ce réseau n'indique pas qui l'a envoyé.",
   "portal.withheld.busy": "Quelqu'un d'autre était connecté ici. Réimprimez-le dans cinq minutes.",
-  "portal.withheld.name": "Cet appareil donne le nom de quelqu'un d'autre.",
+  "portal.withheld.name": "Un document est arrivé de cet appareil sous un autre nom que le vôtre.",
   "portal.withheld.late": "Il en est arrivé un sans nom, il y a plus de dix minutes. Imprimez-le de nouveau.",
   "portal.withheld.ways": "Vous pouvez envoyer le fichier depuis cette page, ou demander à l'accueil.",
   "portal.job.more": "Autres actions",

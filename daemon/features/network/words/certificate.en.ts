@@ -27,7 +27,7 @@ export const certificate = {
   "detail.cert-locked": "the key has a passphrase: type it too",
   "detail.cert-passphrase": "wrong passphrase",
   "detail.cert-unknown": "one of the files is neither PEM, DER nor PFX",
-  "detail.cert-no-tls": "turn on the encrypted connection first, with the setting “Pages and API, with TLS”",
+  "detail.cert-no-tls": "turn on the secure connection first, with the setting “Pages and API, with TLS”",
   "detail.cert-under-way": "an order is in progress: wait until it is done",
   "detail.acme-directory": "an https:// address, given by the server",
   "detail.acme-email": "an address such as printing@site.example",
@@ -89,7 +89,7 @@ export const certificate = {
   "certificate.source.own": "the box's own",
   "certificate.source.uploaded": "added by you",
   "certificate.source.acme": "ordered by ACME",
-  "certificate.source.none": "none: connection not encrypted",
+  "certificate.source.none": "none: connection not secure",
   "certificate.for": "For",
   "certificate.issuer": "Issued by",
   "certificate.until": "Until",
@@ -182,7 +182,7 @@ export const certificate = {
   "unencrypted.syslog": "The log sent to the syslog server",
   "unencrypted.others": "Also check your directories, mail servers, shares and network readers.",
   "admin.certificate.no-tls":
-    "The pages are not encrypted. Once they are, each browser will ask to accept the box's certificate.",
-  "admin.fix.encrypt": "Encrypt the pages",
+    "The connection is not secure. Once it is, each browser will ask to accept the box's certificate.",
+  "admin.fix.encrypt": "Secure the connection",
   "admin.fix.certificate-page": "Certificate and names",
 } as const;

@@ -30,7 +30,7 @@ export const certificate: Translation<typeof english> = {
   "detail.cert-locked": "la clé a une phrase secrète : tapez-la aussi",
   "detail.cert-passphrase": "phrase secrète incorrecte",
   "detail.cert-unknown": "un des fichiers n'est ni PEM, ni DER, ni PFX",
-  "detail.cert-no-tls": "activez d'abord la connexion chiffrée, par le réglage « Pages et API, avec TLS »",
+  "detail.cert-no-tls": "activez d'abord la connexion sécurisée, par le réglage « Pages et API, avec TLS »",
   "detail.cert-under-way": "une commande est en cours : attendez qu'elle se termine",
   "detail.acme-directory": "une adresse en https://, donnée par le serveur",
   "detail.acme-email": "une adresse telle que impression@site.example",
@@ -98,7 +98,7 @@ export const certificate: Translation<typeof english> = {
   "certificate.source.own": "celui du boîtier",
   "certificate.source.uploaded": "ajouté par vous",
   "certificate.source.acme": "commandé par ACME",
-  "certificate.source.none": "aucun : connexion non chiffrée",
+  "certificate.source.none": "aucun : connexion non sécurisée",
   "certificate.for": "Pour",
   "certificate.issuer": "Délivré par",
   "certificate.until": "Jusqu'au",
@@ -192,7 +192,7 @@ export const certificate: Translation<typeof english> = {
   "unencrypted.syslog": "Le journal envoyé au serveur syslog",
   "unencrypted.others": "Vérifiez aussi vos annuaires, serveurs de messagerie, partages et lecteurs réseau.",
   "admin.certificate.no-tls":
-    "Les pages ne sont pas chiffrées. Une fois chiffrées, chaque navigateur demandera d'accepter le certificat du boîtier.",
-  "admin.fix.encrypt": "Chiffrer les pages",
+    "La connexion n'est pas sécurisée. Quand elle le sera, chaque navigateur demandera d'accepter le certificat du boîtier.",
+  "admin.fix.encrypt": "Sécuriser la connexion",
   "admin.fix.certificate-page": "Certificat et noms",
 };

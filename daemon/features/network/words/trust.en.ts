@@ -5,7 +5,7 @@ export const trust = {
   "trust.title": "Trust this box",
   "trust.what": "Your browser doesn't know {box}. Install its certificate once and the warning goes away.",
   "trust.vouched": "Your browser already trusts {box}.",
-  "trust.no-tls": "The pages of {box} are not encrypted. Tell its administrator.",
+  "trust.no-tls": "The connection to {box} is not secure. Tell its administrator.",
   "trust.first": "1. Compare",
   "trust.compare":
     "Ask the front desk for the fingerprint. If it differs from this one, don't install anything:",

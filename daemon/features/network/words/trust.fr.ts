@@ -9,7 +9,7 @@ export const trust: Translation<typeof english> = {
   "trust.what":
     "Votre navigateur ne connaît pas {box}. Installez son certificat une fois : l'avertissement disparaîtra.",
   "trust.vouched": "Votre navigateur fait déjà confiance à {box}.",
-  "trust.no-tls": "Les pages de {box} ne sont pas chiffrées. Prévenez son administrateur.",
+  "trust.no-tls": "La connexion à {box} n'est pas sécurisée. Prévenez son administrateur.",
   "trust.first": "1. Comparer",
   "trust.compare": "Demandez l'empreinte à l'accueil. Si elle est différente de celle-ci, n'installez rien :",
   "trust.second": "2. Télécharger et installer",

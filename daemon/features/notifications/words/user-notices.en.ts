@@ -68,7 +68,7 @@ export const messages = {
   "window.notifications.allow": "Allow notifications",
   "window.notifications.denied":
     "Notifications are blocked. Allow them in the browser's settings for this site.",
-  "window.notifications.insecure": "No notifications: this page is not encrypted.",
+  "window.notifications.insecure": "No notifications: the connection is not secure.",
   "window.notifications.unavailable": "This browser can't show notifications. Keep the window in view.",
   "window.offer": "The price of each print",
   "window.offer.what": "Keep a small window open. It shows the price and any question.",

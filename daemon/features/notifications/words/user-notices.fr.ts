@@ -75,7 +75,7 @@ export const messages: Translation<typeof english> = {
   "window.notifications.allow": "Autoriser les notifications",
   "window.notifications.denied":
     "Notifications bloquées. Autorisez-les pour ce site dans les réglages du navigateur.",
-  "window.notifications.insecure": "Pas de notifications : cette page n'est pas chiffrée.",
+  "window.notifications.insecure": "Pas de notifications : la connexion n'est pas sécurisée.",
   "window.notifications.unavailable":
     "Ce navigateur n'affiche pas les notifications. Gardez la fenêtre visible.",
   "window.offer": "Le prix à chaque impression",

@@ -31,7 +31,7 @@ export const adding = {
     "Open Settings › Connected devices › Connection preferences › Printing › Default Print Service.\nOpen the menu ⋮ › Add printer › Add printer by IP address. Paste the address.",
   "adding.chromeos.steps":
     "Open Settings, search for “printers”, and press “Add printer”.\nName it “{name}”, and paste the address and the queue; the protocol is {scheme}. Press Add.",
-  "adding.linux.steps": "Paste the line into a terminal, and press Enter.",
+  "adding.linux.steps": "Open the Terminal app, paste the line, and press Enter.",
   "adding.step.address": "Copy your personal address.",
   "adding.step.line": "Copy the line that holds your personal address.",
   "adding.step.profile": "Download your personal profile with Safari.",
@@ -71,7 +71,8 @@ export const adding = {
   "adding.script": "Download the script",
   "adding.script.added": "“{name}” has been added. Choose it when you print.",
   "adding.script.missing": "This system can't add it by script. Add it by hand, with its address.",
-  "adding.script.shell": "Or download the script. In a terminal, type “sh”, a space, and drop it there.",
+  "adding.script.shell":
+    "Or download the script. In the Terminal app, type “sh”, a space, and drop it there.",
   "adding.script.windows": "Or download the script, right-click it, and choose “Run with PowerShell”.",
   "adding.fleet": "Managed computers",
   "adding.fleet.what":
@@ -99,7 +100,7 @@ export const adding = {
   "deploy.window": "Open the small window at sign-in",
   "deploy.window.how":
     "Hand out these scripts in the same way. Edge and Chrome then open the small window from {origin}, with its notifications.",
-  "deploy.window.plain": "Turn on the box's encrypted pages (https) first.",
+  "deploy.window.plain": "Turn on the box's secure connection (https) first.",
   "deploy.untried": "Not yet tried on a real Windows computer. Begin with one.",
   "cli.help.queue.scripts": "Save the Windows scripts for Intune and Group Policy",
   "cli.option.scripts-host": "The name or address at which computers reach the box",

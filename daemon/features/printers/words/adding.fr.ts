@@ -34,7 +34,7 @@ export const adding: Translation<typeof english> = {
     "Ouvrez Paramètres › Appareils connectés › Préférences de connexion › Impression › Service d'impression par défaut.\nOuvrez le menu ⋮ › Ajouter une imprimante › Ajouter au moyen de l'adresse IP. Collez l'adresse.",
   "adding.chromeos.steps":
     "Ouvrez Paramètres, cherchez « imprimantes », puis touchez « Ajouter une imprimante ».\nNommez-la « {name} », et collez l'adresse et la file ; le protocole est {scheme}. Appuyez sur Ajouter.",
-  "adding.linux.steps": "Collez la ligne dans un terminal, puis appuyez sur Entrée.",
+  "adding.linux.steps": "Ouvrez l'application Terminal, collez la ligne, puis appuyez sur Entrée.",
   "adding.step.address": "Copiez votre adresse personnelle.",
   "adding.step.line": "Copiez la ligne qui contient votre adresse personnelle.",
   "adding.step.profile": "Téléchargez votre profil personnel avec Safari.",
@@ -78,7 +78,7 @@ export const adding: Translation<typeof english> = {
   "adding.script.missing":
     "Ce système ne permet pas l'ajout par script. Ajoutez-la à la main avec son adresse.",
   "adding.script.shell":
-    "Ou téléchargez le script. Dans un terminal, tapez « sh », une espace, puis déposez-le.",
+    "Ou téléchargez le script. Dans l'application Terminal, tapez « sh », une espace, puis déposez-le.",
   "adding.script.windows": "Ou téléchargez le script : clic droit, puis « Exécuter avec PowerShell ».",
   "adding.fleet": "Un parc géré",
   "adding.fleet.what": "Des fichiers pour votre outil de gestion, avec le certificat du boîtier si besoin.",
@@ -106,7 +106,7 @@ export const adding: Translation<typeof english> = {
   "deploy.window": "Lancer la petite fenêtre avec la session",
   "deploy.window.how":
     "Distribuez ces scripts de la même façon. Edge et Chrome ouvrent alors la petite fenêtre de {origin}, avec ses notifications.",
-  "deploy.window.plain": "Activez d'abord les pages chiffrées (https) du boîtier.",
+  "deploy.window.plain": "Activez d'abord la connexion sécurisée (https) du boîtier.",
   "deploy.untried": "Pas encore essayé sur un vrai poste Windows. Commencez par un seul.",
   "cli.help.queue.scripts": "Enregistrer les scripts Windows pour Intune et la stratégie de groupe",
   "cli.option.scripts-host": "Le nom ou l'adresse où les postes joignent le boîtier",

@@ -76,7 +76,7 @@ export const overview = {
   "home.why.printer-uncalibrated": "Calibrating checks that it prints, and how it counts pages.",
   "home.why.reviews": "For these prints or copies, the count or the payer is in doubt.",
   "home.why.spool-full": "At 100%, new documents are refused.",
-  "home.why.no-tls": "Encrypt the pages to protect them.",
+  "home.why.no-tls": "Secure the connection to protect them.",
   "home.why.overrun": "Check whether the printer counted correctly.",
   "home.why.overrun-unowned": "Check who prints to this queue.",
   "home.why.books-vat": "Correcting entries are needed.",

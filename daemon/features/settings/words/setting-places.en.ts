@@ -101,7 +101,7 @@ export const settingPlaces = {
   "find.act.backup": "Back up or restore",
   "find.act.update": "Update Quoin",
   "find.act.address": "Change the IP address",
-  "find.act.https": "Encrypt the pages",
+  "find.act.https": "Secure the connection",
   "find.act.sign-in": "Set up SSO or a second factor",
   "find.act.audit": "Trace a change",
   "find.act.release": "Release someone's document",

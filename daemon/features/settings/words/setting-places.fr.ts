@@ -104,7 +104,7 @@ export const settingPlaces: Translation<typeof english> = {
   "find.act.backup": "Sauvegarder ou restaurer",
   "find.act.update": "Mettre Quoin à jour",
   "find.act.address": "Changer l'adresse IP",
-  "find.act.https": "Chiffrer les pages",
+  "find.act.https": "Sécuriser la connexion",
   "find.act.sign-in": "Régler l'authentification (SSO, second facteur)",
   "find.act.audit": "Retrouver une modification",
   "find.act.release": "Libérer le document d'une personne",

@@ -151,6 +151,7 @@ export const sessionRoutes = defineRoutes("session", {
     answer: z.object({
       services: z.array(z.object({ name: z.string(), title: z.string() })),
       libraryCards: optionalFlag.describe("Set if patrons sign in with barcode and PIN."),
+      directoryPasswords: optionalFlag.describe("Set if a directory checks its people's passwords."),
       resetsPasswords: optionalFlag.describe("Set if `POST /api/v1/password-reset` can mail a link."),
     }),
   },

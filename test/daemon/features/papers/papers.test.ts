@@ -24,7 +24,7 @@ test("the GDPR processing register lists retention periods, recipients and unans
   await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
   const before = await fetchPaper(it, "privacy-register");
   assert.match(before, /Titres des documents imprimés<\/td><td>7 jours/);
-  assert.match(before, /Les pages ne sont pas chiffrées/);
+  assert.match(before, /La connexion n.est pas sécurisée/);
   assert.doesNotMatch(before, /Nextcloud|LPD|deux étapes|Visiteurs|sans PIN/);
   const at = { host: "0.0.0.0", port: 1 };
   // HTTPS from the command line is in no setting.
@@ -62,7 +62,7 @@ test("the GDPR processing register lists retention periods, recipients and unans
     /Université &lt;Ada&gt;/,
   ])
     assert.match(after, pattern);
-  assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
+  assert.doesNotMatch(after, /pas sécurisée|un seul mot de passe/);
 });
 
 test("the accessibility statement says if no audit was done, and leaves unknown facts blank", async () => {

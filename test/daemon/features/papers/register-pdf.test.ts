@@ -17,5 +17,5 @@ test("the data processing register downloads as a French PDF with the configured
   const input = Buffer.from(await answer.arrayBuffer());
   const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
   assert.match(text, /Titres des documents imprimés\s+7\sjours/);
-  assert.match(text, /Les pages ne sont pas chiffrées/);
+  assert.match(text, /La connexion n.est pas sécurisée/);
 });

@@ -1,9 +1,10 @@
 // Tests who is offered a job without an owner, and what "not mine" does.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { UserId } from "#domain/ids.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { keys } from "#state/storage/keys.ts";
-import { pc, Site } from "./site.ts";
+import { by, pc, Site } from "./site.ts";
 
 test("an open portal page is offered an anonymous job, and gets it only when the user claims it", async () => {
   for (const named of ["", "mobile", "CDI-3\\jaures", "darkwolf"]) {
@@ -167,6 +168,16 @@ test("a visitor claims no job of another queue", async () => {
   assert.deepEqual([site.whose(job), visit.readOffers()], ["nobody", 1]);
   site.box.config.visits = { ...site.box.config.visits, queue: "another" };
   assert.deepEqual([visit.readOffers(), await visit.claim(job)], [0, false]);
+});
+
+test("somebody whose job was given away is not told about a stranger's earlier job", () => {
+  const site = new Site();
+  site.send("odile", pc, { leastStrength: "bound" });
+  const { id: job } = site.send("abrunel");
+  const page = site.signIn("abrunel");
+  assert.equal(page.readOffers(), 0);
+  site.box.world.must({ name: "assign-job", by, job, user: "karim" as UserId, reason: "his" });
+  assert.equal(page.readOffers(), 0);
 });
 
 test("the advice to print again ends once the person has done so", async () => {
