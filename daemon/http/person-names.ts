@@ -68,11 +68,14 @@ export function nameAuthor(
   by: Actor,
   at: number,
   language: Language,
+  position?: "within",
 ): string {
   if (by.kind === "box") return say(language, "audit.by.box");
   if (!by.name) return say(language, "audit.by.erased");
   const isPerson = by.kind === "user" || by.user !== undefined;
-  return byNameOf(core, by, at).byName ?? (isPerson ? by.name : nameActor(language, { by: by.name }));
+  return (
+    byNameOf(core, by, at).byName ?? (isPerson ? by.name : nameActor(language, { by: by.name }, position))
+  );
 }
 
 /**

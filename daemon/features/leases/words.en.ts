@@ -134,9 +134,9 @@ export const leases = {
   "lease.cost.color": "Colour: cost",
   "lease.charge.color": "Colour: price",
   "lease.cost.total": "Total cost",
-  "lease.charge.total": "Charged or offered",
+  "lease.charge.total": "Charged or given free",
   "lease.cost.sum": "{days}: a cost of {cost}.",
-  "lease.cost.against": "{days}: a cost of {cost}, against {charged} charged or offered.",
+  "lease.cost.against": "{days}: a cost of {cost}, against {charged} charged or given free.",
   "lease.cost.year": "Expected over a year",
   "lease.cost.year.sum": "A whole year should cost about {cost}.",
   "lease.cost.year.summer":

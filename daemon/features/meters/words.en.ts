@@ -5,7 +5,7 @@ export const meters = {
   "toner.level": "Level",
   "toner.lasts": "Lasts",
   "toner.days.unknown": "not known yet",
-  "toner.order": "Order by mail",
+  "toner.order": "Order by e-mail",
   "cli.help.meter": "Meter readings and toner",
   "cli.help.meter.list": "List the devices' daily readings",
   "cli.help.meter.toner": "Show how many days each toner lasts",

@@ -2,7 +2,7 @@
 
 export const papers = {
   "cli.help.privacy.paper": "Write a French page to show: the accessibility statement, or the register entry",
-  "papers.title": "Papers to show",
+  "papers.title": "Compliance documents",
   "papers.hint": "Made from your settings, in French. Open one to fill it in and print it.",
   "papers.pdf": "PDF",
   "papers.pdf.of": "PDF: {paper}",

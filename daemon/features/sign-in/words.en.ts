@@ -21,7 +21,7 @@ export const signIn = {
   "locks.kind.job-secrets": "PIN or password of a document",
   "locks.kind.vouchers": "Voucher codes",
   "locks.kind.card-numbers": "Typed card numbers",
-  "locks.kind.reset-mails": "Mails for a forgotten password",
+  "locks.kind.reset-mails": "E-mails for a forgotten password",
   "locks.kind.receivers": "Logins typed to give credit",
   "locks.kind.reader": "Unknown cards and codes at this terminal",
   "locks.kind.readers": "Unknown cards and codes at this box",
@@ -130,7 +130,7 @@ export const signIn = {
   "services.register.name": "The boxes need a name first.",
   "services.finds": "Find people by",
   "services.finds.login": "Login",
-  "services.finds.email": "Email address",
+  "services.finds.email": "E-mail address",
   "services.attribute": "Attribute",
   "services.attribute.hint": "Leave empty for the usual one.",
   "services.domain": "Your domain",
@@ -250,7 +250,7 @@ export const signIn = {
     "The attribute “{value}” matches someone here. Choose it under Advanced, if people can't edit it.",
   "advice.choose-domain": "Enter the domain {value} under Advanced to find this person.",
   "advice.email-unverified":
-    "The email address isn't marked as verified. Have the service send “email_verified”, or choose another attribute.",
+    "The e-mail address isn't marked as verified. Have the service send “email_verified”, or choose another attribute.",
   "advice.outsider":
     "This account is from outside your domain ({value}). If it's one of yours, add its domain under Advanced.",
   "advice.no-fence":
@@ -310,7 +310,7 @@ export const signIn = {
   "recovery.code": "Recovery code",
   "recovery.password": "New password",
   "recovery.effects":
-    "This switches off your two-step sign-in and signs out your other browsers. The administrators get a mail.",
+    "This switches off your two-step sign-in and signs out your other browsers. The administrators get an e-mail.",
   "recovery.enter": "Get back in",
   "recovery.back": "Back to sign-in",
   "recovery.mail.stick": "A USB stick asks to recover the account {login}",
@@ -388,7 +388,7 @@ export const signIn = {
   "cli.option.metadata": "File or address of a SAML provider's metadata, or of a federation's list",
   "cli.option.service-title": "Name on the button",
   "cli.option.attribute": "Attribute that names people",
-  "cli.option.finds": "login or email",
+  "cli.option.finds": "login or e-mail",
   "cli.option.domain": "Your domain: it is removed from logins, and others are refused",
   "cli.option.adds": "Create missing accounts",
   "cli.option.on": "Show it on the sign-in page, or with --no-on hide it",

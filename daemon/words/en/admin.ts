@@ -146,7 +146,7 @@ export const admin = {
   "admin.vat.receipts": "Receipts",
   "admin.vat.amount": "VAT",
   "admin.vat.none": "No VAT this year.",
-  "admin.vat.none.hint": "Set the rate in the price profile.",
+  "admin.vat.none.hint": "Set the rate in the price list.",
   "admin.prices.hint": "Once saved, prices apply to all their printers.",
   "admin.prices.add": "Add a price list",
   "admin.price.default": "Standard prices",

@@ -165,7 +165,7 @@ export const consequences = {
   "change-line.thing.queue": { one: "{n} queue", other: "{n} queues" },
   "change-line.thing.copier": { one: "{n} copier", other: "{n} copiers" },
   "change-line.thing.terminal": { one: "{n} terminal", other: "{n} terminals" },
-  "change-line.thing.price": { one: "{n} price profile", other: "{n} price profiles" },
+  "change-line.thing.price": { one: "{n} price list", other: "{n} price lists" },
   "change-line.thing.regular-grant": {
     one: "{n} regular gift of credit",
     other: "{n} regular gifts of credit",

@@ -15,7 +15,7 @@ export const labels = {
   "thing.impression": "page",
   "thing.job": "print job",
   "thing.personal-queue": "personal address",
-  "thing.price": "price profile",
+  "thing.price": "price list",
   "thing.printer": "printer",
   "thing.printer-group": "group of printers",
   "thing.budget": "budget",

@@ -2,7 +2,7 @@
 import { mailSignInSettings } from "./mail-sign-in-settings.ts";
 
 export const mailSettings = {
-  "mail.server": { label: "Mail server", what: "Empty: the box sends no email." },
+  "mail.server": { label: "Mail server", what: "Empty: the box sends no e-mail." },
   "mail.port": {
     label: "Port of the mail server",
     what: "587 with STARTTLS, 465 with TLS, 25 without encryption.",
@@ -16,7 +16,7 @@ export const mailSettings = {
   "mail.sender": { label: "Sender address", what: "Replies arrive at this address." },
   ...mailSignInSettings,
   "mail.anomalies": {
-    label: "Mails about problems",
+    label: "E-mails about problems",
     what: "Who is told when a printer or a box has a problem: addresses or roles.",
   },
   "mail.second.server": {
@@ -53,7 +53,7 @@ export const mailSettings = {
     what: "Empty: the same as through the first.",
   },
   "mailToPrint.address": {
-    label: "Address for documents by mail",
+    label: "Address for documents by e-mail",
     what: "People send what they want to print there. Empty: none.",
   },
   "mailToPrint.visitors": {
@@ -62,7 +62,7 @@ export const mailSettings = {
   },
   "mailToPrint.listen": {
     label: "Receive them by SMTP",
-    what: "Address where the mail server delivers these emails. Empty: none. An ordinary box takes only scans there.",
+    what: "Address where the mail server delivers these e-mails. Empty: none. An ordinary box takes only scans there.",
   },
   "mailToPrint.listenTls": {
     label: "Receive them by SMTP over TLS",
@@ -78,7 +78,7 @@ export const mailSettings = {
   },
   "mailToPrint.server": {
     label: "Or read a mailbox: mail server",
-    what: "IMAP server of the mailbox where these emails arrive. Empty: none.",
+    what: "IMAP server of the mailbox where these e-mails arrive. Empty: none.",
   },
   "mailToPrint.port": {
     label: "Mailbox port",
@@ -86,7 +86,7 @@ export const mailSettings = {
   },
   "mailToPrint.encryption": {
     label: "Mailbox encryption",
-    what: "Without encryption, emails can be read on the way.",
+    what: "Without encryption, e-mails can be read on the way.",
   },
   "mailToPrint.user": { label: "Mailbox account", what: "The login at the mail server." },
   "mailToPrint.password": { label: "Mailbox password", what: "The password of that account." },

@@ -33,7 +33,7 @@ export const portal = {
   },
   "portal.line.rule": "At a special price, {price} makes {total}: {amount}",
   "portal.line.group": "For {group}, {price} makes {total}: {amount}",
-  "portal.line.offered": { one: "{n} page offered: {amount}", other: "{n} pages offered: {amount}" },
+  "portal.line.offered": { one: "{n} free page: {amount}", other: "{n} free pages: {amount}" },
   "portal.line.refunded": "{amount} refunded for pages that didn't print",
   "portal.receipt": "Receipt",
   "portal.receipt.number": "Receipt no. {number}",

@@ -14,7 +14,7 @@ export const problems = {
   "refused.account-authorization-failed.shared":
     "This concerns the whole place, or more than your site or department. Ask an administrator of everything.",
   "refused.account-authorization-failed.rule":
-    "This rule reaches beyond your site or department. Limit it to your printers or your people. A price needs your printers; a mail, an activity or a named approver needs your people.",
+    "This rule reaches beyond your site or department. Limit it to your printers or your people. A price needs your printers; an e-mail, an activity or a named approver needs your people.",
   "refused.account-authorization-failed.waiting":
     "Documents that don't belong to your people wait in this queue. Try again once they are gone, or ask an administrator of everything.",
   "refused.account-authorization-failed.voucher":
@@ -77,7 +77,7 @@ export const problems = {
   "refused.budget-reached.manager-credit":
     "The budget of “{name}” has {left} left. Ask {manager}, or pay yourself.",
   "refused.budget-reached.manager": "The budget of “{name}” has {left} left. Ask {manager}.",
-  "refused.budget-reached.offered": "The budget of “{name}” has {left} left. You still have offered pages.",
+  "refused.budget-reached.offered": "The budget of “{name}” has {left} left. You still have free pages.",
   "refused.budget-reached.empty-credit": "The budget of “{name}” is used up. You can pay yourself.",
   "refused.budget-reached.empty": "The budget of “{name}” is used up. Ask at the front desk.",
   "refused.budget-reached.credit":
@@ -317,7 +317,7 @@ export const problems = {
   "refused.pin-wrong": "That isn't this document's PIN. Type the one chosen when it was sent.",
   "refused.price-changed": "The price has changed. Nothing was charged. Check the new price.",
   "refused.price-changed.cut-off":
-    "Part of the network is down, so too few offered pages are available here. Printing now costs {total}.",
+    "Part of the network is down, so too few free pages are available here. Printing now costs {total}.",
   "refused.price-changed.effect":
     "The print rules have changed. {effect}[[ It costs {total}.]] Check it and print again.",
   "refused.price-changed.total": "The price is now {total}. Nothing was charged.",

@@ -16,7 +16,7 @@ export const sections: Readonly<Record<string, string>> = {
   "mail.oauth": "Mail by Microsoft 365 or Google",
   "mail.second": "Second mail server",
   "mail.third": "Third mail server",
-  mailToPrint: "Documents by mail",
+  mailToPrint: "Documents by e-mail",
   scans: "Scans",
   receipts: "Receipts",
   clouds: "Cloud files",

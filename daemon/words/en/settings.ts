@@ -14,7 +14,7 @@ export const settings = {
   "listen.http": { label: "Pages and API, unencrypted", what: "Address of the pages and the API." },
   "listen.https": {
     label: "Pages and API, with TLS",
-    what: "Address of the encrypted pages, which passwords need. Empty: none.",
+    what: "Address of the secure connection, which passwords need. Empty: none.",
   },
   "listen.ipp": { label: "Printing", what: "Printing address for IPP." },
   "listen.ipps": { label: "Printing, with TLS only", what: "A second printing address. Empty: none." },
@@ -60,7 +60,7 @@ export const settings = {
   },
   "registration.open": {
     label: "People can create their own account",
-    what: "A code is sent to their email address. This needs a mail server.",
+    what: "A code is sent to their e-mail address. This needs a mail server.",
   },
   "registration.domains": { label: "Accepted mail domains", what: "Empty: all." },
   "registration.group": {
@@ -78,7 +78,7 @@ export const settings = {
   "visits.queue": { label: "Queue of their documents", what: "Empty: the default queue." },
   "visits.group": { label: "Their group", what: "They print on its terms. Empty: none." },
   "visits.offered": {
-    label: "Visitors get their group's offered pages and payer",
+    label: "Visitors get their group's free pages and payer",
     what: "Afresh at each visit: anybody can then print for free, without end. Otherwise visitors pay.",
   },
   ...mailSettings,
@@ -94,10 +94,10 @@ export const settings = {
   "scans.maxBytes": { label: "Scans in all", what: "Most space for all scans on this box." },
   "spool.maxDocumentBytes": { label: "Largest document", what: "Largest size of a document once unpacked." },
   "spool.maxBytesPerPerson": {
-    label: "Waiting documents of one person",
+    label: "Space for one person's documents",
     what: "Most space for one person on this box.",
   },
-  "spool.maxBytes": { label: "Waiting documents in all", what: "Most space for all documents on this box." },
+  "spool.maxBytes": { label: "Space for all documents", what: "Most space for all documents on this box." },
   "spool.maxJobsPerPerson": {
     label: "Waiting jobs of one person",
     what: "Most jobs one person can have waiting.",
@@ -279,7 +279,7 @@ export const settings = {
   },
   "network.securityContact": {
     label: "Security contact",
-    what: "Whom to tell about a security flaw: a mail address or a web page. Anybody can read it.",
+    what: "Whom to tell about a security flaw: an e-mail address or a web page. Anybody can read it.",
   },
   "network.domains": {
     label: "Domains of the box's certificate",

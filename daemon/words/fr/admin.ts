@@ -151,7 +151,7 @@ export const admin: Translation<typeof english> = {
   "admin.vat.receipts": "Reçus",
   "admin.vat.amount": "TVA",
   "admin.vat.none": "Pas de TVA cette année.",
-  "admin.vat.none.hint": "Le taux se règle dans le profil de prix.",
+  "admin.vat.none.hint": "Le taux se règle dans le tarif.",
   "admin.prices.hint": "Une fois enregistré, un tarif vaut pour toutes ses imprimantes.",
   "admin.prices.add": "Ajouter un tarif",
   "admin.price.default": "Tarif général",
@@ -266,7 +266,7 @@ export const admin: Translation<typeof english> = {
   "admin.job.refunded-pages": { one: "{n} page", other: "{n} pages" },
   "admin.job.refund.amount": "Montant à rembourser",
   "admin.job.refund.hint": "Une seule fois, TVA comprise",
-  "admin.job.refund.lapsed": "La part payée avec une dotation terminée ({amount}) ne revient pas.",
+  "admin.job.refund.lapsed": "La part payée avec un crédit offert expiré ({amount}) ne revient pas.",
   "admin.job.by": "Supprimée ou arrêtée par",
 
   "admin.ledger.hint": "Tous les mouvements d'argent. Personne ne peut les modifier.",

@@ -157,7 +157,7 @@ export const labels: Translation<typeof english> = {
   "menu.jobs": "Impressions",
   "menu.documents": "Documents",
   "menu.waiting": "En attente",
-  "menu.history": "Terminés",
+  "menu.history": "Terminées",
   "menu.review": "À vérifier",
   "menu.printers": "Appareils",
   "menu.by-place": "Par lieu",

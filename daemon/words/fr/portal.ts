@@ -11,7 +11,7 @@ export const portal: Translation<typeof english> = {
   "portal.use.copy": "Copie",
   "portal.use.print": "Impression",
   "portal.use.scan": "Numérisation",
-  "portal.use.fax": "Télécopie",
+  "portal.use.fax": "Fax",
   "portal.use.percent": "{percent} %",
   "portal.use.black": { one: "{n} page en noir et blanc", other: "{n} pages en noir et blanc" },
   "portal.use.color": { one: "{n} page en couleur", other: "{n} pages en couleur" },

@@ -137,15 +137,15 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Taille maximale d'un document décompressé.",
   },
   "spool.maxBytesPerPerson": {
-    label: "Documents en attente d'une personne",
+    label: "Place des documents, par personne",
     what: "Place maximale par personne sur ce boîtier.",
   },
   "spool.maxBytes": {
-    label: "Documents en attente, en tout",
+    label: "Place des documents, en tout",
     what: "Place maximale pour tous les documents de ce boîtier.",
   },
   "spool.maxJobsPerPerson": {
-    label: "Impressions en attente d'une personne",
+    label: "Impressions en attente, par personne",
     what: "Nombre maximal d'impressions en attente par personne.",
   },
   "spool.maxJobs": {
@@ -188,15 +188,15 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Au-delà, il ne peut pas être imprimé. Un long document a plus de temps.",
   },
   "messages.printed": {
-    label: "Impression terminée",
+    label: "Document imprimé",
     what: "Prévient chacun quand son document est imprimé.",
   },
   "messages.refunded": {
-    label: "Arrêt en route",
+    label: "Impression interrompue",
     what: "Prévient chacun quand son impression est interrompue.",
   },
   "messages.expired": {
-    label: "Document oublié",
+    label: "Document expiré",
     what: "Prévient chacun quand son document oublié est supprimé.",
   },
   "messages.creditLow": { label: "Crédit bas", what: "Prévient chacun quand son crédit s'épuise." },
@@ -275,16 +275,16 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Adresse et port pour les autres boîtiers.",
   },
   "cluster.address": {
-    label: "Comment ils l'appellent",
+    label: "Adresse de ce boîtier pour les autres",
     what: "Nom ou adresse de ce boîtier pour les autres. Vide : sa première adresse.",
     mustBe: "HÔTE ou HÔTE:PORT",
   },
   "cluster.etcdPeers": {
-    label: "etcd, pour les boîtiers qui décident",
+    label: "etcd, pour les autres boîtiers principaux",
     what: "Adresse d'etcd pour les autres boîtiers principaux.",
   },
   "cluster.etcdAddress": {
-    label: "Comment ils appellent cet etcd",
+    label: "Adresse de cet etcd pour les autres",
     what: "À remplir si etcd a une autre adresse que le boîtier.",
     mustBe: "HÔTE:PORT",
   },

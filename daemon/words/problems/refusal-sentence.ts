@@ -1,4 +1,5 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
+import { defaultPriceName, priceTitle } from "../money/price-names.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { AnyFacts, FactName, Refusal } from "#domain/refusal.ts";
 import type { Flag } from "#domain/refusal-facts.ts";
@@ -50,6 +51,8 @@ function formatFacts(language: Language, refusal: Refusal, currency: string, zon
       typeof fact === "number"
         ? formatNumber(language, name, fact, currency, zone)
         : formatString(language, name as keyof AnyFacts, fact, currency);
+  if (toFacts(refusal).kind === "price" && values["name"] === defaultPriceName)
+    values["name"] = priceTitle(language, defaultPriceName);
   // The refusal's `field`, `detail` and `term` values are not shown directly. Each selects another translated text,
   // which is inserted instead. The placeholders of that text are filled from the refusal's other values.
   for (const [name, label] of [

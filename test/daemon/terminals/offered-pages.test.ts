@@ -170,7 +170,7 @@ test("the remaining quota is shown in its own unit, in both languages", () => {
     assert.equal(inOneLine(offerSentences(french, { price: 0, offer })), `Offert · il vous reste ${fr}`);
     assert.equal(
       inOneLine(offerSentences({ ...french, language: "en" }, { price: 0, offer })),
-      `Offered · you still have ${en}`,
+      `Free · you still have ${en}`,
     );
   }
   assert.deepEqual(

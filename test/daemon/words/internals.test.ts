@@ -96,7 +96,7 @@ test("a page names an invalid field by its label, and a program by its path", ()
   const nested = problemOf(badInput("rules.0.printers.2", "whole-number"));
   assert.equal(nested.detail, "“rules.0.printers.2” isn't valid: a whole number.");
   assert.equal(nested.sentence, "Printers: Type a whole number.");
-  assert.match(problemOf(badInput("mailBytes", "missing")).sentence ?? "", /^Largest scan by mail/);
+  assert.match(problemOf(badInput("mailBytes", "missing")).sentence ?? "", /^Largest scan by e-mail/);
   const unlabelled = problemOf(badInput("ldap.groupBase", "too-long", { n: 9 }));
   assert.deepEqual(
     [unlabelled.with?.field, unlabelled.sentence, unlabelled.fieldDetail],

@@ -45,6 +45,7 @@ const forOperators = [
   /^import\.field\.(?!(name|login|email|department|groups|activities|site|comment)$)/,
   /^(recovery\.mail|mail\.incident|orders\.lost)\./,
   /^timeline\.state\.all$/,
+  /^admin\.price\.default$/,
   /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|email|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
   /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
   /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(oneself|rule|waiting|voucher|above|groups|unlimited|purses|scans))/,

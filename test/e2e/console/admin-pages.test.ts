@@ -68,7 +68,7 @@ test("the console's user list is searched on the server, sorted, kept in the URL
     /"'=Zoé;1";Peut imprimer;[^;]*;zoe;;;5;0;/,
     "what a spreadsheet would run is inert, and an amount is a number",
   );
-  assert.match(text, /;Argent personnel;Dotation;[^;]+\r\n.*;5;0;Oui\r\n/);
+  assert.match(text, /;Argent personnel;Crédit offert;[^;]+\r\n.*;5;0;Oui\r\n/);
   await page.getByLabel("Filtrer la liste").fill("nobody of that name");
   await page.getByText("Aucun résultat.").waitFor();
 });

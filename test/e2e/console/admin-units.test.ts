@@ -116,10 +116,10 @@ test("the console edits a user's fields in place, lends a card and issues a gues
   await waitForAmount(page.getByText("+5,00 €"));
   assert.equal(await countInputs(page), 0);
   await openRecordTab(page, "Réglages");
-  await page.getByText("Répertoire personnel").waitFor();
+  await page.getByText("Dossier personnel").waitFor();
   assert.equal(await countInputs(page), 0);
   for (const [label, text] of [
-    ["Répertoire personnel", "\\\\10.0.0.3\\UserShares\\amelie"],
+    ["Dossier personnel", "\\\\10.0.0.3\\UserShares\\amelie"],
     ["Commentaire", "Déléguée"],
   ] as const) {
     await editFact(page, label);
@@ -127,8 +127,8 @@ test("the console edits a user's fields in place, lends a card and issues a gues
     assert.equal(await countInputs(page), 1);
     await saveFact(page);
   }
-  await editFact(page, "Logins associés");
-  await page.getByRole("combobox", { name: "Logins associés" }).fill("a.martin");
+  await editFact(page, "Autres identifiants");
+  await page.getByRole("combobox", { name: "Autres identifiants" }).fill("a.martin");
   await page.keyboard.press("Enter");
   await saveFact(page);
   await editFact(page, "Activités");

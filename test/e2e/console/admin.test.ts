@@ -222,7 +222,7 @@ test("held jobs are listed, assigned, released and deleted in the console", {
   assert.equal((await fetchUser(box)).balance, 47_000);
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await openConsolePage(page, "Terminés");
+  await openConsolePage(page, "Terminées");
   await page.getByRole("link", { name: "Exposé" }).waitFor();
   await picture("admin-ended");
   if (isSweep) await accessible();

@@ -185,10 +185,7 @@ test("an administrator edits a group's quota on the rights overview page, where 
   const reader = await openWindow(t, await openBrowser(t), { size, language: "en", scheme: "dark" });
   await signInDirectly(reader, box, vera.login);
   await reader.page.goto(new URL(address, box.ready.http).href);
-  await reads(
-    cardOf(reader.page, "Élèves"),
-    "100 pages offered a month, 20 of them in colour, then own credit",
-  );
+  await reads(cardOf(reader.page, "Élèves"), "100 pages free a month, 20 of them in colour, then own credit");
   assert.equal(await reader.page.getByRole("article").getByRole("button").count(), 0);
   await reader.picture("who-may-what-reader");
   await reader.assertAccessible();

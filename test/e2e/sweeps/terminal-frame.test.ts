@@ -134,7 +134,7 @@ test(
     await openOptions(/Affiche/);
     await check("options", /1 exemplaire/);
     await pick("1 exemplaire");
-    await check("copies", /Combien de copies/);
+    await check("copies", /Combien d.exemplaires/);
     await press("Retour");
     await pick("Supprimer");
     await check("delete", /Supprimer ce document/);

@@ -29,7 +29,7 @@ async function confirmTwo({ box, printer }: Hall): Promise<string> {
   const second = await sendThesis(box, 2);
   printer.jam(1);
   await tapCard(box, "C0FFEE");
-  await waitForScreen(box, /to print.*Offered/);
+  await waitForScreen(box, /to print.*Free/);
   await pressKeys(box, "0##");
   await waitForScreen(box, /jam/i);
   await untilEqual("both reservations", () => listHeld(box), []);

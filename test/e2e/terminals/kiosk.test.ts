@@ -128,7 +128,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press(en ? "Back" : "Retour");
     await pick(en ? "1 copy" : "1 exemplaire");
     await press(/^2$/);
-    await shows(en ? "How many copies?" : "Combien de copies ?", `copies-${name}`);
+    await shows(en ? "How many copies?" : "Combien d'exemplaires ?", `copies-${name}`);
     await press(en ? "Confirm" : "Valider");
     await waitForAmount(
       page.getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ }),

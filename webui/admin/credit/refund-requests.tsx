@@ -19,7 +19,7 @@ import { Facts } from "../parts/facts.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
 
 export function RefundRequestsPage() {
@@ -95,15 +95,21 @@ function RequestDetails({ request, done }: DecisionProps) {
   const { say, money } = words;
   const { job, title, pages, printed, reason, decision } = request;
   const amount = knownAmountOf(request);
+  const may = usePermissions();
+  const shownTitle = title || say("portal.untitled");
   return (
     <Stack>
       <Facts
         facts={[
           [
             say("refunds.document"),
-            <PageLink key="job" href={endedJobUrl(job)}>
-              {title || say("portal.untitled")}
-            </PageLink>,
+            may("jobs.see") ? (
+              <PageLink key="job" href={endedJobUrl(job)}>
+                {shownTitle}
+              </PageLink>
+            ) : (
+              shownTitle
+            ),
           ],
           [say("pay.refund.pages"), say("refunds.pages", { n: pages, printed })],
           [say("payments.amount"), amount === undefined ? undefined : money(amount)],

@@ -14,7 +14,7 @@ export const boxes = {
   "boxes.state.waiting": "Syncing",
   "boxes.state.removed": "Removed",
   "boxes.now": "Status",
-  "boxes.set-aside": "Set aside there",
+  "boxes.set-aside": "Local reserve",
   "boxes.open": "Reserved there",
   "boxes.storage.of": "{size} of {limit}",
   "boxes.version": "Version",
@@ -122,7 +122,7 @@ export const boxes = {
   "boxes.remove.what": "{name} loses access to the cluster. Only a new token lets it back in.",
   "boxes.remove.what.jobs": "Documents kept only there are lost.",
   "boxes.remove.what.money":
-    "Prints and payments that it made while cut off, and never reported, are not in the ledger. Enter those payments from their receipts. Set aside there: {amount}.",
+    "Prints and payments that it made while cut off, and never reported, are not in the ledger. Enter those payments from their receipts. Local reserve: {amount}.",
   "boxes.remove.reason": "Reason",
   "boxes.remove.typed": "Type {name} to confirm",
   "boxes.remove.done": "{name} is removed.",

@@ -25,7 +25,7 @@ export const cutPlan = {
   },
   "cut-plan.question": "During an outage, how much may each person print?",
   "cut-plan.question.hint":
-    "Charged afterwards, even without credit. Offered pages and budgets count too. Visitors are left out.",
+    "Charged afterwards, even without credit. Free pages and budgets count too. Visitors are left out.",
   "cut-plan.none": "No plan: people with limited credit can only use what is set aside.",
   "cut-plan.set": "During an outage, each person may print for {amount}, charged afterwards.",
   "cut-plan.worst-case": "At worst, one outage leaves {amount} owed or beyond quotas.",

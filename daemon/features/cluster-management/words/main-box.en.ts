@@ -9,7 +9,7 @@ export const mainBox = {
   "main-box.act.directory-test": "try Microsoft's or Google's directory with its saved secret",
   "main-box.act.sign-in-test": "test sign-in by OpenID Connect",
   "main-box.act.webhook-test": "send to a webhook",
-  "main-box.act.mailbox-test": "test the mailbox for printing by mail",
+  "main-box.act.mailbox-test": "test the mailbox for printing by e-mail",
   "main-box.act.backup": "make a backup of the whole site",
   "main-box.act.nightly-backup": "run or test the nightly backup, or choose a local folder for it",
   "main-box.act.other-devices": "set up or try the devices of another box",

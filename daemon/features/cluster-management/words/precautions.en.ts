@@ -37,7 +37,7 @@ export const precautions = {
   },
   "theft.ledger": "The whole ledger: who printed and paid what. Tell your data protection officer.",
   "theft.people":
-    "People's second factors and cloud passwords, and the means to guess PINs and weak passwords. Have them changed.",
+    "People's keys for two-step sign-in, their cloud passwords, and the means to guess PINs and weak passwords. Have them changed.",
   "theft.authority": "As a main box, the key that certifies boxes. Keep it off your network.",
   "theft.change": "To change:",
   "theft.change.after": "To change once it is removed:",

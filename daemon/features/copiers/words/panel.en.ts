@@ -31,7 +31,7 @@ export const panel = {
   "panel.field.login": "Login attribute",
   "panel.field.card": "Card attribute, if offered",
   "panel.field.name": "Name attribute",
-  "panel.field.mail": "Email attribute",
+  "panel.field.mail": "E-mail attribute",
   "panel.secret.once": "Copy the password now. It isn't shown again.",
   "panel.secret.new": "Replace the password",
   "panel.cards": "Card numbers from its reader",

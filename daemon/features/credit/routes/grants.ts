@@ -64,14 +64,17 @@ export const grantRoutes = defineRoutes("people", {
     answer: z.object({ balance: moneyOut, until: z.iso.date() }),
   },
   "GET /api/v1/grants": {
-    summary: { en: "The groups' recurring grants of credit", fr: "Les dotations régulières des groupes" },
+    summary: {
+      en: "The groups' recurring grants of credit",
+      fr: "Le crédit offert régulièrement aux groupes",
+    },
     permission: "local.change",
     answer: plans,
   },
   "PUT /api/v1/grants/{group}": {
     summary: {
       en: "Set a recurring grant of credit for each member of a group",
-      fr: "Définir une dotation régulière pour chaque membre d'un groupe",
+      fr: "Offrir régulièrement du crédit à chaque membre d'un groupe",
     },
     permission: "local.change",
     reauthentication: "never",
@@ -89,7 +92,7 @@ export const grantRoutes = defineRoutes("people", {
     answer: plans,
   },
   "DELETE /api/v1/grants/{group}": {
-    summary: { en: "Stop a group's recurring grant", fr: "Arrêter la dotation d'un groupe" },
+    summary: { en: "Stop a group's recurring grant", fr: "Ne plus offrir de crédit à un groupe" },
     permission: "local.change",
     ...usualSafeguards,
     rehearsable: true,

@@ -7,7 +7,7 @@ export const chargeMoves = {
   "cli.option.recharge-login": "Who made copies that were charged to nobody",
   "move.payer": "New payer",
   "move.payer.hint": "Only those that may pay for this person are listed.",
-  "move.hint": "The present payer gets everything back. Offered pages count only where the person pays.",
+  "move.hint": "The present payer gets everything back. Free pages count only where the person pays.",
   "move.charge": "Charge {amount}",
   "move.act": "Move {amount}",
   "move.activity.open": "Move to another activity",

@@ -7,7 +7,7 @@ export const refundRequests: Translation<typeof english> = {
   "thing.refund-request": "demande de remboursement",
   "message.refund-given": "{refunded} remboursés pour « {title} » : {reason}",
   "message.refund-lapsed":
-    "Remboursement de {refunded} pour « {title} » : {reason} (La part payée avec une dotation terminée, {lapsed}, ne revient pas.)",
+    "Remboursement de {refunded} pour « {title} » : {reason} (La part payée avec un crédit offert expiré, {lapsed}, ne revient pas.)",
   "message.refund-pages": {
     one: "{n} page vous est rendue pour « {title} » : {reason}",
     other: "{n} pages vous sont rendues pour « {title} » : {reason}",

@@ -6,7 +6,7 @@ export const transfers = {
   "money.transfer": "credit given",
   "pay.give": "Give credit",
   "pay.give.hint": "From your credit to someone else's.",
-  "pay.give.to": "Their login",
+  "pay.give.to": "Recipient's login",
   "pay.give.to.needed": "Enter their login first.",
   "pay.give.other": "A different sum",
   "pay.give.act": "Give {amount}",

@@ -9,7 +9,7 @@ export const transfers: Translation<typeof english> = {
   "money.transfer": "don de crédit",
   "pay.give": "Donner du crédit",
   "pay.give.hint": "De votre crédit à celui de quelqu'un d'autre.",
-  "pay.give.to": "Son identifiant",
+  "pay.give.to": "Identifiant du destinataire",
   "pay.give.to.needed": "Saisissez d'abord son identifiant.",
   "pay.give.other": "Autre somme",
   "pay.give.act": "Donner {amount}",

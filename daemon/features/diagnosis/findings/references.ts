@@ -1,4 +1,5 @@
 // Finds the records that name something which no longer exists, or somebody who has left.
+import { priceTitle } from "#words/money/price-names.ts";
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { DanglingName } from "#domain/references.ts";
@@ -43,7 +44,12 @@ function describeNames(language: Language, dangling: readonly DanglingName[]): s
   const describe = (thing: string, name: string): string => {
     const key = `thing.${thing === "machine" || thing === "device" ? "printer" : thing}`;
     const kind = isKey(key) ? fill(language, key, {}) : thing;
-    return name === "" ? kind : fill(language, "reference.named", { kind, name });
+    return name === ""
+      ? kind
+      : fill(language, "reference.named", {
+          kind,
+          name: thing === "price" ? priceTitle(language, name) : name,
+        });
   };
   const byMissing = Map.groupBy(dangling, ({ kind, name }) => describe(kind, name));
   return joinNames(

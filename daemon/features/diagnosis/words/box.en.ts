@@ -20,7 +20,7 @@ export const box = {
 
   "doctor.no-price": "No price yet: paid printing is blocked.",
   "doctor.no-price.remedy": "quoin price set default --mono 0.05 --color 0.20",
-  "doctor.price-missing": "{name}: there is no price profile {price}.",
+  "doctor.price-missing": "{name}: there is no price list {price}.",
   "doctor.price-missing.remedy": "quoin price set {price} --mono 0.05 --color 0.20",
   "doctor.no-printer": "No printer yet.",
   "doctor.no-printer.remedy": "Add a printer in the console.",

@@ -50,8 +50,8 @@ export const findings = {
   },
   "doctor.documents-lost.remedy":
     "This is normal after a restore: backups hold no documents. Ask their owners to send them again.",
-  "doctor.alerts-unaddressed": "Nobody gets the mails about problems.",
-  "doctor.alerts-unaddressed.remedy": "Add a mail address to their recipients.",
+  "doctor.alerts-unaddressed": "Nobody gets the e-mails about problems.",
+  "doctor.alerts-unaddressed.remedy": "Add an e-mail address to their recipients.",
   "doctor.test-failed": "The last test of “{name}” failed.",
   "doctor.test-failed.remedy": "Read the reason on its card, then test it again.",
   "doctor.check-failed": "A check failed, so problems may be missing from this list.",

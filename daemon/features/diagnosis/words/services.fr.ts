@@ -5,7 +5,7 @@ import type { services as english } from "./services.en.ts";
 export const services: Translation<typeof english> = {
   "service.mail": "Messagerie",
   "service.mail.what": "Envoie les alertes[[, les reçus]] et les rapports.",
-  "service.mail.test": "Envoyer un e-mail de test",
+  "service.mail.test": "Envoyer un e-mail d'essai",
   "service.directory": "Annuaire",
   "service.directory.what": "Tient à jour la liste des personnes.",
   "service.directory.test": "Interroger l'annuaire",
@@ -34,7 +34,7 @@ export const services: Translation<typeof english> = {
   "service.fact.blocks": "Blocages",
   "service.fact.checksums": "Sommes de contrôle",
   "service.fact.charset": "Jeu de caractères",
-  "service.guests": "Invités",
+  "service.guests": "Visiteurs",
   "service.guests.what": "Un visiteur envoie son document et reçoit un code, sans inscription.",
   "service.guests.test": "Vérifier la file",
   "service.scans": "Numérisation",

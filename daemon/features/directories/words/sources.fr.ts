@@ -120,7 +120,7 @@ export const sources: Translation<typeof english> = {
   "source.paused.hint": "Aucune lecture tant que la pause dure.",
   "source.file": "Nom du fichier",
   "source.file.hint": "Dans le dossier lists du boîtier. Il est relu à chaque changement.",
-  "source.bring": "Apporter un fichier",
+  "source.bring": "Envoyer un fichier",
   "source.read": "Lire maintenant",
   "source.preview": "Vérifier d'abord",
   "source.preview.reading": "Lecture de toutes les personnes…",

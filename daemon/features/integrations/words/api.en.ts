@@ -62,7 +62,7 @@ export const api = {
   "api.subject.books": "Ledger and figures",
   "api.subject.printers": "Printers",
   "api.subject.queues": "Queues",
-  "api.subject.prices": "Price profiles",
+  "api.subject.prices": "Price lists",
   "api.subject.terminals": "Terminals and their screens",
   "api.subject.box": "The box: status, log, backup",
   "api.subject.cluster": "Several boxes",

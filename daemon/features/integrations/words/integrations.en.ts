@@ -14,7 +14,7 @@ export const integrations = {
   "field.logins": "logins",
   "field.pays": "payer",
   "detail.other-period":
-    "the group is offered colour or money for another period; leave the pages empty, and change its quota",
+    "the group gets free colour or money for another period; leave the pages empty, and change its quota",
   "detail.credit-end": "give the last day of the credit",
   "detail.choice": "choose one of the values",
   "detail.repeated": "each name only once",

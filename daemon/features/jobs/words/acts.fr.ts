@@ -30,9 +30,9 @@ export const acts: Translation<typeof english> = {
   "acts.jobs.delete.reason": "Motif",
   "acts.jobs.delete.hint": "Le propriétaire le lira.",
   "acts.job.other-activity": "Changer d'activité",
-  "acts.job.other-printer": "Réallouer à une autre imprimante",
+  "acts.job.other-printer": "Déplacer vers une autre imprimante",
   "acts.job.printer.hint": "Le prix peut changer.",
-  "acts.job.move.printer": "Réallouer à {printer}",
+  "acts.job.move.printer": "Déplacer vers {printer}",
   "acts.job.moved.printer": "{title} peut maintenant sortir sur {printer}.",
   "acts.jobs.deleted": { one: "{n} impression est supprimée.", other: "{n} impressions sont supprimées." },
   "acts.jobs.released": {

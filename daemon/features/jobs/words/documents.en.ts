@@ -8,7 +8,7 @@ export const documents = {
   "refused.document-empty": "This document is empty, or doesn't have the pages you chose.",
   "refused.document-font-missing": "Some letters in this text can't be printed here. Send it as a PDF.",
   "refused.document-for-browser": "This is a web page. Open it in your browser and print it from there.",
-  "refused.document-for-mail": "This is an email. Open it in your mail app and print it from there.",
+  "refused.document-for-mail": "This is an e-mail. Open it in your mail app and print it from there.",
   "refused.document-for-program": "This file has to be printed from its own program.",
   "refused.document-for-program.drawing":
     "This is an SVG drawing. Open it in your browser and print it from there.",

@@ -30,7 +30,7 @@ export const listReading = {
   },
   "import.keep.change.joining": "Don't add",
   "import.withoutGroup": { one: "{n} newcomer is in no group", other: "{n} newcomers are in no group" },
-  "import.withoutGroup.hint": "Offered pages and rights depend on groups.",
+  "import.withoutGroup.hint": "Free pages and rights depend on groups.",
   "import.absent": {
     one: "{n} person is not in the list, and keeps their account",
     other: "{n} people are not in the list, and keep their accounts",
@@ -83,7 +83,7 @@ export const listReading = {
     "They close within a minute, and no undo reopens them. Cards, codes and passwords are deleted. Their credit is kept.",
   "import.kept-ends":
     "In the list, but their account has ended or will end: {logins}. Change the end on their page.",
-  "import.model": "Download a model file",
+  "import.model": "Download a sample file",
   "import.model.name": "model-list.csv",
   "import.model.text": "Last name,First name,Department,E-mail,Card\r\nExample,Alice,Reception,,",
   "import.why.no-name": "No last name and no address to make a login from.",

@@ -28,7 +28,7 @@ export const moving: Translation<typeof english> = {
   "move.money.budgets": "Soldes des budgets",
   "move.money.free": "Crédit offert",
   "move.money.lacks":
-    "Les rôles, payeurs, dotations et horaires ne sont pas repris. Les quotas repartent pleins.",
+    "Les rôles, payeurs, crédits offerts et horaires ne sont pas repris. Les quotas repartent pleins.",
   "move.money.go": "Importer les prix et l'argent",
   "move.out": "Emporter vos données",
   "move.out.hint":

@@ -178,7 +178,7 @@ export const certificate = {
   "unencrypted.lpd": "Documents sent by LPD or raw TCP",
   "unencrypted.printers": "Documents on their way to printers without ipps://",
   "unencrypted.ftp": "Scans and scanners' passwords sent by FTP",
-  "unencrypted.smtp": "Documents that these devices email straight to the box",
+  "unencrypted.smtp": "Documents that these devices e-mail straight to the box",
   "unencrypted.syslog": "The log sent to the syslog server",
   "unencrypted.others": "Also check your directories, mail servers, shares and network readers.",
   "admin.certificate.no-tls":

@@ -12,10 +12,10 @@ export const network = {
     "Quotas, budgets and free credit follow it, even if it is wrong. Confirm it in that box's own console, or use a time server: timedatectl set-ntp true",
   "doctor.time-stepped": "The box's clock jumped by more than five minutes. Check it.",
   "doctor.time-stepped.remedy":
-    "Until it is confirmed, no quota, budget or free credit starts again. Scheduled mails wait too. Confirm it in that box's own console, or use a time server: timedatectl set-ntp true",
+    "Until it is confirmed, no quota, budget or free credit starts again. Scheduled e-mails wait too. Confirm it in that box's own console, or use a time server: timedatectl set-ntp true",
   "doctor.time-back": "The box's clock went back: its battery may be empty.",
   "doctor.time-back.remedy":
-    "Set it, then confirm it in that box's own console. Until then no quota, budget or free credit starts again. Scheduled mails wait too.",
+    "Set it, then confirm it in that box's own console. Until then no quota, budget or free credit starts again. Scheduled e-mails wait too.",
 
   "admin.page.network": "Network and time",
   "admin.fix.clock": "Check the clock",

@@ -2,7 +2,7 @@
 
 export const reach = {
   "public-address.title": "Public address",
-  "public-address.use": "Used in mails, slips and QR codes.",
+  "public-address.use": "Used in e-mails, slips and QR codes.",
   "public-address.none": "None is set: links use the box's address.",
   "public-address.hint": "Like print.example.org. Leave empty to use the box's address.",
   "public-address.services": "After a change, give the new address to your sign-in and payment services.",
@@ -74,7 +74,7 @@ export const reach = {
   "cli.option.network-allows": "What is allowed. Each includes those before it",
   "cli.option.network-logins": "Its computers send their users' own logins; --no-logins if they do not",
   "cli.option.network-shared": "Many computers share each address",
-  "cli.option.public-address": "The address in mails, slips and QR codes. Empty: the box's",
+  "cli.option.public-address": "The address in e-mails, slips and QR codes. Empty: the box's",
   "cli.option.outside-print-port": "The public port at which personal addresses print from anywhere. 0: off",
   "cli.usage.network-new": "A new network needs --ranges and --allows.",
   "cli.usage.network-unknown": "No network is called “{name}”.",

@@ -10,7 +10,7 @@ export const messages = {
   },
   "message.uncounted": "“{title}” went to the printer[[, {amount}]]. If nothing came out, ask for a refund.",
   "message.cost.none": "at no cost to you",
-  "message.offered": { one: "{n} page was offered.", other: "{n} pages were offered." },
+  "message.offered": { one: "{n} page was free.", other: "{n} pages were free." },
   "message.stopped": {
     one: "“{title}” stopped after {n} page. The rest isn't counted.",
     other: "“{title}” stopped after {n} pages. The rest isn't counted.",
@@ -41,7 +41,7 @@ export const messages = {
   "message.deleted.plain": "“{title}” was deleted by the front desk.",
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",
   "message.budget-low": "The budget of “{name}” has {amount} left. Ask for an allocation before it runs out.",
-  "message.owes": "Your pages cost more than your credit. Your next top-up first pays what you owe.",
+  "message.owes": "Your pages cost more than your credit. Your next payment first pays what you owe.",
   "message.credit-low": "Your credit went down to {amount}. Remember to add some.",
   "message.refused": "“{title}” can't be printed. {sentence}",
   "message.lacks-credit":

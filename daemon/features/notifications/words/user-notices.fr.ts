@@ -47,7 +47,7 @@ export const messages: Translation<typeof english> = {
   "message.deleted": "« {title} » a été supprimé par l'accueil : {reason}.",
   "message.budget-low":
     "Il reste {amount} au budget de « {name} ». Demandez une allocation avant qu'il soit épuisé.",
-  "message.owes": "Vos pages dépassent votre crédit. Votre prochain rechargement règle d'abord cette dette.",
+  "message.owes": "Vos pages dépassent votre crédit. Votre prochain paiement règle d'abord cette dette.",
   "message.credit-low": "Votre crédit est descendu à {amount}. Pensez à en ajouter.",
   "message.refused": "« {title} » ne peut pas être imprimé. {sentence}",
   "message.lacks-credit":

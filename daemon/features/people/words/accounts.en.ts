@@ -104,7 +104,7 @@ export const accounts = {
   "admin.close.cards": "Cards, code, PIN and password will stop working.",
   "admin.close.recovery-code": "The recovery code will stop working. Make a new one.",
   "admin.close.mails":
-    "They will no longer get the administrators' mails. Check who gets the mails about problems.",
+    "They will no longer get the administrators' e-mails. Check who gets the e-mails about problems.",
   "admin.close.reason": "Reason (optional)",
   "admin.close.typed": "You may not be able to undo this. Type {login} to confirm",
   "admin.close.done": "The account of {name} is closed.",

@@ -30,8 +30,9 @@ export const accounts: Translation<typeof english> = {
   "admin.account.name": "Nom",
   "admin.account.login.hint": "Sur ordinateur, mettez son nom de session.",
   "admin.account.groups.hint": "Ils donnent les pages offertes, les droits et les prix.",
-  "admin.account.logins": "Logins associés",
-  "admin.account.login.change": "L'ancien reste parmi les logins associés, jusqu'à ce que vous le retiriez.",
+  "admin.account.logins": "Autres identifiants",
+  "admin.account.login.change":
+    "L'ancien reste parmi les autres identifiants, jusqu'à ce que vous le retiriez.",
   "admin.account.logins.hint":
     "Les impressions envoyées sous ces noms sont aussi à elle. Un nom fourni par un annuaire se retire dans celui-ci.",
   "cli.user-aliases-kept": "Conservés, car un annuaire les fournit : {names}. Retirez-les dans l'annuaire.",

@@ -30,8 +30,8 @@ export const personFieldWords: Translation<typeof english> = {
   "source.field.windowsNames": "Noms Windows",
   "cli.option.windows-names":
     "Le nom de la personne sous Windows, comme site\\pmartin, ou plusieurs avec des virgules",
-  "admin.account.homeFolder": "Répertoire personnel",
-  "cli.option.home-folder": "Le répertoire personnel",
+  "admin.account.homeFolder": "Dossier personnel",
+  "cli.option.home-folder": "Le dossier personnel",
   "import.field.homeFolder": "Dossier personnel",
   "source.field.homeFolder": "Dossier personnel",
 

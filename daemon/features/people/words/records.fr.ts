@@ -24,7 +24,7 @@ export const records: Translation<typeof english> = {
   "person.secret.set": "Défini",
   "person.secret.unset": "Aucun",
   "person.correct": "Corriger le crédit",
-  "person.factor.removed": "Le second facteur de {name} est retiré.",
+  "person.factor.removed": "La connexion en deux étapes de {name} est désactivée.",
   "person.credit.effect": "Le solde passe de {before} à {after}.",
   "person.credit.refundable": "Remboursable en entier",
   "person.payer.self": "Cette personne",

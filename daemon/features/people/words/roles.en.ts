@@ -6,7 +6,7 @@ export const roles = {
   "roles.untrusted.pin": "Someone with fewer rights set this person's PIN. Set a new one.",
   "roles.untrusted.code": "Someone with fewer rights set this person's code. Set a new one.",
   "roles.untrusted.email":
-    "Someone with fewer rights entered this person's mail address. Check it and save it again.",
+    "Someone with fewer rights entered this person's e-mail address. Check it and save it again.",
   "roles.untrusted.logins":
     "Someone with fewer rights gave this person a login. Check their logins and save them again.",
   "roles.untrusted.cards":
@@ -39,11 +39,11 @@ export const roles = {
   "doctor.leaver-head.remedy": "Choose a new head for each.",
   "doctor.leaver-rule": "Print rules name people who have left: {names}.",
   "doctor.leaver-rule.remedy": "Change these rules. A newcomer may get the same login.",
-  "doctor.leaver-alerts": "Mails about problems are no longer sent to people who have left: {names}.",
+  "doctor.leaver-alerts": "E-mails about problems are no longer sent to people who have left: {names}.",
   "doctor.leaver-alerts.remedy": "Replace these addresses, or choose a role instead.",
   "doctor.leaver-report": "Scheduled reports are no longer sent to people who have left: {names}.",
-  "doctor.leaver-report.remedy": "Stop these mails, and schedule them again for the right people.",
-  "admin.fix.report-mails": "See the scheduled mails",
+  "doctor.leaver-report.remedy": "Stop these e-mails, and schedule them again for the right people.",
+  "admin.fix.report-mails": "See the scheduled e-mails",
   "admin.fix.rules": "See the rules",
   "admin.fix.person": "See the person",
   "roles.title": "Roles",

@@ -6,7 +6,7 @@ export const slips = {
     "Each person gets a way to sign in for the first time, and then chooses a password. It is valid for 30 days.",
   "slips.by": "How they get it",
   "slips.by.paper": "Slips to print",
-  "slips.by.mail": "Link by mail",
+  "slips.by.mail": "Link by e-mail",
   "slips.codes": "Add a code for the printers, for those who have none",
   "slips.again": {
     one: "Replace {n} slip or link. The old one stops working, and so does its code.",
@@ -21,7 +21,10 @@ export const slips = {
   "slips.made.hint":
     "Open the file from your downloads, print it, then delete it. You can't download it again after leaving this page.",
   "slips.download": "Download again",
-  "slips.mailed": { one: "{n} link is on its way by mail.", other: "{n} links are on their way by mail." },
+  "slips.mailed": {
+    one: "{n} link is on its way by e-mail.",
+    other: "{n} links are on their way by e-mail.",
+  },
   "slips.would": { one: "{n} person would get one.", other: "{n} people would get one." },
   "slips.none": "Nobody gets a slip or a link.",
   "slips.count": { one: "{n} slip", other: "{n} slips" },
@@ -38,7 +41,7 @@ export const slips = {
   "slips.why.has-directory": "They sign in with their directory's password.",
   "slips.why.is-guest": "Guests get their code when they arrive.",
   "slips.why.is-inactive": "Their account has ended.",
-  "slips.why.no-email": "They have no mail address.",
+  "slips.why.no-email": "They have no e-mail address.",
   "slips.why.has-slip": "They have a slip, its code or a link that still works.",
   "slips.why.has-password": "They already have a password.",
   "slips.why.unknown": "Nobody has this login.",
@@ -55,15 +58,15 @@ export const slips = {
     "Hello {name},\n\nYour login for printing at {site} is {login}. Open this link to choose your password:\n\n{link}\n\nThe link works once, until {day}. Do not pass it on.\n\nNext, open this address once on each phone or computer that you print from:\n\n{page}",
   "mail.reset.subject": "{site}: your password for printing",
   "mail.reset.text":
-    "Hello {name},\n\nOpen this link to choose a new password for {login}:\n\n{link}\n\nThe link works once, for one hour. Do not pass it on.\n\nDidn't ask for this? Ignore this mail: your password stays the same.",
+    "Hello {name},\n\nOpen this link to choose a new password for {login}:\n\n{link}\n\nThe link works once, for one hour. Do not pass it on.\n\nDidn't ask for this? Ignore this e-mail: your password stays the same.",
   "mail.reset.elsewhere":
-    "Hello {name},\n\nThe password of {login} can't be reset by mail. Ask whoever gave you your account.\n\nDidn't ask for this? Ignore this mail: your password stays the same.",
+    "Hello {name},\n\nThe password of {login} can't be reset by e-mail. Ask whoever gave you your account.\n\nDidn't ask for this? Ignore this e-mail: your password stays the same.",
   "reset.open": "Forgot your password?",
-  "reset.login": "Login or email address",
+  "reset.login": "Login or e-mail address",
   "reset.send": "Send me a link",
   "reset.sent":
-    "If this account has an email address, a message is on its way. No message? Ask at the front desk.",
-  "refused.reset-needs-mail": "No email can be sent from here. Ask at the front desk.",
+    "If this account has an e-mail address, a message is on its way. No message? Ask at the front desk.",
+  "refused.reset-needs-mail": "No e-mail can be sent from here. Ask at the front desk.",
   "welcome.title": "Welcome",
   "welcome.hint": "This link works once. After signing in, you choose your password.",
   "welcome.with-password": "Sign in with a password",

@@ -9,7 +9,7 @@ export const units = {
   "unit.every-activity": "All activities",
   "detail.one-unit": "choose one group, department, activity or site",
 
-  "units.hint.group": "Staff, visitor: groups may [[pay different prices|have different rights]].",
+  "units.hint.group": "A group is for people with the same [[prices and ]]rights.",
   "units.hint.department": "Each person belongs to one department.",
   "units.hint.activity": "Projects or cost centres that people print for.",
   "units.hint.site": "Places with their own boxes and people.",
@@ -29,7 +29,7 @@ export const units = {
 
   "unit.name": "Short name",
   "unit.name.hint": "Used in lists and exports. It can't be changed or erased, so avoid people's names.",
-  "unit.title": "Displayed name",
+  "unit.title": "Display name",
   "activity.code": "Code",
   "activity.client": "Client",
   "activities.offer": "Activities offered to",
@@ -115,12 +115,12 @@ export const units = {
   "message.card-added":
     "The card ending in {ends} now opens your account. If it is not yours, remove it on your page.",
   "mail.card-added.subject": "A card was added to your account",
-  "mail.card-added.why": "You get this mail whenever a card is added in your name.",
+  "mail.card-added.why": "You get this e-mail whenever a card is added in your name.",
   "message.password-set":
     "{name} set your password on {at}. If you did not expect this, change it and tell an administrator.",
   "message.password-set.staff": "A member of staff",
   "mail.password-set.subject": "Your password was set",
-  "mail.password-set.why": "You get this mail whenever somebody else replaces your password.",
+  "mail.password-set.why": "You get this e-mail whenever somebody else replaces your password.",
 
   "doctor.card-claimed": "{name} wanted to add the card ending in {ends}, which belongs to {owner}.",
   "doctor.card-claimed.remedy": "If the card changed hands, remove it from {owner}.",
@@ -186,7 +186,7 @@ export const units = {
   "cli.usage.unit-successor": "With --successor all members move. Name no people.",
   "cli.option.unit.title": "The displayed name",
   "cli.option.unit.comment": "A comment",
-  "cli.option.unit.manager": "The manager's login",
+  "cli.option.unit.manager": "The head's login",
   "cli.option.unit.closed": "Closed: nobody joins it; --no-closed opens it again",
   "cli.option.unit.zone": "The time zone, such as Europe/Paris",
   "cli.unit.none": "None yet.",

@@ -12,7 +12,7 @@ export const units: Translation<typeof english> = {
   "unit.every-activity": "Toutes les activités",
   "detail.one-unit": "choisissez un seul groupe, département, site ou activité",
 
-  "units.hint.group": "Personnel, visiteur : un groupe peut avoir ses [[prix|droits]].",
+  "units.hint.group": "Un groupe réunit des personnes qui ont les mêmes [[prix et les mêmes ]]droits.",
   "units.hint.department": "Chaque personne a un seul département.",
   "units.hint.activity": "Projets ou centres de coût pour lesquels on imprime.",
   "units.hint.site": "Des lieux avec leurs boîtiers et leurs utilisateurs.",

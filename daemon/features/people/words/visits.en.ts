@@ -2,7 +2,7 @@
 
 export const visits = {
   "thing.visit": "visit",
-  "visit.by-mail": "Or mail your documents to {address}. Your code comes in the reply.",
+  "visit.by-mail": "Or e-mail your documents to {address}. Your code comes in the reply.",
   "visit.link.ended": "This link no longer works.",
   "visit.link.money": "Money left? Ask at the front desk, with your code.",
   "visit.link.again": "Send a document",
@@ -27,7 +27,7 @@ export const visits = {
   "visitors.voucher": "Unused voucher",
   "visitors.code": "a visitor's code",
   "visitors.refund": "Refund",
-  "visit.name": "Guest",
+  "visit.name": "Visitor",
   "visit.title": "Print without an account",
   "visit.hint": "Send a document[[, pay,]] and print it with a code.",
   "visit.choose": "Choose a document",
@@ -88,7 +88,7 @@ export const visits = {
   "visit.ended.not-mine": "That wasn't me",
   "visit.leave.code": "Note your code, {code}. You also need it to get money back.",
   "visit.left": "You have {amount} left.",
-  "visit.left.batch": "Left by guests, {month}",
+  "visit.left.batch": "Left by visitors, {month}",
   "visit.left.batch.prepaid": "Left of prepaid cards, {month}",
   "visit.left.keep": "Get a voucher",
   "visit.left.code": "Your voucher: {amount}",

@@ -261,7 +261,7 @@ export const audit: Translation<typeof english> = {
   "audit.proof.pin": "code PIN",
   "audit.proof.card": "carte",
   "audit.proof.code": "code",
-  "audit.proof.second-factor": "second facteur",
+  "audit.proof.second-factor": "seconde étape",
   "audit.proof.passkey": "clé d'accès",
   "audit.proof.sign-in-service": "service de connexion",
   "audit.proof.link": "lien ou adresse personnels",

@@ -42,6 +42,6 @@ export const meters = {
   "toner.days.many": "over a year",
   "toner.mail.subject": "To order for {printer}: {supplies}",
   "toner.mail.line": "{name}: {days} ({level}%)",
-  "toner.mail.why": "Estimated from the pages since the last change. You get this mail once per cartridge.",
+  "toner.mail.why": "Estimated from the pages since the last change. You get this e-mail once per cartridge.",
   "cli.option.meter-printer": "Only this printer",
 } as const;

@@ -95,7 +95,7 @@ export const overview = {
   "home.elsewhere": "Open that box's own console. {remedy}",
   "home.machine": "For the machine's administrator: {remedy}",
   "home.no-department": "You head no department.",
-  "home.no-department.hint": "An administrator can make you the manager of one, or a director.",
+  "home.no-department.hint": "An administrator can make you the head of one, or a director.",
   "home.budgets.empty": { one: "The budget “{name}” is empty.", other: "{n} budgets are empty." },
   "home.budgets.runs-out": {
     one: "At this pace, the budget “{name}” will not last the year.",

@@ -256,7 +256,7 @@ export const reports: Translation<typeof english> = {
   "report.account.online": "en ligne",
   "report.account.vouchers": "bons",
   "report.account.allocations": "allocations aux budgets",
-  "report.account.grants": "dotations",
+  "report.account.grants": "crédits offerts",
   "report.account.payouts": "rendu en argent",
   "report.account.transfers": "entre personnes",
   "report.operations": "Pannes et consommables",

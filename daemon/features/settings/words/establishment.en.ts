@@ -2,7 +2,7 @@
 
 export const establishment = {
   "admin.page.establishment": "Establishment",
-  "establishment.hint": "Shown on the portal, terminals, slips, vouchers, mails and reports.",
+  "establishment.hint": "Shown on the portal, terminals, slips, vouchers, e-mails and reports.",
   "establishment.name": "Name of the establishment",
   "establishment.name.example": "Westfield Town Hall",
   "establishment.name.needed": "Enter a name.",

@@ -23,7 +23,7 @@ export const vocabularies = {
   "group.department.hint@school": "For a class that came in as a department.",
   "admin.page.school-year@school": "New school year",
   "year.hint@school": "New classes, leavers, credit and pages, all at once.",
-  "year.list@school": "List of this year's students",
+  "year.list@school": "List of this year's pupils",
   "year.list.hint@school": "CSV or Excel, with names or logins, and classes.",
   "year.begin@school": "Start the school year",
   "year.done@school": "The school year has started.",

@@ -57,7 +57,7 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.print.some": "{n} sur {of}",
   "kiosk.remedies": "Que faire ?",
 
-  "kiosk.job.copies": "Combien de copies ?",
+  "kiosk.job.copies": "Combien d'exemplaires ?",
   "kiosk.job.pages.from": "À partir de quelle page ?",
   "kiosk.job.pages.to": "De la page {from} à quelle page ?",
   "kiosk.job.nearest": "Plutôt sur {printer}",

@@ -18,7 +18,7 @@ export const paymentDevices = {
   "payment-device.absent": "Check its cable, its power and any network address.",
   "payment-device.takes": "Takes: {values}",
   "payment-device.gives": "Gives change in coins of {values}",
-  "payment-device.gives.none": "Gives no change. Guests get a code for the rest.",
+  "payment-device.gives.none": "Gives no change. Visitors get a code for the rest.",
   "payment-device.sells": "A card costs {price}.",
   "payment-device.edit": "Change the device",
   "payment-device.save": "Save the device",

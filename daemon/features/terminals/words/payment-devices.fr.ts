@@ -21,7 +21,7 @@ export const paymentDevices: Translation<typeof english> = {
   "payment-device.absent": "Vérifiez son câble, son alimentation et son éventuelle adresse réseau.",
   "payment-device.takes": "Accepte : {values}",
   "payment-device.gives": "Rend la monnaie en pièces de {values}",
-  "payment-device.gives.none": "Ne rend pas la monnaie. Les invités reçoivent un code pour le reste.",
+  "payment-device.gives.none": "Ne rend pas la monnaie. Les visiteurs reçoivent un code pour le reste.",
   "payment-device.sells": "Une carte coûte {price}.",
   "payment-device.edit": "Modifier l'appareil",
   "payment-device.save": "Enregistrer l'appareil",

@@ -74,7 +74,7 @@ export const cashDesk = {
   "till.receipt": "Receipt",
   "till.receipt.mailed": "Receipt {receipt} sent.",
   "till.receipt.print": "Show receipt {receipt}",
-  "till.receipt.send": "Mail receipt {receipt}",
+  "till.receipt.send": "E-mail receipt {receipt}",
   "till.undo": "Undo the payment",
   "till.undo.receipt": "Undo receipt {receipt}",
   "till.undo.ask": "Receipt {receipt}: {amount} will leave the credit of {name}.",

@@ -230,5 +230,5 @@ export const budgets = {
   "pad.payer.change": "{keys} Who pays",
   "pad.payer.copies": "{keys} Copies by",
   "mail.budget-low.subject": "The budget of “{name}” is running out",
-  "mail.budget-low.why": "You get this mail as the head of this budget.",
+  "mail.budget-low.why": "You get this e-mail as the head of this budget.",
 } as const;

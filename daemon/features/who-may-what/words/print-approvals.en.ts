@@ -26,7 +26,7 @@ export const printApprovals = {
   "mail.approval.asked": "A print to approve",
   "mail.approval.approved": "Your print was approved",
   "mail.approval.declined": "Your print was declined",
-  "mail.approval.why": "You get this mail because a print rule asks for approval.",
+  "mail.approval.why": "You get this e-mail because a print rule asks for approval.",
   "print-approval.awaited-from": "Awaiting approval from {approver}",
   "print-approval.ask": "Ask for approval",
   "print-approval.ask.key": "Press # to ask for approval.",

@@ -67,7 +67,7 @@ export const ruleSentences = {
   "rule.then.approve.class-head": "[ask for approval] from [the head of the group]",
   "rule.then.price": "[change the price] to [{n}%] of the usual one",
   "rule.then.activity": "[set the activity] to [{value}]",
-  "rule.then.mail": "[send a mail] to [{value}]",
+  "rule.then.mail": "[send an e-mail] to [{value}]",
   "rule.partly.suggest": "On a direct queue, only people whose small window is open are asked.",
   "rule.partly.redirect": "Other printers refuse the document. It isn't moved.",
   "rule.partly.approve": "A locked copier refuses such copies. Any other makes them.",

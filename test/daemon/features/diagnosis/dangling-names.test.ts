@@ -28,7 +28,7 @@ test("what an earlier release left dangling is a task, and an administrator clea
       ({ code, sentence }: { code: string; sentence: string }) =>
         code.startsWith("name-") ? [sentence] : [],
     );
-  const needed = "Removed, but still needed: price profile “copies” (copier “library”).";
+  const needed = "Removed, but still needed: price list “copies” (copier “library”).";
   assert.deepEqual(await listTasks(), [
     needed,
     "Removed, but still named: printer “attic” (rule “Long jobs”, rights “pupils”).",

@@ -402,7 +402,7 @@ test("the reply to a mailed job lists the free pages, the total price and skippe
   ];
   await printMail(fake.deps, mailWith(multipart("mixed", textPart, ...parts)), undefined, resolver);
   const text = await answerFrom(answers);
-  assert.match(text, /^“CV\.pdf”: 2 pages, €0\.00 at hall\. Offered/);
+  assert.match(text, /^“CV\.pdf”: 2 pages, €0\.00 at hall\. Free/);
   assert.match(text, /All together: €0\.05 at hall\./);
   assert.match(text, /“winmail\.dat” was not taken\. It can't be opened/);
   assert.match(text, /1 small picture was left out as a logo/);
@@ -414,7 +414,7 @@ test("a person whose mail in the mailbox is too large is told so, once", async (
   const start = mailWith(worksheet);
   const take = () => printMail(fake.deps, start, undefined, resolver, { isTooLarge: true, isOverdue: false });
   assert.deepEqual([await take(), await take()], ["too-large", "too-large"]);
-  assert.match(await answerFrom(answers), /^Your mail is too large/);
+  assert.match(await answerFrom(answers), /^Your e-mail is too large/);
   assert.deepEqual([heldTitles(fake), answers.mails.length], [[], 1]);
 });
 

@@ -31,7 +31,7 @@ test("`job release` needs --pay to charge a user whose free pages are reserved b
   const readBalance = async (): Promise<number> => (await must(it.socket, "GET /users/ann")).balance;
 
   const refused = await release();
-  assert.match(refused.stderr, /too few offered pages are available here\. Printing now costs €0\.10/);
+  assert.match(refused.stderr, /too few free pages are available here\. Printing now costs €0\.10/);
   assert.deepEqual([refused.code, await readBalance()], [1, 50_000]);
   assert.deepEqual([(await release("--pay")).code, await readBalance()], [0, 49_000]);
 });

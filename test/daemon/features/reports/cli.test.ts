@@ -43,7 +43,7 @@ test("CLI commands show a report, and schedule, list, send and stop its mailing"
     encryption: "none",
     sender: "print@school.example",
   });
-  assert.match((await quoin("report", "send", made.json.id)).stdout, /2 mails are on their way/);
+  assert.match((await quoin("report", "send", made.json.id)).stdout, /2 e-mails are on their way/);
   assert.match((await server.mail()).text, /volume-by-department-.*\.xlsx/);
   assert.equal((await quoin("report", "stop", made.json.id)).code, 0);
   assert.deepEqual((await quoin("report", "mails", "--json")).json.mails, []);

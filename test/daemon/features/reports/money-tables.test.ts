@@ -34,6 +34,6 @@ test("each source of credit has its own label in reports, in both languages", ()
       ["correction"],
     );
     // Programs find a line of the CSV file by the name that it was released with.
-    assert.match(reportToCsv(table, language), /correction \((dotations|free credit)\)/);
+    assert.match(reportToCsv(table, language), /correction \((crédits offerts|free credit)\)/);
   }
 });

@@ -85,8 +85,8 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
       quota("group/G", { pages: 50, offered: true }),
       person("eve", { department: "D" }, 0),
     ],
-    /Can choose to print on their offered pages/,
-    /You still have offered pages. Possible with their offered pages/,
+    /Can choose to print on their free pages/,
+    /You still have free pages. Possible with their free pages/,
     /portal: .*"pages":50/,
   ],
   "a member without a budget is said to pay from credit": [
@@ -148,7 +148,7 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
       quota("group/P", { pages: 2, offered: true }),
       person("eve", { groups: ["G", "P"] }),
     ],
-    /Quota of “P”: 2 pages a month, offered/,
+    /Quota of “P”: 2 pages a month, free/,
     /"offers":true/,
   ],
   "a class inside a group names its own budget": [
@@ -163,7 +163,7 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
   ],
   "a card names a department's offer": [
     [quota("department/D", { pages: 3, offered: true }), person("eve", { department: "D" }, 0)],
-    /Quota shared in “D”: 3 pages a month, offered/,
+    /Quota shared in “D”: 3 pages a month, free/,
     /stopped by: nothing/,
   ],
   "the right to print for free is said everywhere": [
@@ -175,7 +175,7 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
   "an offer of colour alone leaves black pages to credit": [
     [quota("group/G", { color: 2, offered: true }), eve],
     /prints on their own credit/,
-    /page: This person.*In colour: on their offered pages/,
+    /page: This person.*In colour: on their free pages/,
   ],
   "a person whom a rule lets print for free needs no credit": [
     [rule({ groups: ["G"] }, free), poorEve],

@@ -274,15 +274,12 @@ test("print messages mention free pages or the establishment as payer, never an 
   const lastMessage = followMessages(world);
   setQuota(world, person, { pages: 6 }, { offered: { beyond: "credit" } });
   print(world, 2);
-  assert.equal(
-    lastMessage(),
-    "“Essay” was printed at hall: 2 pages, at no cost to you. 2 pages were offered.",
-  );
+  assert.equal(lastMessage(), "“Essay” was printed at hall: 2 pages, at no cost to you. 2 pages were free.");
   assert.match(lastMessage("fr"), /2 pages, sans frais pour vous\. 2 pages offertes\.$/);
   settle(world, release(world, sendJob(world, 3)), 1);
   assert.equal(lastMessage(), "“Essay” stopped after 1 page. The rest isn't counted.");
   print(world, 5);
-  assert.match(lastMessage(), /5 pages, €0\.10\. 3 pages were offered\.$/);
+  assert.match(lastMessage(), /5 pages, €0\.10\. 3 pages were free\.$/);
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   print(world, 1);
   assert.match(lastMessage(), /1 page, at no cost to you\. Paid by the establishment\.$/);
@@ -306,7 +303,7 @@ test("the message about a free print-room order shows no amount", () => {
   quoteOrder(world);
   accept(world);
   world.must({ name: "finish-order", by: operator, ...ofOrder, state: "printed" });
-  assert.equal(lastMessage(), "“Essay” is ready in the print room. 12 pages were offered.");
+  assert.equal(lastMessage(), "“Essay” is ready in the print room. 12 pages were free.");
 });
 
 test("a charge to a budget has no VAT and uses no free pages", () => {

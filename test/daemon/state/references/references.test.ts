@@ -42,7 +42,7 @@ test("a refused removal names what was to be removed, and what still uses it", (
   addCopier(world, { price: copies });
   assert.equal(
     sayRefusal(world, { name: "remove-price", by, price: copies }),
-    "The price profile “copies” can't be removed: it is still in use (copier: library).",
+    "The price list “copies” can't be removed: it is still in use (copier: library).",
   );
   assert.equal(
     sayRefusal(world, { name: "remove-printer", by, printer: hall }),

@@ -168,7 +168,7 @@ test("an error message names the printer, item or time concerned, and uses a gen
   );
   assert.match(
     refusalSentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"),
-    /^There is no price profile “gold”\./,
+    /^There is no price list “gold”\./,
   );
   assert.match(
     refusalSentence("en", refuse("no-such-thing", { kind: "personal queue", name: "" }), "EUR"),

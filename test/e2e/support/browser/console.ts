@@ -64,7 +64,7 @@ export async function submitSignIn(page: Page, login: string, language: "fr" | "
   await page.getByRole("button", { name: language === "fr" ? "Se connecter" : "Sign in" }).click();
 }
 
-/** Navigates through the menu and then the tabs: `openConsolePage(page, "Impressions", "Terminés")`. */
+/** Navigates through the menu and then the tabs: `openConsolePage(page, "Impressions", "Terminées")`. */
 export async function openConsolePage(page: Page, ...names: readonly [string, ...string[]]): Promise<void> {
   for (const name of names) {
     const link = page.getByRole("navigation").getByRole("link", { name: new RegExp(`^${name}( \\d+)?$`) });

@@ -60,7 +60,7 @@ test("every link arrives once after Postfix has refused it at any stage", {
       t.diagnostic(`${stage}: ${servers[0]?.sentence} ${queue.sentence}`);
       assert.equal(servers[0]?.works, false, stage);
       assert.match(servers[0]?.sentence ?? "", new RegExp(words), stage);
-      await assert.rejects(sendTest(), /The mail wasn't sent/);
+      await assert.rejects(sendTest(), /The e-mail wasn't sent/);
     }
     await using _accepting = await start();
     await sendTest();
