@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { goTo } from "#test/e2e/support/browser/in-page.mjs";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { addPerson, printJob } from "../support/box-process.ts";
 import { browserTestMs, password, signInDirectly } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
-import { goTo } from "../support/browser/in-page.mjs.mts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
 import { fetchUser, startHall, waitForPricedJobs } from "../support/hall.ts";
 

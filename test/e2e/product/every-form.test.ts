@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
+import { goTo } from "#test/e2e/support/browser/in-page.mjs";
 import { administratorLogins } from "#test/manual/school.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { openBrowser, openWindow, password, signInDirectly } from "../support/browser/browser.ts";
 import { FormTrial } from "../support/browser/form-trial.ts";
-import { goTo } from "../support/browser/in-page.mjs.mts";
 import { walkPages } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
 

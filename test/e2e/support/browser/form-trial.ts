@@ -3,8 +3,13 @@ import type { Page, Request } from "playwright-core";
 import { contract } from "#contract.ts";
 import type { Route } from "#http/route.ts";
 import { validatorPhrases } from "#test/daemon/http/validator-phrases.ts";
-import { type FormField, type FormState, type FormTools, installFormTools } from "./in-form.mjs.mts";
-import { goTo, isSettled } from "./in-page.mjs.mts";
+import {
+  type FormField,
+  type FormState,
+  type FormTools,
+  installFormTools,
+} from "#test/e2e/support/browser/in-form.mjs";
+import { goTo, isSettled } from "#test/e2e/support/browser/in-page.mjs";
 import { watchRequests } from "./page-walk.ts";
 
 const goodValues: Readonly<Record<string, string>> = {
