@@ -33,6 +33,7 @@ test(
     const { box } = await startHall(t);
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
     await waitForPricedJobs(box, 1);
+  await box.client.call("PUT /api/v1/transfers", { body: { open: true } });
     const { page, picture } = await openPortalAsAmelie(t, box, phone);
     await page
       .getByRole("button", { name: /options/i })
@@ -45,8 +46,11 @@ test(
     await picture("mistake-pages");
 
     await page.evaluate(goTo, "/my/account");
+    const receiver = page.getByLabel(say("en", "pay.give.to")).first();
+    await receiver.fill("amelie");
+    assert.equal(await readMessage(page, receiver), "Choose someone else.");
     await unfold(page, say("en", "delegation.title"));
-    const login = page.getByLabel(say("en", "delegation.login"));
+    const login = page.getByLabel(say("en", "delegation.login")).last();
     await page.getByRole("button", { name: say("en", "delegation.give") }).click();
     assert.equal(await readMessage(page, login), `Fill in “${say("en", "delegation.login")}”.`);
     await login.fill("amelie");

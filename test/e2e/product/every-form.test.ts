@@ -26,9 +26,12 @@ async function prepare(t: TestContext) {
   await call("PUT print-room", { open: true, papers: [], bindings: [] });
   const signIn = async (login: string, size: "desk" | typeof phone) => {
     await call(`PUT users/${login}/password`, { password });
-    await call(`PATCH users/${login}`, { language: "en" });
     const window = await openWindow(t, browser, { language: "en", size });
     await signInDirectly(window, box, login);
+    const { request } = window.page;
+    const { csrf } = await (await request.get(`${box.ready.http}/api/v1/session`)).json();
+    const headers = { "quoin-csrf": csrf, origin: box.ready.http };
+    await request.patch(`${box.ready.http}/api/v1/me`, { data: { language: "en" }, headers });
     return window.page;
   };
   return { browser, origin: box.ready.http, signIn };
@@ -54,7 +57,7 @@ test(
     await page.goto(origin);
     await page.locator("main").waitFor();
     const { jobs } = await (await page.request.get(`${origin}/api/v1/me/jobs`)).json();
-    for await (const address of walkPages(page, ["/", `/my/order/${jobs[0].id}`], trial.settle))
+    for await (const address of walkPages(page, ["/", `/my/order/${jobs[0]?.id}`], trial.settle))
       await trial.tryPage(address);
 
     const { page: guest } = await openWindow(t, browser, { language: "en", size: phone });

@@ -10,6 +10,7 @@ import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 
@@ -59,6 +60,8 @@ export function TransferForm() {
           isVerbatim
           aria-required
           {...form.bind("to")}
+          data-path="login"
+          maxLength={maxLengthOf("POST /api/v1/me/transfers", "to")}
         />
         {error ? (
           <ProblemNotice error={error} />

@@ -94,6 +94,7 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
       <NumberInput
         className={classes.row}
         label={say("portal.copies")}
+        aria-required
         {...form.getInputProps("copies")}
         min={1}
         max={maximumOf("POST /api/v1/me/orders", "copies")}

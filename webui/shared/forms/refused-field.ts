@@ -47,6 +47,7 @@ export function findRefusedField<Field extends FieldFacts>(
         .toLowerCase()
         .split(/[\s,;]+/)
         .includes(text),
+    () => named !== undefined && fields.length === 1,
   ];
   return tests.map((test) => fields.filter(test)).find((found) => found.length === 1)?.[0];
 }
