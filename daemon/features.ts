@@ -1,6 +1,7 @@
 // The list of all features. Starts each feature with its dependencies, and combines their handlers into the
 // API. A feature may use only the features that are started before it here.
 
+import { RepeatedRequests } from "#http/repeated-requests.ts";
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import { type Contract, contract } from "./contract.ts";
 import type { Core, StartupCore } from "./core.ts";
@@ -444,6 +445,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
     sessions: services.signIn,
     probes: diagnosis.createProbes({ ...core, ...services.diagnosis }),
     uploads: new UploadAdmission(core.clock),
+    repeats: new RepeatedRequests(core.clock),
     demandsTls: services.network.demandsTls,
     findEncryptedOrigin: (asked) => network.findEncryptedOrigin({ ...core, ...services.network }, asked),
     isOwnName: (name) => services.network.certificates.isOwnName(name) || network.isPublicHost(core, name),

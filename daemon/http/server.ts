@@ -10,7 +10,7 @@ import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type CommandId, type JobId, requestCommandId } from "#domain/ids.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
-import { badInput, isRefusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withCallerProof } from "#runtime/caller-proof.ts";
 import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "#runtime/event-loop.ts";
@@ -41,6 +41,7 @@ import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
 import { toNamedProblem } from "./person-names.ts";
 import { noteRequest, recordRefusedRequests, watchRequest } from "./refused-requests.ts";
+import type { Success } from "./repeated-requests.ts";
 import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
 import { handleWithSafeguards } from "./safeguards.ts";
@@ -223,14 +224,10 @@ function mountRoute(
       if (route.repeat === "by-key" && call.id === undefined) {
         return sendProblem(reply, refusalProblem(language, badInput("Idempotency-Key", "key"), context));
       }
-      const document = route.document
-        ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
-        : {};
       const passphrase = route.sealed
         ? defined({ passphrase: readTextHeader(request, "quoin-passphrase") })
         : {};
       const scopedContext = restrictToCaller(context, principal, permissionOf(request, principal));
-      const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
       // The console gives way to printing, after a start and during a release.
       const isReading = method === "GET" || route.onlyReads;
@@ -241,24 +238,59 @@ function mountRoute(
         watchRequest(context, request).serve(() =>
           handleAndAudit(context, route, admitted, () => endpoint.handle(scopedContext, admitted)),
         );
-      const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
-      const respond = async (): Promise<unknown> => {
+      const respond = async (document: AsyncIterable<Uint8Array> | undefined): Promise<unknown> => {
+        const upload = document && { document, declared: request.headers["content-type"] };
+        const fullCall = { ...call, ...upload, ...passphrase } as unknown as Call<Route>;
+        const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
         const run = () => handleWithSafeguards(scopedContext, web.sessions, guarded);
         if (isReading) return run();
         const { answer, act } = await handleAsAct(context, route, caller.by, run);
         if (act !== undefined) reply.header(undoHeader, act);
         return answer;
       };
-      const respondWithProof = () => withCallerProof(caller.by, tokenOf(principal, request), respond);
-      const answer = await (route.document && !route.hasOwnLimit
-        ? web.uploads.admit(identityOf(caller.by), request.raw, respondWithProof)
-        : respondWithProof());
-      if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(scopedContext, answer, language));
-      if (route.file) return sendFile(reply, answer as FileAnswer);
-      if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
-      return sendJson(reply, await finishInTurns(encodeAnswer(route.answer, answer)));
+      const admitAndRespond: typeof respond = (document) => {
+        const run = () => withCallerProof(caller.by, tokenOf(principal, request), () => respond(document));
+        return document && !route.hasOwnLimit
+          ? web.uploads.admit(identityOf(caller.by), request.raw, run)
+          : run();
+      };
+      const file = route.document && streamDocument(context, request);
+      const sendRefusal = (refusal: Refusal) =>
+        sendProblem(reply, toNamedProblem(scopedContext, refusal, language));
+      if (route.file || route.lines) {
+        const answer = await admitAndRespond(file);
+        if (isRefusal(answer)) return sendRefusal(answer);
+        return route.file
+          ? sendFile(reply, answer as FileAnswer)
+          : sendLines(reply, answer as Iterable<string>, disconnect.signal);
+      }
+      const respondInJson = async (document: typeof file): Promise<Success | Refusal> => {
+        const answer = await admitAndRespond(document);
+        if (isRefusal(answer)) return answer;
+        const chunks = await finishInTurns(encodeAnswer(route.answer, answer));
+        return { chunks, headers: listHandlerHeaders(reply) };
+      };
+      const outcome = await (isReading || route.repeat === "by-key" || call.id === undefined
+        ? respondInJson(file)
+        : web.repeats.answerOnce(identifyRequest(request, principal, call), file, respondInJson));
+      if (isRefusal(outcome)) return sendRefusal(outcome);
+      for (const [header, value] of Object.entries(outcome.headers))
+        if (!reply.hasHeader(header)) reply.header(header, value);
+      return sendJson(reply, outcome.chunks);
     },
   });
+}
+
+/** The headers that a handler's work sets, and that a repeat of its request therefore gets too. */
+function listHandlerHeaders(reply: FastifyReply): Success["headers"] {
+  return defined({ [undoHeader]: reply.getHeader(undoHeader), "set-cookie": reply.getHeader("set-cookie") });
+}
+
+/** Only the same session, key or device gets the answer to an earlier request. */
+function identifyRequest(request: FastifyRequest, principal: Principal, { id }: { id?: CommandId }): unknown {
+  const { method, url, body, ip, headers } = request;
+  const caller = tokenOf(principal, request) ?? [principal.kind, ip, headers["user-agent"], headers.cookie];
+  return [id, caller, method, url, body, headers["content-length"], headers["quoin-passphrase"]];
 }
 
 /** The print room reaches a job only through its order. That of a refused or canceled one is its owner's again. */

@@ -5,6 +5,7 @@ import type { Language } from "#words/index.ts";
 import type { UploadAdmission } from "./admission/upload-admission.ts";
 import type { SessionChecks } from "./cookies-and-csrf.ts";
 import type { HandlerTable } from "./handler.ts";
+import type { RepeatedRequests } from "./repeated-requests.ts";
 import type { Route } from "./route.ts";
 
 export type LanguageOfRequest = (request: FastifyRequest) => Language;
@@ -16,6 +17,7 @@ export interface WebApp {
   readonly probes: Probes;
   /** One for all listeners of a box. */
   readonly uploads: UploadAdmission;
+  readonly repeats: RepeatedRequests;
   /** Tells whether a host name is one of this box's own. */
   isOwnName(name: string): boolean;
   /** Whether other machines can reach the encrypted pages, and so must use them. Known before any port opens. */

@@ -18,7 +18,7 @@ export interface Conditions {
   readonly only?: string;
 }
 
-async function live(
+export async function live(
   { ground, place, plant, only = "" }: Conditions,
   act: (life: Life) => Promise<void>,
 ): Promise<Life> {

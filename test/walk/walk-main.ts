@@ -8,6 +8,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { prepareGround } from "./ground.ts";
 import type { Life } from "./life.ts";
 import { plants } from "./plants.ts";
+import { repeatEachRoute } from "./repeats.ts";
 import { type Conditions, demandOf, replay, shrinkFault, walkFromSeed } from "./runs.ts";
 import type { Place } from "./site.ts";
 import { describeAction, isRequest } from "./steps.ts";
@@ -30,6 +31,8 @@ const { values: options } = parseArgs({
     plants: { type: "boolean", default: false },
     /** Goes on after a fault, and reports each kind once. */
     all: { type: "boolean", default: false },
+    /** Instead of walking, sends a request to each route that changes something, and repeats it. */
+    twice: { type: "boolean", default: false },
   },
 });
 
@@ -80,7 +83,9 @@ else {
   let steps = 0;
   for (let n = 0; n < Number(options.lives) || systemClock.monotonic() < endAt; n++) {
     const seed = Number(options.seed) + n;
-    const life = await walkFromSeed(conditions, seed, Number(options.steps), options.all);
+    const life = await (options.twice
+      ? repeatEachRoute(conditions, seed)
+      : walkFromSeed(conditions, seed, Number(options.steps), options.all));
     steps += life.steps.length;
     await report(life, `seed ${seed}`);
     if (process.exitCode && !options.all) break;

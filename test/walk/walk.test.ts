@@ -29,7 +29,7 @@ async function walk(share: number, ...options: string[]): Promise<string[]> {
     `--import=${join(root, "test/runner/thread-cache.ts")}`,
     join(import.meta.dirname, "walk-main.ts"),
   ];
-  const args = [...roomyHeap, ...program, "--seed", `${testSeed}`, ...options, ...length];
+  const args = [...roomyHeap, ...program, "--seed", `${testSeed}`, ...length, ...options];
   // The program ends before the test does, so that the faults which it has found are reported.
   const timeoutMs = timeout - 5_000;
   const { code, output, late } = await runProgram(process.execPath, args, { cwd: root, timeoutMs });
@@ -45,6 +45,11 @@ const listFound = (report: readonly string[]): string[] => report.filter((line) 
 
 test("a box that works alone meets every demand of the walk", { timeout }, async () => {
   assert.match((await walk(2 / 3, "--steps", "250")).join("\n"), /^\d+ steps at alone/m);
+});
+
+test("every route that changes something acts once if its request is repeated", { timeout }, async () => {
+  const report = await walk(1 / 6, "--twice", "--only", "no-bugs", "--replays", "0");
+  assert.ok(Number(/(\d+) succeeded/.exec(report.join("\n"))?.[1]) > 150, report.join("\n"));
 });
 
 test("each demand finds the fault that is planted for it", { timeout, skip: leaveForRest() }, async () => {

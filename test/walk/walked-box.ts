@@ -26,8 +26,8 @@ export class WalkedBox {
   /** Set while the box's services are there. */
   core!: Core;
   commandsUnderWay = 0;
-  /** The name of every command, and whether the box sent it by itself. */
-  readonly commands: { readonly name: string; readonly isOwn: boolean }[] = [];
+  /** Every command, and whether the box sent it by itself. */
+  readonly commands: { readonly name: string; readonly isOwn: boolean; readonly input: Json }[] = [];
   readonly #options: BoxOptions;
   #box!: Box;
   #starting: Promise<void> = Promise.resolve();
@@ -104,7 +104,7 @@ export class WalkedBox {
     core.accounting.execute = (command) => {
       this.commandsUnderWay++;
       const isOwn = command.by.kind === "box" || commandsOfRunningPrint.includes(command.name);
-      this.commands.push({ name: command.name, isOwn });
+      this.commands.push({ name: command.name, isOwn, input: command });
       return execute(command).finally(() => this.commandsUnderWay--);
     };
   }

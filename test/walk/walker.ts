@@ -20,7 +20,7 @@ import { leftOut } from "./unwalked.ts";
 import { type Drawing, drawValue, findKind } from "./values.ts";
 import { readView } from "./views.ts";
 
-const walkedRoutes: readonly string[] = routeNames.filter((name) => !(name in leftOut));
+export const walkedRoutes: readonly string[] = routeNames.filter((name) => !(name in leftOut));
 
 const folderOf = (route: string): string =>
   pathOf(route)

@@ -127,7 +127,7 @@ export async function sendRequest<N extends RouteName>(
       headers: {
         ...(body === undefined ? {} : { "content-type": "application/json" }),
         ...defined({
-          "idempotency-key": key,
+          "idempotency-key": method === "GET" ? undefined : (key ?? newIdempotencyKey()),
           "quoin-search": search ? encodeURIComponent(String(search).replace(/\p{Cs}/gu, "")) : undefined,
         }),
       },
@@ -183,7 +183,7 @@ export function apiUrl(
   return search.size === 0 ? path : `${path}?${search}`;
 }
 
-/** Creates an idempotency key, so that a double click or a retry performs an action only once. */
+/** Creates an idempotency key, so that a request acts only once if the page, the browser or a proxy resends it. */
 export const newIdempotencyKey = (): string =>
   // Not crypto.randomUUID, which browsers provide only in a secure context.
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(

@@ -1,5 +1,5 @@
 // Uploads a file with XMLHttpRequest, because fetch does not report upload progress.
-import { apiHeaders, Problem, UnreachableError } from "./api.ts";
+import { apiHeaders, newIdempotencyKey, Problem, UnreachableError } from "./api.ts";
 import { withProof } from "./sign-in/reauthentication.ts";
 
 /**
@@ -16,8 +16,8 @@ export function sendFile(
   const send = () =>
     new Promise((resolve, reject) => {
       request.open("POST", url);
-      for (const [header, value] of Object.entries({ ...apiHeaders(), ...extraHeaders }))
-        request.setRequestHeader(header, value);
+      const headers = { ...apiHeaders(), "idempotency-key": newIdempotencyKey(), ...extraHeaders };
+      for (const [header, value] of Object.entries(headers)) request.setRequestHeader(header, value);
       request.upload.onprogress = ({ loaded, total }) =>
         onProgress(total === 0 ? 0 : Math.floor((100 * loaded) / total));
       request.onerror = request.onabort = () => reject(new UnreachableError("cut"));

@@ -57,7 +57,7 @@ test("one caller gets at most half of the upload capacity, and a failed upload f
 /** Begins the largest upload, and sends only its first line. */
 function beginUpload(caller: Caller): ClientRequest {
   assert.ok("url" in caller && "headers" in caller);
-  const headers = { ...caller.headers, "content-length": largest, "idempotency-key": "a-slow-upload" };
+  const headers = { ...caller.headers, "content-length": largest, "idempotency-key": crypto.randomUUID() };
   const sent = request(`${caller.url}/api/v1/imports`, { method: "POST", headers, agent: false });
   sent.on("error", () => undefined).write("login\n");
   return sent;

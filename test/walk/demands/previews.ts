@@ -96,7 +96,7 @@ export const previews: Demand = {
         complain(`${route} previews other changes than it makes`, {
           shown,
           happened,
-          commands: listCommands(),
+          commands: listCommands().map(({ name }) => name),
         });
     };
   },
