@@ -1,22 +1,31 @@
 // Undoes an import after a review of what that changes, and says for whom it could not be undone.
 import { Stack, Text } from "@mantine/core";
 import { useAction, useToast } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
-import { useWords } from "#shared/languages/words.tsx";
+import { callApi, Problem } from "#shared/api.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { keptPeopleSentences } from "#words/kept-people.ts";
 import { useReview } from "../parts/review/review.tsx";
 
 const route = "DELETE /api/v1/imports/{import}";
 
+/** Returns the sentences that report the undo. Throws if it undid nothing, since that is no success. */
+async function undoImport(say: Words["say"], id: string) {
+  const answer = await callApi(route, { params: { import: id } });
+  const counts = answer.undone + answer.kept > 0 ? say("import.undone", answer) : say("import.undone.none");
+  const sentences = [counts, ...keptPeopleSentences(say, answer.keptPeople)];
+  if (answer.undone === 0)
+    throw new Problem({ code: "not-undone", status: 409, detail: sentences.join(" ") });
+  return { sentences, isWhole: answer.kept === 0 };
+}
+
 /** Returns the undo that a toast offers right after an import. It asks nothing, and says what had to stay. */
 export function useToastUndo(): (id: string) => Promise<void> {
   const { say } = useWords();
   const showToast = useToast();
   return async (id) => {
-    const answer = await callApi(route, { params: { import: id } });
-    const sentences = [say("import.undone", answer), ...keptPeopleSentences(say, answer.keptPeople)];
-    if (answer.kept > 0) showToast({ sentence: sentences.join(" ") });
+    const { sentences, isWhole } = await undoImport(say, id);
+    if (!isWhole) showToast({ sentence: sentences.join(" ") });
   };
 }
 
@@ -31,13 +40,12 @@ export function useImportUndo() {
         keep: say("import.undo.keep"),
         stays: say(ofPeople ? "import.undo.ask" : "import.accounts.undo.ask"),
       };
-      const input = { params: { import: id } };
-      return (await review(route, input, words)) && callApi(route, input);
+      return (await review(route, { params: { import: id } }, words)) && undoImport(say, id);
     },
   );
   const result = data && (
     <Stack gap={4} role="status">
-      {[say("import.undone", data), ...keptPeopleSentences(say, data.keptPeople)].map((sentence) => (
+      {data.sentences.map((sentence) => (
         <Text key={sentence}>{sentence}</Text>
       ))}
     </Stack>

@@ -147,6 +147,9 @@ async function undoImport({ client, say }: Context, id: string, login?: string):
   });
   return {
     value: answer,
-    lines: [say("import.undone", answer), keptPeopleSentences(say, answer.keptPeople)],
+    lines: [
+      answer.undone + answer.kept > 0 ? say("import.undone", answer) : say("import.undone.none"),
+      keptPeopleSentences(say, answer.keptPeople),
+    ],
   };
 }

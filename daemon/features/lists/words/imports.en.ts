@@ -186,6 +186,7 @@ export const imports = {
   "import.undo.ask": "The accounts that it added close for good, except those already in use.",
   "import.undo.keep": "Keep the import",
   "import.undone": "{undone} taken back, {kept} unchanged.",
+  "import.undone.none": "Nothing was undone: this import left nothing that can be taken back.",
   "import.kept.closed": "Already closed, which no undo reverses: {names}.",
   "import.kept.printed": "Printed since the import: {names}.",
   "import.kept.changed": "Account in use, changed since, or beyond your role: {names}.",

@@ -192,6 +192,7 @@ export const imports: Translation<typeof english> = {
   "import.undo.ask": "Les comptes qu'il a ajoutés sont fermés pour de bon, sauf ceux qui servent déjà.",
   "import.undo.keep": "Garder l'import",
   "import.undone": "{undone} annulées, {kept} inchangées.",
+  "import.undone.none": "Rien n'a été annulé : il ne reste rien à reprendre dans cet import.",
   "import.kept.closed": "Compte déjà fermé, et qui le reste : {names}.",
   "import.kept.printed": "Impressions faites depuis l'import : {names}.",
   "import.kept.changed": "Compte utilisé, modifié depuis, ou hors de votre rôle : {names}.",

@@ -153,7 +153,8 @@ export class SchoolYear {
     const isSelected = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
     await forEachConcurrently(year.leavers.filter(isSelected), async ({ user, endsAt = 0 }) => {
       const now = accounting.query({ name: "user", id: user });
-      if (now?.endsAt !== year.leaveAt) return;
+      // Somebody who was to leave on that day anyway was not changed.
+      if (now?.endsAt !== year.leaveAt || endsAt === year.leaveAt) return;
       const isBack =
         !now.closed &&
         !isRefusal(await accounting.execute({ name: "change-user", by, user, change: { endsAt } }));
@@ -170,15 +171,25 @@ export class SchoolYear {
       });
       (isRefusal(outcome) ? retained : undone).add(user);
     });
-    if (year.quota && only === undefined) await this.#restoreQuota(year.quota, by);
-    return importer.undo(id, by, { only, undone, kept: retained });
+    const isQuotaBack = year.quota && only === undefined && (await this.#restoreQuota(year.quota, by));
+    const result = await importer.undo(id, by, { only, undone, kept: retained });
+    // The count is of people, but 0 would say that nothing was undone.
+    return isQuotaBack && !isRefusal(result) ? { ...result, undone: Math.max(1, result.undone) } : result;
   }
 
-  async #restoreQuota({ before, after }: NonNullable<YearRecord["quota"]>, by: Actor): Promise<void> {
+  /** Returns whether that changed the quota. */
+  async #restoreQuota({ before, after }: NonNullable<YearRecord["quota"]>, by: Actor): Promise<boolean> {
     const now = this.#quotaOf(after.owner.name);
-    if (JSON.stringify(now?.limits) !== JSON.stringify(after.limits)) return;
+    if (JSON.stringify(now?.limits) !== JSON.stringify(after.limits)) return false;
     const { version: _version, ...former } = before ?? { ...after, limits: {} };
-    await this.#deps.accounting.execute({ name: "set-quota", by, quota: { ...former, now: true } });
+    const outcome = await this.#deps.accounting.execute({
+      name: "set-quota",
+      by,
+      quota: { ...former, now: true },
+    });
+    const hasChanged =
+      former.span !== after.span || JSON.stringify(former.limits) !== JSON.stringify(after.limits);
+    return hasChanged && !isRefusal(outcome);
   }
 
   /**

@@ -223,3 +223,17 @@ test("a group's quota that counts sheets still counts sheets after the school ye
   const [quota] = it.box.deps.accounting.query({ name: "quotas" });
   assert.deepEqual([quota?.limits, quota?.sheets], [{ pages: 500 }, true]);
 });
+
+test("the undo of a year that was started a second time counts nobody, and that of the first restores all", async () => {
+  await using it = await startSchool();
+  const before = await stateOf(it);
+  const path = `/api/v1/school-year?${query(it)}`;
+  const [first, second] = [
+    await requestApi(it.web, "POST", path, list),
+    await requestApi(it.web, "POST", path, list),
+  ];
+  const undo = async (id: string) => (await requestApi(it.web, "DELETE", `/api/v1/imports/${id}`)).json;
+  assert.deepEqual(await undo(second.json.id), { undone: 0, kept: 0 });
+  await undo(first.json.id);
+  assert.equal(await stateOf(it), before);
+});
