@@ -5,6 +5,7 @@ import { IconInfoCircle } from "@tabler/icons-react";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { AddCreditLink } from "./credit/to-add-credit.tsx";
 
@@ -28,22 +29,24 @@ export function Messages({ all }: { readonly all: boolean }) {
     <section role="status" aria-label={say("portal.messages")}>
       <Stack gap="sm">
         {all && messages.length === 0 && <Text c="dimmed">{say("portal.messages.none")}</Text>}
-        {visible.map(({ id, event, notice, sentence }) => (
-          <Alert
-            key={id}
-            color={notice === "confirm" ? "yellow" : "teal"}
-            icon={<IconInfoCircle aria-hidden />}
-            withCloseButton={notice === "info"}
-            closeButtonLabel={say("page.close")}
-            onClose={() => mutate(id)}
-          >
-            <Group justify="space-between">
-              <span style={{ wordBreak: "break-word", flex: "1 1 220px" }}>{sentence}</span>
-              {event === "credit-low" && <AddCreditLink />}
-              {notice === "confirm" && <Button onClick={() => mutate(id)}>{say("told.confirm")}</Button>}
-            </Group>
-          </Alert>
-        ))}
+        <SteadyRows>
+          {visible.map(({ id, event, notice, sentence }) => (
+            <Alert
+              key={id}
+              color={notice === "confirm" ? "yellow" : "teal"}
+              icon={<IconInfoCircle aria-hidden />}
+              withCloseButton={notice === "info"}
+              closeButtonLabel={say("page.close")}
+              onClose={() => mutate(id)}
+            >
+              <Group justify="space-between">
+                <span style={{ wordBreak: "break-word", flex: "1 1 220px" }}>{sentence}</span>
+                {event === "credit-low" && <AddCreditLink />}
+                {notice === "confirm" && <Button onClick={() => mutate(id)}>{say("told.confirm")}</Button>}
+              </Group>
+            </Alert>
+          ))}
+        </SteadyRows>
         <ProblemNotice error={error} />
       </Stack>
     </section>

@@ -9,6 +9,7 @@ import { ActionButton, DownloadLink } from "#shared/buttons.tsx";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RecognitionNote } from "#shared/recognition-note.tsx";
 
@@ -27,12 +28,16 @@ export function MyScansSection() {
         {say("portal.scans")}
       </Title>
       {data.mayWaitAtDesk && <Text size="sm">{say("portal.scans.at-desk")}</Text>}
-      {data.unclaimed.map((scan) => (
-        <UnclaimedScan key={scan.id} scan={scan} />
-      ))}
-      {data.scans.map((scan) => (
-        <ScanCard key={scan.id} scan={scan} mine={data} />
-      ))}
+      <SteadyRows>
+        {data.unclaimed.map((scan) => (
+          <UnclaimedScan key={scan.id} scan={scan} />
+        ))}
+      </SteadyRows>
+      <SteadyRows>
+        {data.scans.map((scan) => (
+          <ScanCard key={scan.id} scan={scan} mine={data} />
+        ))}
+      </SteadyRows>
     </Stack>
   );
 }

@@ -1,5 +1,5 @@
 // Sends what a user asks for to the box, reports it, and refetches what it may have changed.
-import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
+import { type QueryClient, type UseMutationResult, useQueryClient } from "@tanstack/react-query";
 import { createContext, type Dispatch, type SetStateAction, useContext, useEffect, useRef } from "react";
 import type { RouteName } from "#contract.ts";
 import {
@@ -14,6 +14,7 @@ import {
 } from "./api.ts";
 import { refetchAfterChange } from "./queries.ts";
 import { routeTable } from "./route-table.ts";
+import { useSingleMutation } from "./single-mutation.ts";
 
 export interface Toast {
   readonly sentence: string;
@@ -69,7 +70,8 @@ export function useApiAction<N extends RouteName, Sent extends ApiInput<N>, Inpu
 ): Action<Input, Answer<N>> {
   const send = (input: Input, key: string): Promise<Answer<N>> => {
     const parts = (typeof request === "function" ? request(input) : request) as RequestParts;
-    return sendRequest(route, takesKey(route) ? { ...parts, key } : parts);
+    // Only a POST would act again if the user sent it anew after a lost answer.
+    return sendRequest(route, route.startsWith("POST ") ? { ...parts, key } : parts);
   };
   return { ...useAction(send, afterwards, route), route };
 }
@@ -118,7 +120,7 @@ export function useAction<Input = void, Result = unknown>(
   const client = useQueryClient();
   const showToast = useToast();
   const key = useRef<string>(undefined);
-  return useMutation({
+  return useSingleMutation({
     mutationFn: async (input: Input) => {
       if (route && routesAfterEdits.has(route)) await waitForEdits(client);
       return run(input, (key.current ??= newIdempotencyKey()));

@@ -9,6 +9,7 @@ import { ComingDateField } from "./forms/coming-date-field.tsx";
 import { Form, SubmitButton, TextField } from "./forms/form.tsx";
 import { useWords, useZone } from "./languages/words.tsx";
 import { Hint, ProblemNotice } from "./layout/states.tsx";
+import { SteadyRows } from "./layout/steady-rows.tsx";
 import { maxLengthOf } from "./limits.ts";
 
 interface Props {
@@ -37,19 +38,23 @@ export function Delegations({ delegations, give, end }: Props) {
   return (
     <Stack gap="sm">
       <Hint>{say("delegation.hint")}</Hint>
-      {delegations?.given.map(({ login, name, until: at, endless }) => (
-        <Group key={login} justify="space-between" wrap="nowrap">
-          <div>
-            <Text dir="auto">{name}</Text>
-            <Hint>
-              {endless ? say("delegation.endless") : say("delegation.until.day", { day: formatLastDay(at) })}
-            </Hint>
-          </div>
-          <Button variant="default" loading={revoke.isPending} onClick={() => revoke.mutate(login)}>
-            {say("delegation.end")}
-          </Button>
-        </Group>
-      ))}
+      <SteadyRows>
+        {delegations?.given.map(({ login, name, until: at, endless }) => (
+          <Group key={login} justify="space-between" wrap="nowrap">
+            <div>
+              <Text dir="auto">{name}</Text>
+              <Hint>
+                {endless
+                  ? say("delegation.endless")
+                  : say("delegation.until.day", { day: formatLastDay(at) })}
+              </Hint>
+            </div>
+            <Button variant="default" loading={revoke.isPending} onClick={() => revoke.mutate(login)}>
+              {say("delegation.end")}
+            </Button>
+          </Group>
+        ))}
+      </SteadyRows>
       {give && (
         <Form action={add} isReady={isReady}>
           <Group align="flex-end" gap="sm">

@@ -4,6 +4,7 @@ import type { TaughtNamesView } from "#features/jobs/routes/senders.ts";
 import { useAction } from "./actions.ts";
 import { useWords } from "./languages/words.tsx";
 import { Hint, ProblemNotice } from "./layout/states.tsx";
+import { SteadyRows } from "./layout/steady-rows.tsx";
 
 interface Props extends TaughtNamesView {
   /** Absent for somebody who may only look. */
@@ -15,24 +16,26 @@ export function TaughtNames({ names, forget }: Props) {
   const removal = useAction(async (id: string) => forget?.(id));
   return (
     <Stack gap="sm">
-      {names.map(({ id, named, at, state }) => (
-        <Group key={id} role="group" aria-label={named} justify="space-between" wrap="nowrap">
-          <div className="wraps">
-            <Text dir="auto">{named || "–"}</Text>
-            <Hint>{[when(at), say(`sender.names.state.${state}`)].join(" · ")}</Hint>
-          </div>
-          {forget && (
-            <Button
-              variant="default"
-              flex="none"
-              loading={removal.isPending}
-              onClick={() => removal.mutate(id)}
-            >
-              {say("sender.names.forget")}
-            </Button>
-          )}
-        </Group>
-      ))}
+      <SteadyRows>
+        {names.map(({ id, named, at, state }) => (
+          <Group key={id} role="group" aria-label={named} justify="space-between" wrap="nowrap">
+            <div className="wraps">
+              <Text dir="auto">{named || "–"}</Text>
+              <Hint>{[when(at), say(`sender.names.state.${state}`)].join(" · ")}</Hint>
+            </div>
+            {forget && (
+              <Button
+                variant="default"
+                flex="none"
+                loading={removal.isPending}
+                onClick={() => removal.mutate(id)}
+              >
+                {say("sender.names.forget")}
+              </Button>
+            )}
+          </Group>
+        ))}
+      </SteadyRows>
       <ProblemNotice error={removal.error} />
     </Stack>
   );

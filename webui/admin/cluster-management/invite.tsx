@@ -7,6 +7,7 @@ import type { Answer } from "#shared/api.ts";
 import { downloadCsv } from "#shared/download.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { toCsv } from "#shared/tables/csv.ts";
 import { toFileName } from "#words/file-name.ts";
@@ -45,28 +46,30 @@ export function InvitationsPanel({ prepare }: { readonly prepare: (() => Promise
       {upload.data && <CreatedInvitations invited={upload.data} />}
       <UnusedInput unused={upload.data?.unused} />
       <RefusedRows rows={upload.data?.refused ?? []} />
-      {data?.boxes.map(({ name, place, site, until }) => (
-        <Group key={name} justify="space-between" wrap="nowrap">
-          <div>
-            <Text fw={550}>{name}</Text>
-            <Hint>
-              {[place, site, say("boxes.invite.expected", { until: date(until) })]
-                .filter((part) => part !== undefined)
-                .join(" · ")}
-            </Hint>
-          </div>
-          <Button
-            variant="subtle"
-            color="red"
-            flex="none"
-            size="compact-sm"
-            loading={revoke.isPending && revoke.variables === name}
-            onClick={() => revoke.mutate(name)}
-          >
-            {say("boxes.invite.end")}
-          </Button>
-        </Group>
-      ))}
+      <SteadyRows>
+        {data?.boxes.map(({ name, place, site, until }) => (
+          <Group key={name} justify="space-between" wrap="nowrap">
+            <div>
+              <Text fw={550}>{name}</Text>
+              <Hint>
+                {[place, site, say("boxes.invite.expected", { until: date(until) })]
+                  .filter((part) => part !== undefined)
+                  .join(" · ")}
+              </Hint>
+            </div>
+            <Button
+              variant="subtle"
+              color="red"
+              flex="none"
+              size="compact-sm"
+              loading={revoke.isPending && revoke.variables === name}
+              onClick={() => revoke.mutate(name)}
+            >
+              {say("boxes.invite.end")}
+            </Button>
+          </Group>
+        ))}
+      </SteadyRows>
     </Section>
   );
 }

@@ -9,6 +9,7 @@ import { useContext, useState } from "react";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, Pending, PendingPage } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { pagesOfObstacles } from "#words/printing/obstacle-pages.ts";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
@@ -49,11 +50,11 @@ export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
       {!tasks && <PendingPage error={error} height={120} />}
       {tasks?.length === 0 && <Text c="dimmed">{say("home.nothing")}</Text>}
       {tasks && tasks.length > 0 && (
-        <ul className={classes.tasks} aria-label={say("admin.home.needs")}>
+        <SteadyRows as="ul" className={classes.tasks} aria-label={say("admin.home.needs")}>
           {(showsAll ? tasks : tasks.slice(0, shownAtFirst)).map((task) => (
             <Task key={keyOf(task)} task={task} />
           ))}
-        </ul>
+        </SteadyRows>
       )}
       {showsAll && tasks && total > tasks.length && (
         <Hint>{say("home.beyond", { shown: count(tasks.length), total: count(total) })}</Hint>
@@ -241,11 +242,11 @@ function SimilarFindings({ task: { finding } }: TaskOf<"finding">) {
   const tasks = data.tasks.filter((task) => task.kind === "finding" && task.finding.level === finding.level);
   return (
     <>
-      <ul className={classes.tasks}>
+      <SteadyRows as="ul" className={classes.tasks}>
         {tasks.slice(0, limit).map((task) => (
           <Task key={keyOf(task)} task={task} />
         ))}
-      </ul>
+      </SteadyRows>
       {tasks.length > limit && (
         <Button variant="default" size="xs" onClick={() => setLimit(limit + findingsPerPage)}>
           {say("page.more")}

@@ -8,6 +8,7 @@ import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
@@ -27,9 +28,11 @@ export function ApprovalsPage() {
       <PageHead hint={say("approval.hint")} />
       <Stack>
         {data?.acts.length === 0 && <Text c="dimmed">{say("approval.none")}</Text>}
-        {data?.acts.map((act) => (
-          <ApprovalRequest key={act.id} act={act} />
-        ))}
+        <SteadyRows>
+          {data?.acts.map((act) => (
+            <ApprovalRequest key={act.id} act={act} />
+          ))}
+        </SteadyRows>
       </Stack>
     </>
   );

@@ -8,6 +8,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { ifFieldsAreReadable } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { describePastImport } from "#words/past-import.ts";
@@ -118,25 +119,27 @@ export function PastImports({ ofUnits = false }: { readonly ofUnits?: boolean })
     <Stack gap="xs" component="section" aria-label={say("import.past")}>
       <Text fw={550}>{say("import.past")}</Text>
       {pins > 0 && <Text role="status">{say("import.pins", { n: pins })}</Text>}
-      {imports.map(({ id, at, credit, partial, ...counts }) => (
-        <Group key={id} justify="space-between" wrap="nowrap">
-          <div>
-            <RelativeTime at={at} />
-            <Text size="sm">
-              {describePastImport(say, counts)}
-              {credit !== undefined && ` · ${say("import.past.credit", { amount: money(credit) })}`}
-              {partial && ` · ${say("import.past.partial")}`}
-            </Text>
-          </div>
-          <Button
-            variant="default"
-            disabled={isPending}
-            onClick={() => ask({ id, ofPeople: counts.units === undefined && !counts.money })}
-          >
-            {say("page.undo")}
-          </Button>
-        </Group>
-      ))}
+      <SteadyRows>
+        {imports.map(({ id, at, credit, partial, ...counts }) => (
+          <Group key={id} justify="space-between" wrap="nowrap">
+            <div>
+              <RelativeTime at={at} />
+              <Text size="sm">
+                {describePastImport(say, counts)}
+                {credit !== undefined && ` · ${say("import.past.credit", { amount: money(credit) })}`}
+                {partial && ` · ${say("import.past.partial")}`}
+              </Text>
+            </div>
+            <Button
+              variant="default"
+              disabled={isPending}
+              onClick={() => ask({ id, ofPeople: counts.units === undefined && !counts.money })}
+            >
+              {say("page.undo")}
+            </Button>
+          </Group>
+        ))}
+      </SteadyRows>
       {elsewhere.map(({ box, n, origin }) => (
         <Text key={box} size="sm">
           {n === undefined ? say("import.past.silent", { box }) : say("import.past.elsewhere", { box, n })}{" "}

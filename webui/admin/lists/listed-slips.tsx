@@ -33,6 +33,7 @@ export function ListedSlips({
               variant="subtle"
               color="gray"
               aria-label={say(`import.slips.${way}`)}
+              data-repeats
               onClick={() => setTurns(turns + step)}
             >
               <Icon size={16} aria-hidden />

@@ -10,6 +10,7 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import classes from "#shared/tables/table.module.css";
@@ -51,7 +52,7 @@ export function PaymentFindings() {
         <Stack gap="xs">
           <Title order={2} size="h4">{`${say("payments.findings")} (${data.total})`}</Title>
           <Table className={classes.frame} aria-label={say("payments.findings")}>
-            <Table.Tbody>
+            <SteadyRows as="tbody">
               {data.findings.map((finding) => (
                 <Table.Tr key={finding.id}>
                   <Table.Td>
@@ -68,7 +69,7 @@ export function PaymentFindings() {
                   </Table.Td>
                 </Table.Tr>
               ))}
-            </Table.Tbody>
+            </SteadyRows>
           </Table>
         </Stack>
       )}

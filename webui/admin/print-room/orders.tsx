@@ -7,6 +7,7 @@ import { SearchField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
@@ -108,15 +109,19 @@ function Board({ orders }: { readonly orders: readonly OrderView[] }) {
             <h2>
               {say(`orders.column.${state}`)} <Count value={listed.length} />
             </h2>
-            {listed.map((order) => (
-              <OrderCard key={order.id} order={order} />
-            ))}
+            <SteadyRows>
+              {listed.map((order) => (
+                <OrderCard key={order.id} order={order} />
+              ))}
+            </SteadyRows>
             {lowerStage && lower.length > 0 && (
               <p className={classes.quiet}>{say(`orders.column.${lowerStage}`)}</p>
             )}
-            {lower.map((order) => (
-              <OrderCard key={order.id} order={order} />
-            ))}
+            <SteadyRows>
+              {lower.map((order) => (
+                <OrderCard key={order.id} order={order} />
+              ))}
+            </SteadyRows>
           </section>
         );
       })}

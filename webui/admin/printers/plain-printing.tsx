@@ -5,6 +5,7 @@ import type { PlainPrintingView } from "#features/jobs/routes/encryption.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -38,23 +39,27 @@ export function PlainPrinting() {
           {toButton(named, "allow")}
         </DeviceLine>
       )}
-      {refused.map(({ address, lastAt }) => (
-        <DeviceLine key={address} address={address} sentence={say("plain.refused", { at: when(lastAt) })}>
-          {toButton(address, "allow")}
-          {toButton(address, "ignore")}
-        </DeviceLine>
-      ))}
+      <SteadyRows>
+        {refused.map(({ address, lastAt }) => (
+          <DeviceLine key={address} address={address} sentence={say("plain.refused", { at: when(lastAt) })}>
+            {toButton(address, "allow")}
+            {toButton(address, "ignore")}
+          </DeviceLine>
+        ))}
+      </SteadyRows>
       {allowed.length > 0 && (
         <Stack gap="xs" mah={360} style={{ overflow: "auto" }}>
-          {allowed.map(({ address, allowedAt }) => (
-            <DeviceLine
-              key={address}
-              address={address}
-              sentence={say("plain.allowed", { at: when(allowedAt) })}
-            >
-              {toButton(address, "remove")}
-            </DeviceLine>
-          ))}
+          <SteadyRows>
+            {allowed.map(({ address, allowedAt }) => (
+              <DeviceLine
+                key={address}
+                address={address}
+                sentence={say("plain.allowed", { at: when(allowedAt) })}
+              >
+                {toButton(address, "remove")}
+              </DeviceLine>
+            ))}
+          </SteadyRows>
         </Stack>
       )}
       <ProblemNotice error={allow.error ?? remove.error} />

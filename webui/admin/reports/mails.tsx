@@ -10,6 +10,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { mailedRoles, mailSpans } from "#words/choices.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
@@ -52,9 +53,11 @@ export function ScheduledMailsPage() {
               <SettingLink after="report.mail.set-up" />
             </Text>
           )}
-          {data.mails.map((mail) => (
-            <MailLine key={mail.id} mail={mail} />
-          ))}
+          <SteadyRows>
+            {data.mails.map((mail) => (
+              <MailLine key={mail.id} mail={mail} />
+            ))}
+          </SteadyRows>
           {data.ready && (
             <Section title={say("report.mail.title")}>
               <MailForm />

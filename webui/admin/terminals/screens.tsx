@@ -7,6 +7,7 @@ import { ActionButton } from "#shared/buttons.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import Code from "#shared/qr-code.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
@@ -33,22 +34,24 @@ export function TerminalScreens({ terminal }: Props) {
       <Hint>{say("admin.screens.hint")}</Hint>
       {!data && <Skeleton h={40} />}
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
-      {data?.screens.map(({ id, createdAt, unencrypted, undecided }) => (
-        <Group key={id} justify="space-between" wrap="nowrap">
-          <div>
-            <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
-            {hasTls && unencrypted && <Hint>{say("admin.screens.plain")}</Hint>}
-            {hasTls && undecided && (
-              <Button variant="default" size="xs" mt="xs" onClick={() => allow.mutate(id)}>
-                {say("admin.screens.allow")}
-              </Button>
-            )}
-          </div>
-          <Button variant="default" size="xs" flex="none" onClick={() => unbind.mutate(id)}>
-            {say("admin.screens.unbind")}
-          </Button>
-        </Group>
-      ))}
+      <SteadyRows>
+        {data?.screens.map(({ id, createdAt, unencrypted, undecided }) => (
+          <Group key={id} justify="space-between" wrap="nowrap">
+            <div>
+              <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
+              {hasTls && unencrypted && <Hint>{say("admin.screens.plain")}</Hint>}
+              {hasTls && undecided && (
+                <Button variant="default" size="xs" mt="xs" onClick={() => allow.mutate(id)}>
+                  {say("admin.screens.allow")}
+                </Button>
+              )}
+            </div>
+            <Button variant="default" size="xs" flex="none" onClick={() => unbind.mutate(id)}>
+              {say("admin.screens.unbind")}
+            </Button>
+          </Group>
+        ))}
+      </SteadyRows>
       {bind.data && (
         <Alert color="teal" title={say("admin.screens.address")} role="status">
           <Stack gap="xs">

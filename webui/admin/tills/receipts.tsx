@@ -10,6 +10,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { formatPercent, formatTime, roundToCoin } from "#words/format.ts";
@@ -59,16 +60,18 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
     <Section title={say("till.receipts")}>
       {till.receipts.length === 0 && <Text c="dimmed">{say("till.receipts.none")}</Text>}
       <div>
-        {(searchResult.data?.receipts ?? till.receipts.slice(0, maxShown)).map((receipt) => (
-          <ReceiptRow
-            key={receipt.id}
-            receipt={receipt}
-            give={() => issue.mutate(receipt.id)}
-            mail={receipt.email && isMailOn ? () => mail.mutate(receipt.id) : undefined}
-            move={receipt.undo || mayCorrect(receipt) ? () => setReceiptToMove(receipt) : undefined}
-            undo={receipt.undo || mayCorrect(receipt) ? () => setReceiptToReverse(receipt) : undefined}
-          />
-        ))}
+        <SteadyRows>
+          {(searchResult.data?.receipts ?? till.receipts.slice(0, maxShown)).map((receipt) => (
+            <ReceiptRow
+              key={receipt.id}
+              receipt={receipt}
+              give={() => issue.mutate(receipt.id)}
+              mail={receipt.email && isMailOn ? () => mail.mutate(receipt.id) : undefined}
+              move={receipt.undo || mayCorrect(receipt) ? () => setReceiptToMove(receipt) : undefined}
+              undo={receipt.undo || mayCorrect(receipt) ? () => setReceiptToReverse(receipt) : undefined}
+            />
+          ))}
+        </SteadyRows>
       </div>
       {(till.ever.receipts > maxShown || searchedNumber !== "") && (
         <ReceiptSearch key={searchedNumber} number={searchedNumber} seek={setSearchedNumber} />

@@ -273,6 +273,7 @@ function RightCell({ label, tick, shown, change }: RightCellProps) {
       aria-label={`${label} : ${word}`}
       title={word}
       style={{ opacity: tick === undefined || tick !== shown ? 0.45 : 1 }}
+      data-repeats
       onClick={() => change(nextTicks[markOf(tick)])}
     >
       <RightMark tick={mark} />

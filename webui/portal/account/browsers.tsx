@@ -3,6 +3,7 @@ import { Button, Group, Text } from "@mantine/core";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 
@@ -16,21 +17,23 @@ export function SignedInBrowsers() {
   );
   return (
     <CollapsibleSection title={say("portal.mine.browsers")}>
-      {data?.browsers.map(({ id, address, agent, createdAt, current }) => (
-        <Group key={id} className="gives-way">
-          <div>
-            <Text lineClamp={1}>{describeUserAgent(agent) || address}</Text>
-            <Hint>{`${address} · ${when(createdAt)}`}</Hint>
-          </div>
-          {current ? (
-            <Hint>{say("portal.mine.browsers.this")}</Hint>
-          ) : (
-            <Button variant="default" flex="none" onClick={() => mutate(id)}>
-              {say("portal.mine.browsers.out")}
-            </Button>
-          )}
-        </Group>
-      ))}
+      <SteadyRows>
+        {data?.browsers.map(({ id, address, agent, createdAt, current }) => (
+          <Group key={id} className="gives-way">
+            <div>
+              <Text lineClamp={1}>{describeUserAgent(agent) || address}</Text>
+              <Hint>{`${address} · ${when(createdAt)}`}</Hint>
+            </div>
+            {current ? (
+              <Hint>{say("portal.mine.browsers.this")}</Hint>
+            ) : (
+              <Button variant="default" flex="none" onClick={() => mutate(id)}>
+                {say("portal.mine.browsers.out")}
+              </Button>
+            )}
+          </Group>
+        ))}
+      </SteadyRows>
       <ProblemNotice error={error} />
     </CollapsibleSection>
   );

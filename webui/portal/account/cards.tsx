@@ -10,6 +10,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { maxLengthOf, minLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
@@ -60,9 +61,11 @@ export function MyCards() {
   return (
     <CollapsibleSection title={say("portal.cards")}>
       <Hint>{say(data?.cards.length === 0 ? "portal.cards.none" : "portal.cards.hint")}</Hint>
-      {data?.cards.map((card) => (
-        <CardRow key={card.id} card={card} remove={() => changeCards.mutate({ remove: card.id })} />
-      ))}
+      <SteadyRows>
+        {data?.cards.map((card) => (
+          <CardRow key={card.id} card={card} remove={() => changeCards.mutate({ remove: card.id })} />
+        ))}
+      </SteadyRows>
       <Form
         action={changeCards}
         isReady={number.trim().length >= minLengthOf("POST /api/v1/me/cards", "number")}

@@ -10,6 +10,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { smallWindowPath, smallWindowSize } from "#shared/live.ts";
 import { useApi } from "#shared/queries.ts";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
@@ -162,17 +163,19 @@ function RegisteredDevices({ addresses }: Pick<MyAddressesView, "addresses">) {
       <Title order={2} size="h5">
         {say("adding.devices")}
       </Title>
-      {addresses.map(({ id, queue, device, createdAt }) => (
-        <Group key={id} justify="space-between" wrap="nowrap">
-          <div style={{ minWidth: 0 }}>
-            <Text lineClamp={1}>{device ?? say("adding.office")}</Text>
-            <Hint>{`${queue} · ${when(createdAt)}`}</Hint>
-          </div>
-          <Button variant="subtle" flex="none" onClick={() => mutate(id)}>
-            {say("adding.remove")}
-          </Button>
-        </Group>
-      ))}
+      <SteadyRows>
+        {addresses.map(({ id, queue, device, createdAt }) => (
+          <Group key={id} justify="space-between" wrap="nowrap">
+            <div style={{ minWidth: 0 }}>
+              <Text lineClamp={1}>{device ?? say("adding.office")}</Text>
+              <Hint>{`${queue} · ${when(createdAt)}`}</Hint>
+            </div>
+            <Button variant="subtle" flex="none" onClick={() => mutate(id)}>
+              {say("adding.remove")}
+            </Button>
+          </Group>
+        ))}
+      </SteadyRows>
       <ProblemNotice error={error} />
     </Stack>
   );

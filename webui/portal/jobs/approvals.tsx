@@ -7,6 +7,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { sanitizeName } from "#shared/names.ts";
 import { refreshMs, useApi } from "#shared/queries.ts";
@@ -54,9 +55,11 @@ export function ApprovalsPage() {
       </Title>
       {!data && <Skeleton h={220} />}
       {data?.requests.length === 0 && <Text c="dimmed">{say("print-approval.none")}</Text>}
-      {data?.requests.map((request) => (
-        <RequestCard key={`${request.job} ${request.number}`} request={request} />
-      ))}
+      <SteadyRows>
+        {data?.requests.map((request) => (
+          <RequestCard key={`${request.job} ${request.number}`} request={request} />
+        ))}
+      </SteadyRows>
     </Stack>
   );
 }

@@ -1,6 +1,7 @@
 // Lists other people's jobs that the user may print by delegation, grouped by owner.
 import { Text } from "@mantine/core";
 import { useWords } from "#shared/languages/words.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
@@ -26,16 +27,18 @@ export function SharedJobs({ alone }: { readonly alone: boolean }) {
     <>
       {alone && data && <PrinterChoice jobs={data.jobs} />}
       <JobSearch list={data} pages={pages} />
-      {data?.jobs.map((job, index) => (
-        <div key={job.id}>
-          {data.jobs[index - 1]?.owner !== job.owner && (
-            <Text component="h2" fw={600} mb="xs" dir="auto">
-              {say("delegation.jobs", { name: job.owner })}
-            </Text>
-          )}
-          <JobCard job={job} fixed />
-        </div>
-      ))}
+      <SteadyRows>
+        {data?.jobs.map((job, index) => (
+          <div key={job.id}>
+            {data.jobs[index - 1]?.owner !== job.owner && (
+              <Text component="h2" fw={600} mb="xs" dir="auto">
+                {say("delegation.jobs", { name: job.owner })}
+              </Text>
+            )}
+            <JobCard job={job} fixed />
+          </div>
+        ))}
+      </SteadyRows>
       <MoreJobs list={data} pages={pages} />
     </>
   );

@@ -45,7 +45,7 @@ function Sides({ job, printer }: Props) {
 }
 
 const TurnKey = ({ icon: Icon, label, act, disabled }: TurnKeyProps) => (
-  <ActionIcon variant="default" size={44} aria-label={label} disabled={disabled} onClick={act}>
+  <ActionIcon variant="default" size={44} aria-label={label} disabled={disabled} onClick={act} data-repeats>
     <Icon aria-hidden />
   </ActionIcon>
 );

@@ -10,6 +10,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { formatRecent } from "#words/recent.ts";
 import { findObstacle } from "../devices/this-device.ts";
@@ -22,7 +23,7 @@ export function UnclaimedJobs() {
   const { data, dataUpdatedAt, refetch } = useApi("GET /api/v1/me/unclaimed");
   const [declined, decline] = useDeclinedJobs();
   const offered = data?.jobs.filter(({ id }) => !declined.includes(id)) ?? [];
-  return offered.map(({ id, createdAt, until, impressions: n, needsWord }) => {
+  const cards = offered.map(({ id, createdAt, until, impressions: n, needsWord }) => {
     // This device's clock may be wrong, and the box's decides.
     const now = Math.min(Math.max(dataUpdatedAt, createdAt + 1), until - 1);
     const at = formatRecent(language, createdAt, now);
@@ -39,6 +40,7 @@ export function UnclaimedJobs() {
       </Question>
     );
   });
+  return <SteadyRows>{cards}</SteadyRows>;
 }
 
 function ClaimButton({ job }: { readonly job: string }) {

@@ -7,6 +7,7 @@ import type { MeView } from "#features/people/routes/me.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { refreshMs, useApi } from "#shared/queries.ts";
 import { DeletableJob, useDeleteJobs } from "../removable.tsx";
 import { type FilePicker, UploadButton, useFilePicker } from "../upload/upload-button.tsx";
@@ -111,15 +112,18 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
         />
       )}
       <ProblemNotice error={deletion.error} />
-      {data?.jobs.map((job) => (
-        <DeletableJob
-          key={job.id}
-          job={job}
-          {...(choosable.length > 1 && choosable.includes(job)
-            ? { chosen: { is: selectedIds.has(job.id), set: (is: boolean) => choose(job.id, is) } }
-            : {})}
-        />
-      ))}
+      <SteadyRows>
+        {data?.jobs.map((job) => (
+          <Stack key={job.id} gap="sm">
+            <DeletableJob
+              job={job}
+              {...(choosable.length > 1 && choosable.includes(job)
+                ? { chosen: { is: selectedIds.has(job.id), set: (is: boolean) => choose(job.id, is) } }
+                : {})}
+            />
+          </Stack>
+        ))}
+      </SteadyRows>
       <MoreJobs list={data} pages={pages} />
       {data && <DeviceAdvice jobs={data.jobs} />}
       <SharedJobs alone={data?.jobs.length === 0} />

@@ -170,7 +170,7 @@ function CopiesRow({ job }: Pick<Props, "job">) {
     <>
       <div className={classes.row}>
         {say("visit.copies")}
-        <div className={classes.stepper}>
+        <div className={classes.stepper} data-repeats>
           <ActionIcon
             variant="subtle"
             size={44}

@@ -10,6 +10,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { PageSpinner, ProblemNotice, SuccessAlert, UnreachableNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
 import {
@@ -66,14 +67,16 @@ function VisitDocuments() {
       <WithheldJob />
       <UploadCards />
       {!data && <Skeleton h={96} />}
-      {waiting.map((job) => (
-        <VisitDocument
-          key={job.id}
-          job={job}
-          priced={visit?.documents.find(({ id }) => id === job.id)}
-          printer={visit?.bill.printer}
-        />
-      ))}
+      <SteadyRows>
+        {waiting.map((job) => (
+          <VisitDocument
+            key={job.id}
+            job={job}
+            priced={visit?.documents.find(({ id }) => id === job.id)}
+            printer={visit?.bill.printer}
+          />
+        ))}
+      </SteadyRows>
       {data && (
         <LeftoverCredit credit={waiting.length > 0 ? 0 : (me?.credit ?? 0)} isAside={waiting.length > 0} />
       )}

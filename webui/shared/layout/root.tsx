@@ -7,6 +7,7 @@ import { MutationCache, QueryCache, QueryClient, QueryClientProvider } from "@ta
 import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { Problem, setRequestLanguage, UnreachableError } from "../api.ts";
+import { ignoreSecondClicks } from "../double-clicks.ts";
 import { establishmentQuery } from "../establishment-query.ts";
 import { trackCatalogueLoading } from "../languages/catalogues.ts";
 import type { App } from "../languages/page-language.ts";
@@ -75,6 +76,8 @@ export async function renderApp(
   prefetch: (client: QueryClient) => Promise<unknown>,
   { isLazy = false } = {},
 ): Promise<void> {
+  // Most keys of the screen beside a printer are meant to be pressed in quick succession.
+  if (app !== "kiosk") ignoreSecondClicks();
   const language = findLanguage(app, undefined);
   setRequestLanguage(language);
   // The screen beside a printer does not scroll.

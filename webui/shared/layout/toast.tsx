@@ -1,9 +1,10 @@
 // Toast that reports an action and offers its undo, used instead of asking for confirmation beforehand.
 import { CloseButton } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { type Toast, ToastContext } from "../actions.ts";
 import { useWords } from "../languages/words.tsx";
+import { useSingleMutation } from "../single-mutation.ts";
 import { ProblemNotice } from "./states.tsx";
 import classes from "./toast.module.css";
 
@@ -40,7 +41,7 @@ function publishHeight(bar: HTMLDivElement): () => void {
 function ToastBar({ toast, close }: { readonly toast: Toast; readonly close: () => void }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const { mutate, error, isIdle, isPending } = useMutation({
+  const { mutate, error, isIdle, isPending } = useSingleMutation({
     mutationKey: [undoKey],
     mutationFn: async () => toast.undo?.(),
     onSuccess: close,

@@ -12,6 +12,7 @@ import { callApi } from "../api.ts";
 import { Form, SubmitButton, TextField } from "../forms/form.tsx";
 import { useWords, useZone } from "../languages/words.tsx";
 import { Hint, ProblemNotice } from "../layout/states.tsx";
+import { SteadyRows } from "../layout/steady-rows.tsx";
 import { maxLengthOf } from "../limits.ts";
 import { PeriodPicker, usePeriodChoice } from "../period-picker.tsx";
 import { useApi } from "../queries.ts";
@@ -198,33 +199,35 @@ export function BudgetMembers({
         />
       )}
       {members.length === 0 && <Text size="sm">{say(found ? "table.none" : "budget.members.none")}</Text>}
-      {shown.map(({ login, name, share }) => (
-        <Line
-          key={login}
-          label={name}
-          note={[
-            name !== login && login,
-            share && say("budget.share.left", { left: money(share.left), amount: money(share.amount) }),
-          ]
-            .filter(Boolean)
-            .join(" · ")}
-          value={
-            mayChangeMembers && (
-              <ActionIcon
-                variant="subtle"
-                color="gray"
-                size={40}
-                aria-label={say("budget.member.remove", { name })}
-                title={say("budget.member.remove", { name })}
-                disabled={ask.isPending || remove.isPending}
-                onClick={() => ask.mutate({ login, name })}
-              >
-                <IconX size={18} aria-hidden />
-              </ActionIcon>
-            )
-          }
-        />
-      ))}
+      <SteadyRows>
+        {shown.map(({ login, name, share }) => (
+          <Line
+            key={login}
+            label={name}
+            note={[
+              name !== login && login,
+              share && say("budget.share.left", { left: money(share.left), amount: money(share.amount) }),
+            ]
+              .filter(Boolean)
+              .join(" · ")}
+            value={
+              mayChangeMembers && (
+                <ActionIcon
+                  variant="subtle"
+                  color="gray"
+                  size={40}
+                  aria-label={say("budget.member.remove", { name })}
+                  title={say("budget.member.remove", { name })}
+                  disabled={ask.isPending || remove.isPending}
+                  onClick={() => ask.mutate({ login, name })}
+                >
+                  <IconX size={18} aria-hidden />
+                </ActionIcon>
+              )
+            }
+          />
+        ))}
+      </SteadyRows>
       {shown.length < members.length ? (
         <Button variant="default" mx="auto" onClick={() => setShowsAll(true)}>
           {say("page.more")}

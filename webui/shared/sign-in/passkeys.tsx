@@ -9,6 +9,7 @@ import { ActionButton } from "../buttons.tsx";
 import { Form, SubmitButton, TextField } from "../forms/form.tsx";
 import { useWords } from "../languages/words.tsx";
 import { Hint, ProblemNotice } from "../layout/states.tsx";
+import { SteadyRows } from "../layout/steady-rows.tsx";
 import { maxLengthOf } from "../limits.ts";
 import { PasskeyProblem, usePasskeys } from "./passkey-button.tsx";
 import { createPasskey } from "./webauthn.ts";
@@ -38,14 +39,16 @@ export function Passkeys({ keepsLast, changed }: PasskeysProps) {
         <Text fw={650}>{say("factor.passkeys")}</Text>
         <Hint>{available ? say("factor.passkey.hint") : whyNot}</Hint>
       </div>
-      {passkeys.map((passkey) => (
-        <PasskeyRow
-          key={passkey.id}
-          passkey={passkey}
-          isKept={keepsLast && passkeys.length === 1}
-          changed={changed}
-        />
-      ))}
+      <SteadyRows>
+        {passkeys.map((passkey) => (
+          <PasskeyRow
+            key={passkey.id}
+            passkey={passkey}
+            isKept={keepsLast && passkeys.length === 1}
+            changed={changed}
+          />
+        ))}
+      </SteadyRows>
       {available && <NameForm initial="" action={say("factor.passkey.add")} save={add} />}
     </Stack>
   );

@@ -25,6 +25,7 @@ import { type HintedKey, useWords, type Words } from "../languages/words.tsx";
 import { EmptyState } from "../layout/empty.tsx";
 import { PageTitleContext } from "../layout/page-title.ts";
 import { Hint, LoadError } from "../layout/states.tsx";
+import { SteadyRows } from "../layout/steady-rows.tsx";
 import { type Column, completeColumn, type FullColumn } from "./columns.tsx";
 import { toCsv } from "./csv.ts";
 import { type Selection, SelectionBar } from "./selection-bar.tsx";
@@ -107,7 +108,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
             horizontalSpacing="clamp(6px, 0.7vw, 12px)"
           >
             <HeaderRow columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
-            <Table.Tbody>
+            <SteadyRows as="tbody">
               {(partial ? found : found.slice(0, limit)).map((row) => (
                 <TableRow
                   key={keyOf(row)}
@@ -125,7 +126,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
                   hasTicks={selection !== undefined}
                 />
               )}
-            </Table.Tbody>
+            </SteadyRows>
           </Table>
         </section>
       )}

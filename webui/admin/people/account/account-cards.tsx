@@ -13,6 +13,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { minLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 
@@ -42,18 +43,20 @@ export function CardsFact({ user }: { readonly user: UserView }) {
       startsOpen={search.get("edit") === "cards"}
       edit={(close) => (
         <Stack gap="xs">
-          {cards.map(({ id, ends = "", text }) => (
-            <Group key={id} gap="xs" wrap="nowrap">
-              <Text flex={1}>{text}</Text>
-              <ActionIcon
-                variant="subtle"
-                aria-label={ends ? say("admin.card.remove", { ends }) : say("admin.card.remove.unnamed")}
-                onClick={() => remove(id)}
-              >
-                <IconX size={16} aria-hidden />
-              </ActionIcon>
-            </Group>
-          ))}
+          <SteadyRows>
+            {cards.map(({ id, ends = "", text }) => (
+              <Group key={id} gap="xs" wrap="nowrap">
+                <Text flex={1}>{text}</Text>
+                <ActionIcon
+                  variant="subtle"
+                  aria-label={ends ? say("admin.card.remove", { ends }) : say("admin.card.remove.unnamed")}
+                  onClick={() => remove(id)}
+                >
+                  <IconX size={16} aria-hidden />
+                </ActionIcon>
+              </Group>
+            ))}
+          </SteadyRows>
           <ProblemNotice error={error} />
           <AddCardForm login={user.login} cards={user.cards} close={close} />
         </Stack>

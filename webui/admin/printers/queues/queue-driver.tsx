@@ -13,6 +13,7 @@ import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 
 const kinds = ["converted", "driver", "raw"] as const;
@@ -131,21 +132,23 @@ export function Overruns() {
       mb="md"
     >
       <Stack gap="xs">
-        {data.overruns.map(({ job, login, userName = login, printer, counted, reserved }) => {
-          const facts = { printer: printerName(printer), counted, reserved };
-          return (
-            <Group key={job} justify="space-between">
-              <Text flex="1 1 16rem">
-                {userName
-                  ? say("doctor.overrun", { ...facts, login: userName })
-                  : say("doctor.overrun-unowned", facts)}
-              </Text>
-              <Button variant="default" onClick={() => mutate(job)}>
-                {say("admin.overruns.clear")}
-              </Button>
-            </Group>
-          );
-        })}
+        <SteadyRows>
+          {data.overruns.map(({ job, login, userName = login, printer, counted, reserved }) => {
+            const facts = { printer: printerName(printer), counted, reserved };
+            return (
+              <Group key={job} justify="space-between">
+                <Text flex="1 1 16rem">
+                  {userName
+                    ? say("doctor.overrun", { ...facts, login: userName })
+                    : say("doctor.overrun-unowned", facts)}
+                </Text>
+                <Button variant="default" onClick={() => mutate(job)}>
+                  {say("admin.overruns.clear")}
+                </Button>
+              </Group>
+            );
+          })}
+        </SteadyRows>
         <Text size="sm">{say("admin.overruns.hint")}</Text>
         <ProblemNotice error={error} />
       </Stack>

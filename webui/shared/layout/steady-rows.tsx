@@ -1,0 +1,55 @@
+// Keeps the rows of a list in their places while the pointer is on it, so that a click hits the row that was aimed at.
+// Meanwhile a row that goes leaves a gap, and a new one comes last.
+import {
+  Children,
+  type HTMLAttributes,
+  type PointerEvent,
+  type ReactElement,
+  type ReactNode,
+  useLayoutEffect,
+  useState,
+} from "react";
+import { freeScrollRoom, type Hold, holdRows, listRows } from "./row-hold.ts";
+
+const gaps = { div: "div", tbody: "tr", ul: "li" } as const;
+
+interface Props extends HTMLAttributes<HTMLElement> {
+  /** A `div` has no box of its own, so that its parent lays out the rows. */
+  readonly as?: keyof typeof gaps;
+  /** The rows. Each has a key, and renders exactly one element. */
+  readonly children: ReactNode;
+}
+
+export function SteadyRows({ as: List = "div", children, ...props }: Props) {
+  const [hold, setHold] = useState<Hold & { readonly keys: readonly ReactElement["key"][] }>();
+  const unplaced = new Map((Children.toArray(children) as ReactElement[]).map((row) => [row.key, row]));
+  // Without any of the held rows, this is another list.
+  if (hold && !hold.keys.some((key) => unplaced.has(key))) setHold(undefined);
+  const Gap = gaps[List];
+  const placed = (hold?.keys ?? []).map((key) => {
+    const row = unplaced.get(key);
+    unplaced.delete(key);
+    return row ?? <Gap key={key} aria-hidden />;
+  });
+  const shown = [...placed, ...unplaced.values()];
+  useLayoutEffect(() => hold && holdRows(hold, () => setHold(undefined)), [hold]);
+  useLayoutEffect(() => freeScrollRoom, []);
+  const begin = ({ currentTarget: list, nativeEvent: event }: PointerEvent<HTMLElement>): void => {
+    if ((event.pointerType === "touch") !== (event.type === "pointerdown") || unplaced.size === 0) return;
+    // React also passes on the events of a row's drawer, which lies outside the list.
+    if (!list.contains(event.target as Node) || list.children.length !== shown.length) return;
+    const heights = listRows(list).map((row) => row.getBoundingClientRect().height);
+    setHold({ list, event, heights, keys: shown.map(({ key }) => key) });
+  };
+  if (List === "div" && shown.length === 0) return null;
+  return (
+    <List
+      {...props}
+      style={List === "div" ? { display: "contents" } : {}}
+      onPointerMove={begin}
+      onPointerDown={begin}
+    >
+      {shown}
+    </List>
+  );
+}
