@@ -1,5 +1,6 @@
 // Undoes what an operator booked on an account by mistake, so that it leaves the takings and the VAT too.
 
+import { listStoredActionIds } from "#books/personal-data/personal-fields.ts";
 import type { Core } from "#core.ts";
 import { type Actor, callerNameOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
@@ -13,7 +14,7 @@ import {
   undoIdOf,
   userAccount,
 } from "#domain/ids.ts";
-import type { MoneyRow } from "#domain/money/ledger.ts";
+import { isMoneyRow, type MoneyRow } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { canTakeBack, findUndoneRows, isCorrectedSince, mirrorRow } from "#domain/money/take-back.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -42,7 +43,13 @@ export async function takeBackTopUps(
   let spent = 0;
   const takeBack = async (user: UserId, payment: CommandId): Promise<Refusal | undefined> => {
     const reversal = { by, id: undoIdOf(payment), user, reason };
-    const outcome = await accounting.execute({ name: "take-back-top-up", payment, ...reversal });
+    const paid = listStoredActionIds(payment)
+      .map((stored) => core.books.entry(rowId(stored, 0))?.row)
+      .find((each) => each !== undefined);
+    const outcome =
+      paid && isMoneyRow(paid) && paid.till
+        ? await takeBackRow(core, { by, user, reason }, paid.id)
+        : await accounting.execute({ name: "take-back-top-up", payment, ...reversal });
     if (isRefusal(outcome)) return outcome;
     spent += outcome.spent ?? 0;
     return undefined;

@@ -51,6 +51,8 @@ export async function measureUserAct(
   typed: UserAct,
 ): Promise<ActSize | undefined> {
   const action = withStoredDepartment(core, typed);
+  // Money that is in a till must be on its books at once.
+  if ("till" in action) return undefined;
   if ("amount" in action) return creditSize(action.amount, users.length);
   if (action.act === "limit" && !action.limited)
     return { kind: "unlimited", people: users.length, unlimited: true };
@@ -78,8 +80,8 @@ async function actOnUser(
   if (action.act === "close") return user.closed ? user : closeUser(core.accounting, user, by, action.reason);
   if (user.closed) return refuse("account-closed");
   if (action.act === "top-up" || action.act === "adjust") {
-    const { act: name, amount, reason } = action;
-    const booking = { by, id, user: user.id, amount, reason };
+    const { act: name, ...terms } = action;
+    const booking = { by, id, user: user.id, ...terms };
     const tooSmall = name === "top-up" ? checkNewCredit(core, booking) : undefined;
     return tooSmall ?? accounting.execute({ name, ...booking });
   }

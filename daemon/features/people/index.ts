@@ -25,7 +25,7 @@ export { measureLinks } from "./nested-groups.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
 export { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
-export { giveRestAsVoucher, listVouchers, maxVisitRows } from "./visit-voucher.ts";
+export { giveRestAsVoucher, listVouchers, maxVisitRows, sumPaid } from "./visit-voucher.ts";
 export { findVisitorByCode, type Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {

@@ -1,11 +1,12 @@
-// What a visitor has to pay. The visitor's page and the cash desk both show this bill, and it comes from the
-// same trial of the releases as a terminal's prices.
+// What a visitor, or anybody at the cash desk, has to pay. The visitor's page and the desk both show this bill, and it
+// comes from the same trial of the releases as a terminal's prices.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { isPayable, listPricedJobs, sumPrintable } from "#domain/jobs/charges/joint-price.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { Job } from "#domain/jobs/job.ts";
+import { type Explanation, isQuestion } from "#domain/jobs/release-step.ts";
 import type { User } from "#domain/people/user.ts";
 import { listVisitorPrinters } from "#domain/people/visit.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -100,10 +101,22 @@ const listHeldJobs = ({ accounting }: Core, { id }: User): readonly Job[] =>
 
 function priceJobs({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
   const planned = jobs.map(({ id, ticket }) => ({ job: id, ticket, printers: [printer] }));
+  const explained = accounting.query({
+    name: "explain-releases",
+    jobs: planned,
+    depth: "verdict",
+    isPaid: true,
+  });
   return listPricedJobs(
     jobs,
-    accounting.query({ name: "explain-releases", jobs: planned, depth: "verdict", isPaid: true }),
+    explained.map((atPrinters) => atPrinters.map(withoutMootQuestion)),
   );
+}
+
+/** A question hides a refusal, since its answer may change who pays. A bill needs the refusals that no answer lifts. */
+function withoutMootQuestion(explanation: Explanation): Explanation {
+  const { question: _question, ...answered } = explanation;
+  return explanation.obstacles?.every(isQuestion) ? explanation : answered;
 }
 
 function sumAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName) {

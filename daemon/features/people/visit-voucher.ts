@@ -26,7 +26,7 @@ export const listVouchers = (parts: Pick<Core, "secrets" | "accounting">, rows: 
   });
 
 /** Sums what a visitor has paid in and not yet got back, apart from prepaid cards and granted credit. */
-function sumPaid({ books }: Core, user: UserId): Money {
+export function sumPaid({ books }: Core, user: UserId): Money {
   const rows = books
     .statement(userAccount(user), { limit: maxVisitRows })
     .filter(({ kind, grants }) => (kind === "top-up" || kind === "adjustment") && !grants)

@@ -12,10 +12,12 @@ import {
   listVouchers,
   maxVisitRows,
   recordCardLookup,
+  sumPaid,
 } from "#features/people/index.ts";
 import type { Caller } from "#http/handler.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
+import { roundToCoin } from "#words/format.ts";
 import { describeVoucher, type TillsContext } from "./change-vouchers.ts";
 import type { routes } from "./routes.ts";
 
@@ -83,7 +85,19 @@ function describeVisitor(context: TillsContext, visitor: User) {
     const voucher = describeVoucher(context, code);
     return voucher ? [{ ...voucher, code }] : [];
   });
-  return { visit: computeVisitBill(context, visitor), vouchers };
+  const visit = computeVisitBill(context, visitor);
+  const own = context.accounting.query({ name: "user-credit", user: visitor.id })?.own ?? 0;
+  const unused = roundToCoin(
+    Math.min(own - visit.total, sumPaid(context, visitor.id)),
+    context.currency,
+    Math.floor,
+  );
+  return { visit, vouchers, ...(unused > 0 && { unused }) };
+}
+
+function describeWaiting(core: Core, user: User) {
+  const bill = user.limited && !user.closed ? computeVisitBill(core, user) : undefined;
+  return bill && bill.documents + bill.leftOut > 0 ? { waiting: bill } : {};
 }
 
 /** Lists the matching people with their credit. */
@@ -107,7 +121,7 @@ export async function findPayers(
         own,
         ...defined({ department, usable, closedId: user.closed ? id : undefined }),
         ...((limited || user.closed) && debt > 0 ? { debt } : {}),
-        ...(user.visit === undefined ? {} : describeVisitor(context, user)),
+        ...(user.visit === undefined ? describeWaiting(context, user) : describeVisitor(context, user)),
       };
     }),
   };

@@ -135,6 +135,12 @@ const person = z.object({
   ),
   debt: moneyOut.exactOptional().describe("The person's debt. Absent if they owe nothing."),
   visit: visitBill.exactOptional(),
+  unused: moneyOut
+    .exactOptional()
+    .describe("What a visitor has paid beyond their documents, prepaid cards aside."),
+  waiting: visitBill
+    .exactOptional()
+    .describe("The bill for the waiting documents of a person with an account and limited credit."),
   vouchers: z
     .array(voucher.extend({ code: z.string() }))
     .exactOptional()

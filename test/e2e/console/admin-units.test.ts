@@ -152,7 +152,8 @@ test("the console edits a user's fields in place, lends a card and issues a gues
   await openConsolePage(page, "Personnes");
   await page.getByRole("button", { name: "Ajouter un invité" }).click();
   await page.getByLabel("Nom (facultatif)").fill("Ada King");
-  await page.getByLabel("Crédit").fill("2");
+  await page.getByRole("textbox", { name: "Crédit" }).fill("2");
+  await page.getByRole("radio", { name: "Offrir", exact: true }).check();
   await picture("guest-form");
   await accessible();
   await page.getByRole("button", { name: /^Créer et offrir/ }).click();

@@ -1,8 +1,7 @@
 // Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
 // recorded in the ledger. Where this box has a till, a payment goes into it, unless the cashier
 // chooses otherwise.
-import { Button, Group, Radio, Stack, Text } from "@mantine/core";
-import { useState } from "react";
+import { Radio, Stack, Text } from "@mantine/core";
 import type { UserView } from "#features/people/routes/users.ts";
 import type { TillView } from "#features/tills/routes.ts";
 import { useAction, useToast } from "#shared/actions.ts";
@@ -11,16 +10,13 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { useSession } from "#shared/sign-in/session.tsx";
 import { defined } from "#words/defined.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
-import { usePermissions } from "../parts/permissions.tsx";
-import { OpenedBy, OpeningForm, TakenTillNotice } from "../tills/desk.tsx";
-import { useTills } from "../tills/own-till.ts";
 import { AmountForm } from "../tills/payment.tsx";
+import { TillStep, usePaymentTill } from "../tills/payment-till.tsx";
 
 export interface CreditAct {
   readonly kind: "top-up" | "grant" | "adjustment";
@@ -53,27 +49,13 @@ export function CreditDrawer({ user, act, close }: Props & { readonly act: Credi
 }
 
 function Payment({ user, act, close }: Props & { readonly act: CreditAct }) {
-  const { say } = useWords();
-  const { login } = useSession();
-  const { till, isTaken, isLoading } = useTills(usePermissions()("tills.see"));
-  const [isOutside, setOutside] = useState(false);
-  if (isLoading) return null;
-  if (!till || isOutside) return <CreditForm user={user} act={act} close={close} />;
+  const payment = usePaymentTill();
+  const { till, isReady } = payment;
   return (
     <Stack>
-      {!till.open && <OpeningForm till={till} place="before" />}
-      {isTaken && <TakenTillNotice till={till} />}
-      {till.open && !isTaken && <TillForm user={user} till={till} asked={act.amount} close={close} />}
-      {till.open?.by !== login && (
-        <>
-          {!isTaken && <OpenedBy till={till} />}
-          <Group>
-            <Button variant="default" onClick={() => setOutside(true)}>
-              {say("till.outside")}
-            </Button>
-          </Group>
-        </>
-      )}
+      {isReady && till && <TillForm user={user} till={till} asked={act.amount} close={close} />}
+      {isReady && !till && <CreditForm user={user} act={act} close={close} />}
+      <TillStep payment={payment} place="before" />
     </Stack>
   );
 }

@@ -3,7 +3,6 @@
 import { Radio, Stack } from "@mantine/core";
 import type { ComponentProps } from "react";
 import type { ImportQuery } from "#features/lists/routes/imports.ts";
-import { callApi } from "#shared/api.ts";
 import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 
@@ -22,6 +21,8 @@ interface Props<Origin> {
   readonly texts?: "origin" | "voucher.origin";
   /** Unless this is set, the surrounding form cannot be sent while nothing is chosen. */
   readonly isOptional?: boolean;
+  /** Set where a payment goes into a till. */
+  readonly hasTill?: boolean;
 }
 
 export function CreditOriginInput<Origin extends CreditOrigin>({
@@ -31,6 +32,7 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
   label,
   texts = "origin",
   isOptional,
+  hasTill,
 }: Props<Origin>) {
   const { say, labelled } = useWords();
   return (
@@ -41,7 +43,13 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
     >
       <Stack gap="xs" mt="xs">
         {origins.map((origin: CreditOrigin) => (
-          <Radio key={origin} value={origin} {...labelled(`${texts}.${origin}`)} required={!isOptional} />
+          <Radio
+            key={origin}
+            value={origin}
+            {...labelled(`${texts}.${origin}`)}
+            {...(hasTill && origin === "taken" && { description: say("origin.taken.till") })}
+            required={!isOptional}
+          />
         ))}
       </Stack>
     </Radio.Group>
@@ -59,12 +67,3 @@ export function LastDayInput(props: ComponentProps<typeof ComingDateField>) {
     />
   );
 }
-
-/** Books a new user's first credit as a payment or as a gift. */
-export const bookFirstCredit = (
-  origin: NewCreditOrigin,
-  request: { params: { login: string }; body: { amount: number; reason: string }; key: string },
-): Promise<unknown> =>
-  origin === "taken"
-    ? callApi("POST /api/v1/users/{login}/top-ups", request)
-    : callApi("POST /api/v1/users/{login}/grants", request);

@@ -1,6 +1,6 @@
 // Form that adds one person as a list would: with a login made of their name, their class's groups, and a
 // slip.
-import { Button, Text } from "@mantine/core";
+import { Button, Stack, Text } from "@mantine/core";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
 import type { UserView } from "#features/people/routes/users.ts";
@@ -9,12 +9,12 @@ import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, ifNoMistakes } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { bookFirstCredit } from "../parts/credit-origin.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { giveOneSlip } from "../parts/slips-form.tsx";
 import { accountUrl } from "../parts/urls.ts";
-import { addNewcomer, emptyNewcomer } from "./newcomer.ts";
+import { TillStep, usePaymentTill } from "../tills/payment-till.tsx";
+import { addNewcomer, bookFirstCredit, emptyNewcomer } from "./newcomer.ts";
 import { IdentityFields, RareFields } from "./newcomer-fields.tsx";
 
 interface Props {
@@ -30,6 +30,7 @@ export function AddAccountForm({ reader, done }: Props) {
   const showToast = useToast();
   const school = useSchoolGroups();
   const form = useFields(emptyNewcomer);
+  const payment = usePaymentTill((form.values.credit ?? 0) > 0 && form.values.origin === "taken");
   // Set once the user is created, so that a retry after a later step failed (adding the card, say) does not
   // create the user again.
   const [added, setAdded] = useState<UserView>();
@@ -44,7 +45,8 @@ export function AddAccountForm({ reader, done }: Props) {
       await callApi("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
     if (code !== "") await callApi("PUT /api/v1/users/{login}/code", { params, body: { code } });
     const body = { amount: credit, reason: say("admin.accounts.first-credit") };
-    if (credit > 0 && origin) await bookFirstCredit(origin, { params, body, key: key.current });
+    if (credit > 0 && origin)
+      await bookFirstCredit(origin, payment.paidAt, { params, body, key: key.current });
     if (withSlip) await giveOneSlip(user.login);
     return user;
   };
@@ -54,32 +56,39 @@ export function AddAccountForm({ reader, done }: Props) {
     else navigate(accountUrl(user.login));
     if (withSlip) showToast({ sentence: say("admin.accounts.add.slip", { name: user.name }) });
   });
-  const rareFields = <RareFields form={form} isAdded={added !== undefined} reader={reader} />;
+  const rareFields = (
+    <RareFields form={form} isAdded={added !== undefined} reader={reader} payment={payment} />
+  );
   return (
-    <Form
-      action={create}
-      isReady={school !== undefined && !create.isPending}
-      onSubmit={() => create.mutate(true)}
-    >
-      <IdentityFields form={form} isAdded={added !== undefined} />
-      {done ? rareFields : <AdvancedSection>{rareFields}</AdvancedSection>}
-      {create.error && added && (
-        <Text role="status">{say("admin.accounts.added-partly", { login: added.name })}</Text>
-      )}
-      <FormFoot
-        label={say("admin.accounts.add.with-slip")}
-        loading={create.isPending && create.variables}
-        row={{ gap: "xs" }}
+    <Stack>
+      <Form
+        action={create}
+        isReady={school !== undefined && payment.isReady && !create.isPending}
+        onSubmit={() => create.mutate(true)}
       >
-        <Button
-          variant="default"
-          disabled={!school || create.isPending}
-          loading={create.isPending && !create.variables}
-          onClick={ifNoMistakes(() => create.mutate(false))}
-        >
-          {say("admin.accounts.add.without")}
-        </Button>
-      </FormFoot>
-    </Form>
+        <IdentityFields form={form} isAdded={added !== undefined} />
+        {done ? rareFields : <AdvancedSection>{rareFields}</AdvancedSection>}
+        {create.error && added && (
+          <Text role="status">{say("admin.accounts.added-partly", { login: added.name })}</Text>
+        )}
+        {payment.isReady && (
+          <FormFoot
+            label={say("admin.accounts.add.with-slip")}
+            loading={create.isPending && create.variables}
+            row={{ gap: "xs" }}
+          >
+            <Button
+              variant="default"
+              disabled={!school || create.isPending}
+              loading={create.isPending && !create.variables}
+              onClick={ifNoMistakes(() => create.mutate(false))}
+            >
+              {say("admin.accounts.add.without")}
+            </Button>
+          </FormFoot>
+        )}
+      </Form>
+      <TillStep payment={payment} place="beside" />
+    </Stack>
   );
 }

@@ -1,26 +1,24 @@
 // Makes an account for a guest, and shows the slip to hand over: login, code, and how to print.
 
-import { Alert, Button, Group, Input, SegmentedControl, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "#features/people/routes/guests.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, FormFoot, ifNoMistakes, TextField } from "#shared/forms/form.tsx";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
-import { payForms } from "#words/choices.ts";
 import { useBoxOrigin } from "../parts/box-origin.ts";
-import type { NewCreditOrigin } from "../parts/credit-origin.tsx";
+import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import classes from "../parts/slip.module.css";
-import { useOwnOpenTill } from "../tills/own-till.ts";
-import { TillOffer } from "../tills/till-offer.tsx";
+import { PayFormInput, TillStep, usePaymentTill } from "../tills/payment-till.tsx";
 
 const QrCode = lazy(() => import("#shared/qr-code.tsx"));
 
@@ -36,7 +34,7 @@ export function AddGuestButton() {
 }
 
 function GuestForm() {
-  const { say, money, optionsOf } = useWords();
+  const { say, money } = useWords();
   const may = usePermissions();
   const zone = useZone();
   // By default the account expires tonight, because most guests come for one day. In the last hour of a day
@@ -47,24 +45,23 @@ function GuestForm() {
   const form = useFields({
     name: "",
     credit: undefined as number | undefined,
-    paidBy: "cash" as (typeof payForms)[number],
+    origin: "taken" as NewCreditOrigin,
     endsAt: defaultEnd,
   });
-  const { name, credit = 0, paidBy, endsAt } = form.values;
-  const { till, isLoading } = useOwnOpenTill();
-  const add = useApiAction("POST /api/v1/guests", (terms: { endsAt: number; creditAs: NewCreditOrigin }) => ({
+  const { name, credit = 0, origin, endsAt } = form.values;
+  const payment = usePaymentTill(credit > 0 && origin === "taken");
+  const add = useApiAction("POST /api/v1/guests", (end: number) => ({
     body: {
-      ...terms,
+      endsAt: end,
+      creditAs: origin,
       credit,
       ...(name.trim() === "" ? {} : { name: name.trim() }),
-      ...(till && credit > 0 && terms.creditAs === "taken"
-        ? { till: { name: till.name, form: paidBy } }
-        : {}),
+      ...(payment.paidAt && { till: payment.paidAt }),
     },
   }));
-  const isReady = endsAt !== undefined && !isLoading;
-  const create = (creditAs: NewCreditOrigin): void => {
-    if (isReady) add.mutate({ endsAt, creditAs });
+  const isReady = endsAt !== undefined && payment.isReady;
+  const create = (): void => {
+    if (isReady) add.mutate(endsAt);
   };
   const next = (): void => {
     form.reset();
@@ -73,36 +70,22 @@ function GuestForm() {
   if (add.data) return <GuestSlip guest={add.data} next={next} />;
   const amount = money(credit);
   return (
-    <Stack gap="xl">
-      <Form action={add} isReady={isReady} onSubmit={() => create("taken")}>
+    <Stack>
+      <Form action={add} isReady={isReady} onSubmit={create}>
         <TextField label={say("guest.name")} {...form.bind("name")} autoFocus data-autofocus />
         <Allowed to="money.add">
           <MoneyInput least={0} label={say("guest.credit")} onAmount={form.set("credit")} />
         </Allowed>
-        {credit > 0 && till && (
-          <Input.Wrapper label={say("till.named", { name: till.title })} labelElement="div">
-            <SegmentedControl
-              fullWidth
-              aria-label={say("till.form")}
-              {...form.getInputProps("paidBy")}
-              data={optionsOf("till.form", payForms)}
-            />
-          </Input.Wrapper>
+        {credit > 0 && may("money.correct") && (
+          <CreditOriginInput origins={newCreditOrigins} hasTill={payment.hasTill} {...form.bind("origin")} />
         )}
+        <PayFormInput payment={payment} />
         <ExpiryInput label={say("guest.ends")} aria-required first={defaultEnd} change={form.set("endsAt")} />
-        <FormFoot label={credit > 0 ? say("guest.make.taken", { amount }) : say("guest.make")}>
-          {credit > 0 && may("money.correct") && (
-            <Button
-              variant="default"
-              disabled={!isReady || add.isPending}
-              onClick={ifNoMistakes(() => create("offered"))}
-            >
-              {say("guest.make.offered", { amount })}
-            </Button>
-          )}
-        </FormFoot>
+        {payment.isReady && (
+          <FormFoot label={credit > 0 ? say(`guest.make.${origin}`, { amount }) : say("guest.make")} />
+        )}
       </Form>
-      {credit > 0 && !till && may("tills.see") && <TillOffer />}
+      <TillStep payment={payment} place="beside" />
     </Stack>
   );
 }

@@ -15,7 +15,7 @@ import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { OpenTillNotice } from "../tills/open-till-notice.tsx";
+import { PayFormInput, type PaymentTill } from "../tills/payment-till.tsx";
 import { CardInput } from "./card-input.tsx";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
 
@@ -101,7 +101,12 @@ export function IdentityFields({ form, isAdded }: Props) {
   );
 }
 
-export function RareFields({ form, isAdded, reader }: Props & { readonly reader: string | undefined }) {
+interface RareFieldsProps extends Props {
+  readonly reader: string | undefined;
+  readonly payment: PaymentTill;
+}
+
+export function RareFields({ form, isAdded, reader, payment }: RareFieldsProps) {
   const { say } = useWords();
   const { groups, code, credit = 0, limited } = form.values;
   return (
@@ -132,8 +137,10 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
           <MoneyInput label={say("admin.accounts.first-credit")} least={0} onAmount={form.set("credit")} />
         </Allowed>
       </SimpleGrid>
-      {credit > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("origin")} />}
-      {credit > 0 && form.values.origin === "taken" && <OpenTillNotice />}
+      {credit > 0 && (
+        <CreditOriginInput origins={newCreditOrigins} hasTill={payment.hasTill} {...form.bind("origin")} />
+      )}
+      <PayFormInput payment={payment} />
       <Allowed to="money.shown">
         <SwitchField
           label={say("admin.account.limited")}

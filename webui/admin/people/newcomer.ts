@@ -3,6 +3,7 @@ import { callApi } from "#shared/api.ts";
 import type { audiences } from "#words/choices.ts";
 import type { NewCreditOrigin } from "../parts/credit-origin.tsx";
 import type { useSchoolGroups } from "../parts/school-groups.ts";
+import type { PaymentTill } from "../tills/payment-till.tsx";
 
 export interface Newcomer {
   readonly first: string;
@@ -77,5 +78,26 @@ export async function addNewcomer(school: School, newcomer: Newcomer) {
       ...(department === "" ? {} : { department }),
       ...(email === "" ? {} : { email }),
     },
+  });
+}
+
+interface FirstCredit {
+  readonly params: { readonly login: string };
+  readonly body: { readonly amount: number; readonly reason: string };
+  readonly key: string;
+}
+
+/** Books a new user's first credit as a gift, or as a payment, which `till` may take. */
+export function bookFirstCredit(
+  origin: NewCreditOrigin,
+  till: PaymentTill["paidAt"],
+  request: FirstCredit,
+): Promise<unknown> {
+  if (origin === "offered") return callApi("POST /api/v1/users/{login}/grants", request);
+  if (!till) return callApi("POST /api/v1/users/{login}/top-ups", request);
+  return callApi("POST /api/v1/tills/{till}/payments", {
+    params: { till: till.name },
+    body: { login: request.params.login, amount: request.body.amount, form: till.form },
+    key: request.key,
   });
 }

@@ -1,6 +1,6 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
 
-import { Alert, Button, Menu, SegmentedControl, Text } from "@mantine/core";
+import { Alert, Button, Menu, SegmentedControl, Stack, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { MatchedUser } from "#features/people/routes/users.ts";
@@ -22,7 +22,7 @@ import { MoreMenu } from "../parts/record.tsx";
 import { SlipsButton } from "../parts/slips-form.tsx";
 import { undoOf } from "../parts/undo.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { OpenTillNotice } from "../tills/open-till-notice.tsx";
+import { PayFormInput, type PaymentTill, TillStep, usePaymentTill } from "../tills/payment-till.tsx";
 import { ActPreviewList, listFirst, type UserAct, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 import { SuspensionFields, toSuspensionTerms } from "./suspension.tsx";
@@ -108,7 +108,10 @@ export function UserActions({ chosen, done, children }: Props) {
         close={() => setForm(undefined)}
       >
         {form === "close" && <EndingKeys logins={chosen.map(({ login }) => login)} />}
-        {form !== undefined && <ActionForm key={form} form={form} chosen={chosen} run={run} />}
+        {form === "top-up" && <Payment chosen={chosen} run={run} />}
+        {form !== undefined && form !== "top-up" && (
+          <ActionForm key={form} form={form} chosen={chosen} run={run} />
+        )}
       </Aside>
     </>
   );
@@ -181,9 +184,20 @@ interface ActionFormProps {
   readonly form: ActionKind;
   readonly chosen: readonly MatchedUser[];
   readonly run: ReturnType<typeof useUserAction>;
+  readonly payment?: PaymentTill;
 }
 
-function ActionForm({ form, chosen, run }: ActionFormProps) {
+function Payment(props: Pick<ActionFormProps, "chosen" | "run">) {
+  const payment = usePaymentTill();
+  return (
+    <Stack>
+      {payment.isReady && <ActionForm form="top-up" payment={payment} {...props} />}
+      <TillStep payment={payment} place="before" />
+    </Stack>
+  );
+}
+
+function ActionForm({ form, chosen, run, payment }: ActionFormProps) {
   const { say, money } = useWords();
   const fields = useFields<ActionFields>({
     amount: undefined,
@@ -201,6 +215,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
     limited,
     move,
     lastDay,
+    till: payment?.paidAt,
     isSure: typed.trim() === String(n),
   });
   const preview = useActPreview(chosen, run.isPending ? undefined : action);
@@ -219,8 +234,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       onSubmit={() => action && run.mutate(action)}
     >
       <AtMainBox act="approval" />
-      {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
-      {form === "top-up" && <OpenTillNotice />}
+      {payment && <Text c="dimmed">{say(payment.hasTill ? "origin.taken.till" : "origin.taken.hint")}</Text>}
       {isMoney && (
         <MoneyInput
           label={say("admin.credit.amount")}
@@ -228,9 +242,11 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
           aria-required
           {...(form === "top-up" && { least: 1 })}
           onAmount={fields.set("amount")}
+          autoFocus
           data-autofocus
         />
       )}
+      {payment && <PayFormInput payment={payment} />}
       {form === "top-up" && amount !== undefined && (
         <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
       )}
@@ -343,12 +359,13 @@ function GroupMoveFields({ fields }: Pick<ActionDetailProps, "fields">) {
 
 interface ActionFormValues extends Omit<ActionFields, "typed"> {
   readonly isSure: boolean;
+  readonly till: PaymentTill["paidAt"];
 }
 
 /** Builds the action from the form's values. Returns undefined if a required value is missing. */
 function buildAction(
   form: ActionKind,
-  { amount = 0, text, limited, move, lastDay, isSure }: ActionFormValues,
+  { amount = 0, text, limited, move, lastDay, isSure, till }: ActionFormValues,
 ): ListAct | undefined {
   switch (form) {
     case "department":
@@ -365,9 +382,11 @@ function buildAction(
       return { act: form };
     case "close":
       return isSure ? { act: "close", ...(text === "" ? {} : { reason: text }) } : undefined;
-    default:
-      return text === "" || amount === 0 || (form === "top-up" && amount < 0)
+    case "top-up":
+      return text === "" || amount <= 0
         ? undefined
-        : { act: form, amount, reason: text };
+        : { act: form, amount, reason: text, ...(till && { till }) };
+    default:
+      return text === "" || amount === 0 ? undefined : { act: form, amount, reason: text };
   }
 }

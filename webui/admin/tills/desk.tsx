@@ -194,7 +194,6 @@ export function OpeningForm({ till, place }: OpeningFormProps) {
         <FormFoot
           label={say("till.open.act")}
           size="md"
-          variant={place === "beside" ? "default" : "filled"}
           {...(place === "before" && { autoFocus: true, "data-autofocus": true })}
         >
           <Anchor href="/help/cash-desk" target="_blank" size="sm">

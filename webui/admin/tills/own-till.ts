@@ -24,13 +24,3 @@ export function useTills(isNeeded = true) {
   const isTaken = till !== undefined && !isUsable(till);
   return { tills: data?.tills, localTills, till, isTaken, error, isLoading };
 }
-
-/** Finds the till that the signed-in cashier has opened at this box. What they take, on any page, belongs in it. */
-export function useOwnOpenTill() {
-  const { login } = useSession();
-  const may = usePermissions();
-  const { data, isLoading } = useApi("GET /api/v1/tills", {
-    enabled: may("money.add") && may("tills.see"),
-  });
-  return { till: data?.tills.find(({ here, open }) => here && open?.by === login), isLoading };
-}

@@ -15,7 +15,10 @@ import { useTills } from "./own-till.ts";
 
 interface Props {
   readonly till: TillView;
-  readonly person: Pick<TillPersonView, "login" | "closedId" | "name" | "own" | "usable" | "credit">;
+  readonly person: Pick<
+    TillPersonView,
+    "login" | "closedId" | "name" | "own" | "usable" | "credit" | "unused"
+  >;
   readonly done: (sentence: string) => void;
 }
 
@@ -89,7 +92,12 @@ export function PayOutForm({ till, person, done }: Props) {
     currency,
     Math.floor,
   );
-  const form = useFields({ amount: most as number | undefined, reason: "" });
+  const { unused = 0 } = person;
+  const first = unused > 0 ? Math.min(unused, most) : most;
+  const form = useFields({
+    amount: first as number | undefined,
+    reason: unused > 0 ? say("till.unused.reason") : "",
+  });
   const { amount = 0, reason } = form.values;
   const payOut = useApiAction(
     "POST /api/v1/tills/{till}/payouts",
@@ -114,11 +122,12 @@ export function PayOutForm({ till, person, done }: Props) {
         <MoneyInput
           w={150}
           label={say("admin.credit.amount")}
-          first={most}
+          first={first}
           required
           least={1}
           onAmount={form.set("amount")}
-          autoFocus
+          // A form that is filled in already must not be sent by a second Enter after the search.
+          autoFocus={unused === 0}
         />
         <TextField flex={1} label={say("admin.credit.reason")} required {...form.bind("reason")} />
       </Group>

@@ -160,6 +160,11 @@ export function PersonSearch({
                 <Identity person={person} />
               )}
             </Hint>
+            {person.waiting && person.waiting.due > 0 && (
+              <Hint span>
+                <BillLine bill={person.waiting} />
+              </Hint>
+            )}
           </span>
           <span className="figures">
             {money(person.visit && !person.closedId ? person.visit.due : person.credit)}
@@ -210,7 +215,9 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
     "pay-out": till.paysOut && (isOpen || person.own > 0),
   };
   const availableOperations = operations.filter((each) => isAvailable[each]);
-  const [operation, setOperation] = useState(availableOperations[0]);
+  const bill = isOpen ? (person.visit ?? person.waiting) : undefined;
+  const { unused = 0 } = person;
+  const [operation, setOperation] = useState(unused > 0 && till.paysOut ? "pay-out" : availableOperations[0]);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape goes back from any field inside
     <div onKeyDown={(event) => event.key === "Escape" && back()}>
@@ -232,7 +239,12 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             {say("till.other")}
           </Button>
         </Group>
-        {person.visit && isOpen && <VisitorBill bill={person.visit} />}
+        {bill && <Bill bill={bill} />}
+        {unused > 0 && isOpen && (
+          <Alert color="yellow">
+            {say(till.paysOut ? "till.unused" : "till.unused.kept", { amount: money(unused) })}
+          </Alert>
+        )}
         {person.debt !== undefined && (
           <Text c="var(--quoin-danger)" size="sm">
             {say("debts.owed", { amount: money(person.debt) })}
@@ -302,15 +314,17 @@ function BillLine({ bill: { documents, pages, due } }: { readonly bill: VisitBil
   return say("till.visit", { n: documents, pages: say("portal.pages", { n: pages }), amount: money(due) });
 }
 
-/** Shows what a visitor without an account has to pay. The desk never sees the titles. */
-function VisitorBill({ bill }: { readonly bill: VisitBill }) {
+/** Shows what the waiting documents lack, without those that money would not print. The desk never sees the titles. */
+function Bill({ bill }: { readonly bill: VisitBill }) {
   const { say, printerName } = useWords();
   const printers = bill.printers.map((printer) => printerName(printer)).join(", ");
   return (
     <div>
-      <Text fw={600}>
-        <BillLine bill={bill} />
-      </Text>
+      {(bill.documents > 0 || bill.leftOut === 0) && (
+        <Text fw={600}>
+          <BillLine bill={bill} />
+        </Text>
+      )}
       {bill.documents > 0 && <Hint>{say("till.visit.at", { printers })}</Hint>}
       {bill.leftOut > 0 && <Hint>{say("till.visit.left-out", { n: bill.leftOut })}</Hint>}
     </div>
@@ -318,7 +332,7 @@ function VisitorBill({ bill }: { readonly bill: VisitBill }) {
 }
 
 interface AmountFormProps extends Pick<CustomerPanelProps, "till" | "done"> {
-  readonly person: Pick<TillPersonView, "login" | "closedId" | "name" | "debt" | "visit">;
+  readonly person: Pick<TillPersonView, "login" | "closedId" | "name" | "debt" | "visit" | "waiting">;
   /** The amount that the form starts with, such as the credit that was missing for a refused job. */
   readonly asked?: number | undefined;
 }
@@ -328,12 +342,16 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
   // A closed account takes no more than it owes.
   const due: number | undefined = person.closedId
     ? roundToCoin(person.debt ?? 0, currency, Math.floor)
-    : roundToCoin(asked || person.visit?.due || (person.visit && person.debt) || 0, currency, Math.ceil) ||
-      undefined;
+    : roundToCoin(
+        asked || (person.visit ?? person.waiting)?.due || (person.visit && person.debt) || 0,
+        currency,
+        Math.ceil,
+      ) || undefined;
   const form = useFields({ amount: due, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
   const [preset, setPreset] = useState({ times: 0, first: due });
+  const findExtra = (paid = 0): number => (person.visit && due ? paid - due : 0);
   const pay = useApiAction(
     "POST /api/v1/tills/{till}/payments",
     (paidAmount: number) => ({
@@ -348,7 +366,13 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
         receipt,
       });
       const note = deferred ? "cluster.paid-in-deferred" : "cluster.paid-in-alone";
-      done(alone ? `${message} ${say(note)}` : message, receipt);
+      const extra = findExtra(paidAmount);
+      const sentences = [
+        message,
+        alone && say(note),
+        extra > 0 && say("till.paid.extra", { amount: money(extra) }),
+      ];
+      done(sentences.filter(Boolean).join(" "), receipt);
     },
   );
   const ready = amount !== undefined && amount > 0;
@@ -375,8 +399,9 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
           autoFocus
           data-autofocus
           first={preset.first}
+          onFocus={({ currentTarget }) => currentTarget.select()}
         />
-        {due === undefined &&
+        {(due === undefined || person.waiting) &&
           presetAmounts.map((each) => (
             <Button
               key={each}
@@ -405,6 +430,19 @@ export function AmountForm({ till, person, asked, done }: AmountFormProps) {
       <SubmitButton size="lg" loading={pay.isPending && pay.failureCount === 0}>
         {ready ? say("till.pay.act", { amount: money(amount) }) : say("till.pay")}
       </SubmitButton>
+      {due !== undefined && paidBy === "cash" && findExtra(amount) > 0 && (
+        <Button
+          variant="default"
+          size="md"
+          h="auto"
+          py="xs"
+          styles={{ label: { whiteSpace: "normal" } }}
+          disabled={pay.isPending}
+          onClick={() => pay.mutate(due)}
+        >
+          {say("till.pay.change", { amount: money(due), change: money(findExtra(amount)) })}
+        </Button>
+      )}
     </Form>
   );
 }

@@ -3,6 +3,7 @@ export const origins = {
   "origin.question": "What is this credit?",
   "origin.taken": "Take payment",
   "origin.taken.hint": "The person paid. It's their own money. It counts in the takings, but in no till.",
+  "origin.taken.till": "The person paid. It's their own money, and goes into the till.",
   "origin.offered": "Give",
   "origin.offered.hint": "A gift from the site. It has a last day, and is never paid out.",
   "origin.carried-over": "Carry over",

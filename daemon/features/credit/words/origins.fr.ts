@@ -7,6 +7,7 @@ export const origins: Translation<typeof english> = {
   "origin.taken": "Encaisser",
   "origin.taken.hint":
     "La personne a payé. Cet argent lui appartient et compte dans les recettes, hors caisse.",
+  "origin.taken.till": "La personne a payé. Cet argent lui appartient et entre dans la caisse.",
   "origin.offered": "Offrir",
   "origin.offered.hint": "Un cadeau de l'établissement. Il a une date de fin et n'est jamais remboursé.",
   "origin.carried-over": "Reprendre",

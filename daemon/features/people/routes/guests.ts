@@ -1,9 +1,9 @@
 // API route that creates a guest: a temporary account with a code to hand over.
 import { z } from "zod";
 import { newCreditOrigins } from "#domain/money/credit-origin.ts";
-import { payForms } from "#domain/money/till.ts";
 import { defineRoutes } from "#http/route.ts";
-import { amount, groupNames, text, tillName, time } from "#http/schemas/shapes.ts";
+import { amount, groupNames, text, time } from "#http/schemas/shapes.ts";
+import { payingTill } from "./person-fields.ts";
 import { userView } from "./users.ts";
 
 export const guestView = z
@@ -37,8 +37,7 @@ export const guestRoutes = defineRoutes("people", {
         .enum(newCreditOrigins)
         .exactOptional()
         .describe("Whether the guest paid for the credit or is given it; absent: taken."),
-      till: z
-        .strictObject({ name: tillName, form: z.enum(payForms).default("cash") })
+      till: payingTill
         .exactOptional()
         .describe("The open till that takes the guest's payment, and how they paid."),
       department: text.exactOptional(),

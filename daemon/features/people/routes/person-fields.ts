@@ -1,5 +1,6 @@
 // API schemas for a person's profile fields, generated from the table that defines them, and preferences.
 import { z } from "zod";
+import { payForms } from "#domain/money/till.ts";
 import {
   mapFields,
   type PersonField,
@@ -8,7 +9,7 @@ import {
   personFields,
 } from "#domain/people/person-fields.ts";
 import { releaseModes } from "#domain/people/user.ts";
-import { email, groupNames, text } from "#http/schemas/shapes.ts";
+import { email, groupNames, text, tillName } from "#http/schemas/shapes.ts";
 
 type Schemas<Names extends PersonFieldName> = {
   [Name in Names]: z.ZodExactOptional<z.ZodType<PersonValue<Name>, PersonValue<Name>>>;
@@ -64,3 +65,5 @@ export const suspensionView = z
   .object({ reason: z.string(), lastDay: z.iso.date().exactOptional() })
   .exactOptional()
   .describe("Set while the user is suspended, and so cannot print, copy or scan.");
+
+export const payingTill = z.strictObject({ name: tillName, form: z.enum(payForms).default("cash") });

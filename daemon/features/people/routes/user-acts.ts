@@ -6,7 +6,7 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, actUsers, maxActBodyBytes } from "#http/schemas/bulk-actions.ts";
 import { consequencesView } from "#http/schemas/consequences.ts";
 import { amount, groupNames, text } from "#http/schemas/shapes.ts";
-import { suspensionTerms } from "./person-fields.ts";
+import { payingTill, suspensionTerms } from "./person-fields.ts";
 
 const userAct = z.discriminatedUnion("act", [
   z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),
@@ -33,7 +33,14 @@ const userAct = z.discriminatedUnion("act", [
   z
     .strictObject({ act: z.literal("ask-activity"), asks: z.boolean() })
     .describe("Sets whether people with several activities are asked which one pays."),
-  z.strictObject({ act: z.literal("top-up"), amount, reason: text }),
+  z.strictObject({
+    act: z.literal("top-up"),
+    amount,
+    reason: text,
+    till: payingTill
+      .exactOptional()
+      .describe("The open till that takes the payments, with a receipt for each."),
+  }),
   z.strictObject({ act: z.literal("adjust"), amount, reason: text }),
 ]);
 export type UserAct = z.output<typeof userAct>;

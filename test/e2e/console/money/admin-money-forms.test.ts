@@ -153,6 +153,7 @@ test("credit offered to a new guest is not the guest's own money", { skip, timeo
   const form = page.getByRole("dialog");
   await form.getByLabel(say("fr", "guest.name")).fill("Ada King");
   await form.getByLabel(say("fr", "guest.credit")).fill("2");
+  await form.getByRole("radio", { name: say("fr", "origin.offered"), exact: true }).check();
   await form.getByRole("button", { name: /^Créer et offrir 2,00/ }).click();
   const [login = ""] = /invite-\d{5}/.exec((await form.getByRole("article").textContent()) ?? "") ?? [];
   const { name, balance, own } = await fetchUser(box, login);
