@@ -19,6 +19,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/product/every-page.test.ts": 120,
   "test/e2e/boxes/cluster.test.ts": 70,
   "test/e2e/recovery/crash.test.ts": 70,
+  "test/e2e/money/payment-returns.test.ts": 60,
   "test/e2e/money/payments.test.ts": 65,
   "test/e2e/product/demo-school.test.ts": 180,
   "test/e2e/printing/printers.test.ts": 60,

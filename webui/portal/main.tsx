@@ -9,10 +9,10 @@ import { relayServiceProof } from "#shared/sign-in/service-proof.ts";
 import { SignedIn } from "#shared/sign-in/session.tsx";
 import { findCopierTicket } from "./account/copier-ticket.ts";
 import "#shared/layout/thumbs.css";
+import { findPaymentReturn, routePaymentReturn } from "./credit/payment-return.ts";
 import { prefetchPortal } from "./first-answers.ts";
 import { Portal } from "./portal.tsx";
 import { InstalledWindowSize } from "./small-window/installed-window-size.ts";
-import { isBackFromProvider } from "./visit/payment-return.ts";
 
 const VisitPage = lazySection(() => import("./visit/visit.tsx").then((file) => file.VisitPage), 640);
 const VisitStartPage = lazySection(
@@ -43,10 +43,20 @@ const IdleWindow = lazySection(
   260,
 );
 
+const SignedOutPayer = lazySection(
+  () => import("./credit/payment-return-notice.tsx").then((file) => file.SignedOutPayer),
+  640,
+);
+
+function findSignedOutFrame() {
+  if (location.pathname === smallWindowPath) return IdleWindow;
+  return location.pathname === "/my/account" && findPaymentReturn() ? SignedOutPayer : undefined;
+}
+
 function GuestPage() {
   const link = /^#visit=([\w-]+)/.exec(location.hash)?.[1];
   if (link) return <VisitLinkPage link={link} />;
-  if (location.search === "?receipt") return <VisitReceiptPage />;
+  if (location.search.startsWith("?receipt")) return <VisitReceiptPage />;
   if (findCopierTicket() !== undefined) return <VisitCopierPage />;
   return (
     <SignedIn start={VisitStartPage}>
@@ -63,7 +73,7 @@ const pages = {
   my: (
     <>
       <InstalledWindowSize />
-      <SignedIn signedOut={location.pathname === smallWindowPath ? IdleWindow : undefined}>
+      <SignedIn signedOut={findSignedOutFrame()}>
         <Portal />
       </SignedIn>
     </>
@@ -71,8 +81,7 @@ const pages = {
 };
 
 relayServiceProof();
-// Providers return to the account page, which would ask a visitor whose session is idle to sign in.
-if (isBackFromProvider) history.replaceState(null, "", `/guest${location.search}`);
+routePaymentReturn();
 const [, firstSegment = ""] = location.pathname.split("/");
 const page =
   firstSegment === "trust" || firstSegment === "guest" || firstSegment === "add"

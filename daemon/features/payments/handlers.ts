@@ -100,7 +100,7 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
     ways: offerViews(context, me),
     payments: context.payments.records
       .listOf(me.id, maxOwnPayments)
-      .map((payment) => toMyPaymentView(context, payment, context.clock.now())),
+      .map((payment) => toMyPaymentView(context, me, payment)),
     coins: context.accounting.query({ name: "tills" }).some(({ till }) => till.automatic),
     transfers: context.accounting.query({ name: "transfers" }),
   }),

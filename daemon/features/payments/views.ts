@@ -116,13 +116,19 @@ export function toPaymentView(core: Core, payment: Payment): PaymentView {
   };
 }
 
-export const toMyPaymentView = (core: Core, payment: Payment, now: number): MyPaymentView => ({
-  ...commonPaymentFields(core, payment),
-  ...(payment.state === "open" && payment.page !== undefined && now < payment.until
+export const toMyPaymentView = (context: PaymentsContext, me: User, payment: Payment): MyPaymentView => ({
+  ...commonPaymentFields(context, payment),
+  ...(payment.state === "open" && payment.page !== undefined && context.clock.now() < payment.until
     ? { page: payment.page }
     : {}),
   ...(payment.state === "paid" && payment.mode === "live"
-    ? { receipt: rowId(paymentCreditCommandId(payment.id), 0) }
+    ? {
+        receipt: rowId(paymentCreditCommandId(payment.id), 0),
+        ...(me.visit !== undefined &&
+          context.payments.refunds(payment.contract) && {
+            refundable: payment.amount - (payment.reversed ?? 0),
+          }),
+      }
     : {}),
 });
 

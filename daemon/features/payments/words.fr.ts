@@ -41,9 +41,16 @@ export const payments: Translation<typeof english> = {
   "pay.less.coins": "Pour moins de {amount}, payez en pièces à l'imprimante ou à l'accueil.",
   "pay.trial": "Test : aucun argent n'est débité.",
   "pay.awaited": "Si vous avez payé, votre crédit arrive dans un instant.",
+  "pay.unconfirmed":
+    "Votre paiement de {amount} n'est pas encore confirmé. Si vous avez payé, ne payez pas de nouveau.",
   "pay.outcome": "Paiement de {amount} : {state}.",
+  "pay.elsewhere": "Si vous avez payé, le crédit arrive sur le compte qui a lancé le paiement.",
+  "pay.unpaid": "Vous pouvez réessayer, ou payer à l'accueil.",
+  "pay.undecided":
+    "Ne payez pas de nouveau : le crédit arrive dès la confirmation. Si c'est urgent, passez à l'accueil.",
   "pay.not-paid": "Je n'ai pas payé",
   "pay.came": "{amount} ajoutés.",
+  "pay.to-documents": "Voir mes documents",
   "pay.lately": "Paiements en ligne",
   "pay.go-on": "Finir de payer",
   "pay.state.open": "inachevé",

@@ -2,6 +2,7 @@
 import { withPrice } from "#words/money/offered-pages.ts";
 import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
+import { visitorRestSentences } from "#words/printing/visitor-rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import { outcomeText, resultSentences } from "../text/text-screen.ts";
 import {
@@ -103,6 +104,7 @@ export function resultPage(screen: ScreenOf<"result">, viewer: PanelViewer): Pan
     success: summary,
     heading: screen.visitor ? say("photocopy.thanks") : say("kiosk.goodbye", { name: screen.person }),
     sentences: [
+      ...visitorRestSentences(viewer, screen),
       waiting > 0 && say("screen.result.waiting", { n: waiting }),
       countdown,
       say("kiosk.goodbye.other"),

@@ -9,6 +9,7 @@ import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import { delaySentence } from "#words/printing/progress.ts";
 import { restOfferSentences, restWarnings } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
+import { visitorRestSentences } from "#words/printing/visitor-rest.ts";
 import { type EndedView, type Header, type Screen, type ScreenOf, saysInUse } from "../screen.ts";
 import {
   backgroundPrintTexts,
@@ -373,6 +374,7 @@ export function resultSentences(screen: ScreenOf<"result">, viewer: Viewer): [st
     ...(refunded > 0
       ? [say(language, "screen.result.refunded", { refunded: priceText(viewer, refunded) })]
       : []),
+    ...visitorRestSentences(wordingOf(viewer), screen),
   ];
 }
 

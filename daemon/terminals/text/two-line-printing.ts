@@ -3,6 +3,7 @@
 import { say } from "#words/index.ts";
 import { delaySentence, isOnlyDelayed } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
+import { visitorRestSentences } from "#words/printing/visitor-rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import {
   chargedText,
@@ -17,6 +18,7 @@ import {
   titleText,
   type Viewer,
 } from "../viewer.ts";
+import { wordingOf } from "../walk-up/walk-up-text.ts";
 import {
   amountPage,
   copierKeyPages,
@@ -84,6 +86,7 @@ export function resultPages(screen: ScreenOf<"result">, viewer: Viewer): TwoLine
     ...screen.ended
       .flatMap(({ rest }) => restOfferSentences(viewer, rest))
       .flatMap((sentence) => sentencePages(sentence)),
+    ...visitorRestSentences(wordingOf(viewer), screen).flatMap((sentence) => sentencePages(sentence)),
     countdownPage(screen.person, screen.seconds, viewer),
     ...resultKeyPages(screen, viewer),
     ...creditPages(screen, viewer),

@@ -298,10 +298,11 @@ export const isRunComplete = ({ ended }: PrintRun): boolean =>
 
 /**
  * Returns when the session ends after a print; no input delays that. There is more time if something did not print
- * as expected, or if a visitor has change to take.
+ * as expected, or if a visitor has money to take back.
  */
 export function resultEndOf({ visit, run, since }: StateNamed<"result">): number {
-  const needsTime = !isRunComplete(run) || (visit.person.guest && visit.coins);
+  const hasCredit = (visit.userCredit?.balance ?? 0) > 0;
+  const needsTime = !isRunComplete(run) || (visit.person.guest && (visit.coins || hasCredit));
   return since + (needsTime ? inactivityMsFor(visit) : 0) + countdownMsFor(visit);
 }
 

@@ -2,6 +2,7 @@
 import { IconList } from "@tabler/icons-react";
 import { withPrice } from "#words/money/offered-pages.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
+import { visitorRestSentences } from "#words/printing/visitor-rest.ts";
 import { Heading, ScreenBody, WarningEmblem } from "../controls.tsx";
 import look from "../countdown.module.css";
 import { Goodbye, PhotocopyKey } from "../countdown.tsx";
@@ -21,7 +22,9 @@ const isComplete = ({ problem, waits, impressions = 0, expected }: EndedJob): bo
 const isAsAsked = (ended: EndedJob): boolean => isComplete(ended) && !ended.reasons?.length;
 
 export function ResultScreen({ screen }: { readonly screen: ResultState }) {
-  const { say } = useWording();
+  const wording = useWording();
+  const { say } = wording;
+  const rest = visitorRestSentences(wording, screen).join(" ");
   const { waiting, copier, sealed, ended, seconds } = screen;
   const isPlain = ended.every(isAsAsked) && !sealed;
   return (
@@ -30,6 +33,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
         <Goodbye screen={screen} seconds={seconds}>
           <PrintedPages screen={screen} className={look.printed} />
           {waiting > 0 && <p>{say("screen.result.waiting", { n: waiting })}</p>}
+          {rest && <p className={css.good}>{rest}</p>}
         </Goodbye>
       ) : (
         <ScreenBody>
@@ -42,6 +46,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
               <ResultRow key={index} ended={each} />
             ))}
           </ul>
+          {rest && <p className={css.good}>{rest}</p>}
           {sealed && <p className={css.text}>{say("screen.result.sealed")}</p>}
         </ScreenBody>
       )}

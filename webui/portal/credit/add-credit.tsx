@@ -1,6 +1,6 @@
 // Online top-up in the portal: amount buttons that lead to the provider's page, and the latest payments.
 import { Anchor, Button, Card, Group, SegmentedControl, SimpleGrid, Stack, Text, Title } from "@mantine/core";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { MyPaymentView } from "#features/payments/routes/payments.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -11,35 +11,31 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { PaymentReturnNotice, returnPollMs } from "./payment-return-notice.tsx";
+import { findPaymentReturn, forgetPaymentReturn, leaveForProvider } from "./payment-return.ts";
+import { PaymentNotice } from "./payment-return-notice.tsx";
 import { TransferForm } from "./transfer-form.tsx";
 
 const maxPayments = 5;
 
-/**
- * Says whether the browser has just returned from a payment provider. It also removes the marker of that
- * return from the URL, so that a reload is not taken for another return.
- */
-function consumeReturnMarker(): boolean {
-  const search = new URLSearchParams(location.search);
-  const paid = search.get("paid");
-  if (paid === null) return false;
-  history.replaceState(null, "", location.pathname);
-  return paid === "back";
-}
-
 export function AddCreditSection() {
   const { say } = useWords();
-  const [hasReturned] = useState(consumeReturnMarker);
-  const { data } = useApi("GET /api/v1/me/payments", {
-    refetchInterval: ({ state }) => hasReturned && state.data?.payments[0]?.state !== "paid" && returnPollMs,
-  });
+  const [back] = useState(findPaymentReturn);
+  useEffect(() => {
+    if (back) forgetPaymentReturn();
+  }, [back]);
+  const { data } = useApi("GET /api/v1/me/payments");
   if (!data) return null;
   const { ways, payments, coins, transfers } = data;
-  const [last] = payments;
   return (
     <>
-      {hasReturned && last && <PaymentReturnNotice payment={last} />}
+      <PaymentNotice
+        back={back}
+        next={
+          <Button component={Link} href={back?.from ?? "/"}>
+            {say("pay.to-documents")}
+          </Button>
+        }
+      />
       {ways.length > 0 && (
         <Card shadow="sm" component="section" aria-label={say("pay.title")}>
           <Stack gap="sm">
@@ -56,6 +52,10 @@ export function AddCreditSection() {
   );
 }
 
+/** The link that led here has left its page in the history's state. */
+const goToPay = (page: string, payment: string): void =>
+  leaveForProvider(page, { payment, from: history.state?.from });
+
 type PaymentMethod = Answer<"GET /api/v1/me/payments">["ways"][number];
 
 function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; readonly coins: boolean }) {
@@ -67,7 +67,7 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
   const pay = useApiAction(
     "POST /api/v1/me/payments",
     (topUpAmount: number) => ({ body: { contract: method?.contract ?? "", amount: topUpAmount } }),
-    { onSuccess: ({ page }) => location.assign(page), refetch: false },
+    { onSuccess: ({ page, payment }) => goToPay(page, payment), refetch: false },
   );
   if (!method) return null;
   const isReady = amount !== undefined && amount >= method.least;
@@ -139,7 +139,7 @@ function RecentPayments({ payments }: { readonly payments: readonly MyPaymentVie
             {`${money(amount)} · ${say(`pay.state.${state}`)} · ${when(at)}`}
           </Text>
           {page !== undefined && (
-            <Anchor href={page} size="sm">
+            <Anchor component="button" size="sm" onClick={() => goToPay(page, id)}>
               {say("pay.go-on")}
             </Anchor>
           )}

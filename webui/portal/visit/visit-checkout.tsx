@@ -10,9 +10,9 @@ import { UnclaimedJobs, WithheldJob } from "../jobs/unclaimed-jobs.tsx";
 import classes from "./visit.module.css";
 import { DocumentSummary } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { IdleHint, LeaveDevice, ReceiptButton } from "./visit-memory.tsx";
+import { EarlierVisits, IdleHint, LeaveDevice, ReceiptButton } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
-import { LeftoverCredit } from "./visit-rest.tsx";
+import { LeftoverCredit, Overpayment } from "./visit-rest.tsx";
 
 interface Props {
   readonly visit: VisitView;
@@ -46,6 +46,7 @@ export function VisitCheckout({ visit, jobs, back }: Props) {
         </Button>
       }
     >
+      <EarlierVisits isVisiting />
       <UnclaimedJobs />
       <WithheldJob />
       <Stack gap={0} align={isPaid ? "center" : "start"} aria-live="polite">
@@ -72,6 +73,7 @@ export function VisitCheckout({ visit, jobs, back }: Props) {
         <CodeDigits code={visit.code} />
         <Text>{say(isPaid ? "visit.code.type" : `visit.pay.${visit.payAt}`)}</Text>
       </section>
+      {isPaid && <Overpayment total={total} />}
       <VisitEnd visit={visit} />
       <LeftoverCredit credit={0} isAside />
       <div>

@@ -14,7 +14,7 @@ import { findCopierTicket } from "../account/copier-ticket.ts";
 import { meQuery } from "../me-query.ts";
 import { PaymentWait } from "./payment-wait.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { LeaveDevice, useVisitMemory } from "./visit-memory.tsx";
+import { EarlierVisits, LeaveDevice, useVisitMemory } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
@@ -59,6 +59,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
   if (!visit) return <VisitFrame>{say("photocopy.has-account")}</VisitFrame>;
   return (
     <VisitFrame>
+      <EarlierVisits isVisiting />
       <Title order={1} size="h2">
         {say("photocopy.title")}
       </Title>

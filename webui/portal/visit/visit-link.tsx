@@ -7,7 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
 import { placeCharges } from "#words/place-usage.ts";
 import { VisitFrame } from "./visit-frame.tsx";
-import { EndedVisit } from "./visit-memory.tsx";
+import { EarlierVisits } from "./visit-memory.tsx";
 
 export function VisitLinkPage({ link }: { readonly link: string }) {
   const { say } = useWords();
@@ -35,7 +35,7 @@ export function VisitLinkPage({ link }: { readonly link: string }) {
       ) : (
         <ProblemNotice error={error} />
       )}
-      <EndedVisit />
+      <EarlierVisits />
     </VisitFrame>
   );
 }

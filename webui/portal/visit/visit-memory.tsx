@@ -3,31 +3,45 @@ import { Alert, Anchor, Button, Stack } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
 import { IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { useCallback, useEffect } from "react";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
-import { useApi } from "#shared/queries.ts";
+import { refreshMs, useApi } from "#shared/queries.ts";
 import { signOut, useSession } from "#shared/sign-in/session.tsx";
 import classes from "../portal.module.css";
 
-const useKeptKey = () => useLocalStorage({ key: "quoin-visit-receipt", defaultValue: "" });
-const receiptUrl = (key: string): string => `/guest?receipt#${key}`;
+const lastVisit = "quoin-visit-receipt";
+/** A visit that lost its page while its payment was under way. The next visit must not take its place. */
+const unconfirmedVisit = "quoin-visit-unconfirmed";
 
-export const useVisitReceipt = (key: string) =>
+const useKeptKey = (key = lastVisit) => useLocalStorage({ key, defaultValue: "" });
+const receiptUrl = (key: string, search = "?receipt"): string => `/guest${search}#${key}`;
+/** Opens the receipt of a visit that has not ended, but whose money the visitor wants back. */
+export const restSearch = "?receipt=rest";
+
+export function keepUnconfirmedVisit(): void {
+  const key = localStorage.getItem(lastVisit);
+  if (key !== null) localStorage.setItem(unconfirmedVisit, key);
+}
+
+export const useVisitReceipt = (key: string, refetchInterval: number | false = false) =>
   useQuery({
     queryKey: ["visit-receipt", key],
     queryFn: () => callApi("POST /api/v1/visits/receipt", { body: { key } }),
     enabled: key !== "",
+    refetchInterval,
   });
 
 /** Remembers the open visit. */
 export function useVisitMemory(): void {
   const key = useApi("GET /api/v1/me/visit/receipt").data?.key;
   const [, keep] = useKeptKey();
+  const [unconfirmed, , forgetUnconfirmed] = useKeptKey(unconfirmedVisit);
   useEffect(() => {
     if (key) keep(key);
-  }, [key, keep]);
+    if (key === unconfirmed) forgetUnconfirmed();
+  }, [key, keep, unconfirmed, forgetUnconfirmed]);
 }
 
 export function IdleHint() {
@@ -41,6 +55,7 @@ export function LeaveDevice({ code }: { readonly code?: string | undefined }) {
   const [, , forget] = useKeptKey();
   const leave = (): void => {
     forget();
+    localStorage.removeItem(unconfirmedVisit);
     // The address may hold the key of the receipt, or a mailed link.
     history.replaceState(null, "", "/guest");
     void signOut();
@@ -73,18 +88,45 @@ export function ReceiptButton() {
   );
 }
 
-export function EndedVisit() {
+/** Leads to the money of earlier visits in this browser. `isVisiting` is set on the pages of an open visit. */
+export function EarlierVisits({ isVisiting = false }: { readonly isVisiting?: boolean }) {
+  const [last, , forgetLast] = useKeptKey();
+  const [unconfirmed, , forgetUnconfirmed] = useKeptKey(unconfirmedVisit);
+  const forgetLate = useCallback((): void => {
+    forgetUnconfirmed();
+    if (last === unconfirmed) forgetLast();
+  }, [last, unconfirmed, forgetLast, forgetUnconfirmed]);
+  if (isVisiting)
+    return (
+      last !== unconfirmed && <MoneyLeft receipt={unconfirmed} forget={forgetUnconfirmed} isLate polls />
+    );
+  return (
+    <>
+      <MoneyLeft receipt={unconfirmed} forget={forgetLate} isLate />
+      {last !== unconfirmed && <MoneyLeft receipt={last} forget={forgetLast} />}
+    </>
+  );
+}
+
+interface MoneyLeftProps {
+  readonly receipt: string;
+  readonly forget: () => void;
+  /** The visit's payment was unconfirmed, so its money is offered back even before the visit ends. */
+  readonly isLate?: boolean;
+  readonly polls?: boolean;
+}
+
+function MoneyLeft({ receipt, forget, isLate = false, polls = false }: MoneyLeftProps) {
   const { say } = useWords();
-  const [key, , forget] = useKeptKey();
-  const { data } = useVisitReceipt(key);
-  const isSettled = data?.visit?.ended === true && data.visit.left <= 0;
+  const visit = useVisitReceipt(receipt, polls && refreshMs).data?.visit;
+  const isSettled = visit?.ended === true && visit.left <= 0;
   useEffect(() => {
     if (isSettled) forget();
   }, [isSettled, forget]);
-  if (!data?.visit?.ended || isSettled) return null;
+  if (!visit || visit.left <= 0 || !(visit.ended || isLate)) return null;
   return (
     <Alert role="status" title={say("visit.ended.left")}>
-      <Anchor href={receiptUrl(key)} display="block" py={10}>
+      <Anchor href={receiptUrl(receipt, isLate ? restSearch : undefined)} display="block" py={10}>
         {say("visit.left.keep")}
       </Anchor>
       <Anchor component="button" py={10} onClick={forget}>

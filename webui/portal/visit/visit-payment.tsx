@@ -6,26 +6,25 @@ import type { Body } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { PaymentReturnNotice, returnPollMs } from "../credit/payment-return-notice.tsx";
+import { findPaymentReturn, leaveForProvider } from "../credit/payment-return.ts";
+import { PaymentNotice } from "../credit/payment-return-notice.tsx";
 import { VoucherForm } from "../credit/voucher.tsx";
-import { leaveForProvider } from "./payment-return.ts";
 
 export function VisitPayment({ missing }: { readonly missing: number }) {
   const { say, money } = useWords();
-  const [hasReturned] = useState(() => new URLSearchParams(location.search).get("paid") === "back");
+  const [back] = useState(findPaymentReturn);
   const [hasVoucher, setVoucher] = useState(false);
-  const { data } = useApi("GET /api/v1/me/payments", { refetchInterval: hasReturned && returnPollMs });
+  const { data } = useApi("GET /api/v1/me/payments");
   const pay = useApiAction(
     "POST /api/v1/me/payments",
     (body: Body<"POST /api/v1/me/payments">) => ({ body }),
-    { onSuccess: ({ page }) => leaveForProvider(page), refetch: false },
+    { onSuccess: ({ page, payment }) => leaveForProvider(page, { payment, isVisit: true }), refetch: false },
   );
-  const [last] = data?.payments ?? [];
   const ways = data?.ways ?? [];
   const minPayment = Math.max(missing, Math.min(...ways.map((way) => way.least)));
   return (
     <Stack gap="sm">
-      {hasReturned && last && <PaymentReturnNotice payment={last} />}
+      <PaymentNotice back={back} />
       {ways.map(({ contract, title, least: providerMinimum, refunds }) => {
         const amount = Math.max(missing, providerMinimum);
         return (

@@ -10,7 +10,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { formatPercent, roundToCoin } from "#words/format.ts";
 import classes from "../portal.module.css";
 import { VisitFrame } from "./visit-frame.tsx";
-import { LeaveDevice, useVisitReceipt } from "./visit-memory.tsx";
+import { LeaveDevice, restSearch, useVisitReceipt } from "./visit-memory.tsx";
 
 type ReceiptView = NonNullable<ReturnType<typeof useVisitReceipt>["data"]>;
 
@@ -98,7 +98,7 @@ function Voucher({ amount, code }: WholeVisit["vouchers"][number]) {
 function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
   const { say, money } = useWords();
   const [code, setCode] = useState("");
-  const isOwed = visit.ended && visit.left > 0;
+  const isOwed = (visit.ended || location.search === restSearch) && visit.left > 0;
   const reveal = useAction(
     async () => {
       const body = { key: location.hash.slice(1), code };

@@ -1,11 +1,13 @@
-// Lets a visitor turn the credit left after printing into a voucher, and shows their unused vouchers.
+// Tells a visitor how they get back the money that they have not used, and shows their unused vouchers.
 import { Card, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { meQuery } from "../me-query.ts";
 
 interface Props {
   readonly credit: number;
@@ -33,6 +35,7 @@ export function LeftoverCredit({ credit, isAside = false }: Props) {
       {credit !== 0 && (
         <Plate>
           <Text>{say("visit.left", { amount: money(credit) })}</Text>
+          <WayBack amount={credit} />
           <ActionButton action={createVoucher} variant={isAside ? "default" : "filled"} size="md">
             {say("visit.left.keep")}
           </ActionButton>
@@ -41,6 +44,27 @@ export function LeftoverCredit({ credit, isAside = false }: Props) {
       )}
     </>
   );
+}
+
+/** Shows what is paid beyond the `total` of the waiting documents. A voucher would take their money too. */
+export function Overpayment({ total }: { readonly total: number }) {
+  const { say, money } = useWords();
+  const extra = (useQuery(meQuery).data?.credit ?? 0) - total;
+  if (extra <= 0) return null;
+  return (
+    <Plate>
+      <Text>{say("visit.left.after", { amount: money(extra) })}</Text>
+      <WayBack amount={extra} />
+    </Plate>
+  );
+}
+
+function WayBack({ amount }: { readonly amount: number }) {
+  const { say } = useWords();
+  const { data } = useApi("GET /api/v1/me/payments");
+  if (!data) return null;
+  const refundable = data.payments.reduce((sum, payment) => sum + (payment.refundable ?? 0), 0);
+  return <Text size="sm">{say(refundable >= amount ? "visit.rest.card" : "visit.left.desk")}</Text>;
 }
 
 function Plate({ children }: { readonly children: ReactNode }) {

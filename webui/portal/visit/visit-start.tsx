@@ -12,13 +12,15 @@ import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.ts
 import { useApi } from "#shared/queries.ts";
 import { isOwnDevice, OwnDeviceChoice } from "#shared/sign-in/own-device.tsx";
 import { paperNames } from "#words/money/size-prices.ts";
+import { findPaymentReturn } from "../credit/payment-return.ts";
+import { PlainNotice } from "../credit/payment-return-notice.tsx";
 import { KeptFor } from "../jobs/kept-for.tsx";
 import { buildAcceptAttribute } from "../upload/upload-button.tsx";
 import { queueUploads } from "../upload/upload-queue.ts";
 import { PaymentWait } from "./payment-wait.tsx";
 import classes from "./visit.module.css";
 import { VisitFrame } from "./visit-frame.tsx";
-import { EndedVisit } from "./visit-memory.tsx";
+import { EarlierVisits } from "./visit-memory.tsx";
 import { VisitPlace } from "./visit-place.tsx";
 
 interface Props {
@@ -97,7 +99,8 @@ function NewVisit({ entered }: Props) {
   );
   return (
     <VisitFrame foot={foot}>
-      <EndedVisit />
+      {findPaymentReturn()?.isVisit && <PlainNotice>{say("visit.closed-meanwhile")}</PlainNotice>}
+      <EarlierVisits />
       <div className={classes.picture} aria-hidden>
         <IconFileText size={80} stroke={0.8} />
         <IconFileDescription size={112} stroke={0.7} />

@@ -26,7 +26,7 @@ import { UploadCards } from "../upload/upload-cards.tsx";
 import { VisitCheckout, VisitEnd } from "./visit-checkout.tsx";
 import { VisitDocument } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { IdleHint, LeaveDevice, ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
+import { EarlierVisits, IdleHint, LeaveDevice, ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
 export function VisitPage() {
@@ -51,6 +51,7 @@ function VisitDocuments() {
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   if (visit && visit.bill.documents > 0 && atCheckout === login)
     return <VisitCheckout visit={visit} jobs={waiting} back={() => setAtCheckout("")} />;
+  const mayPrint = waiting.some((job) => !visit?.documents.find(({ id }) => id === job.id)?.refused);
   const addDocument = (): void => {
     setAtCheckout("");
     picker.open();
@@ -63,6 +64,7 @@ function VisitDocuments() {
       {visit && visit.printed > 0 && (
         <SuccessAlert>{say("kiosk.result.pages", { n: visit.printed })}</SuccessAlert>
       )}
+      <EarlierVisits isVisiting />
       <UnclaimedJobs />
       <WithheldJob />
       <UploadCards />
@@ -77,9 +79,7 @@ function VisitDocuments() {
           />
         ))}
       </SteadyRows>
-      {data && (
-        <LeftoverCredit credit={waiting.length > 0 ? 0 : (me?.credit ?? 0)} isAside={waiting.length > 0} />
-      )}
+      {data && <LeftoverCredit credit={mayPrint ? 0 : (me?.credit ?? 0)} isAside={waiting.length > 0} />}
       <Group>
         <Button
           variant="subtle"

@@ -38,7 +38,14 @@ const paymentView = z
 export type PaymentView = z.output<typeof paymentView>;
 
 const myPaymentView = z
-  .object({ ...payment, page: z.string().exactOptional(), receipt: z.string().exactOptional() })
+  .object({
+    ...payment,
+    page: z.string().exactOptional(),
+    receipt: z.string().exactOptional(),
+    refundable: moneyOut
+      .exactOptional()
+      .describe("How much of this payment can go back to the card, if a visitor leaves it unused."),
+  })
   .describe("`page` is the provider's checkout page, while the payment can still be made there.")
   .meta({ id: "MyPayment" });
 export type MyPaymentView = z.output<typeof myPaymentView>;

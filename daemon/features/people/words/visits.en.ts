@@ -74,6 +74,8 @@ export const visits = {
   "visit.unused": "Not printed in time? Keep this code to get your money back.",
   "visit.leave.hint": "On a shared computer, write your code down first. It stays valid.",
   "visit.idle": "This page closes after 15 minutes without use.",
+  "visit.closed-meanwhile":
+    "Your page closed while you were away. Send your document again, or take your code to the front desk.",
   "visit.open-until": "Open until {time}",
   "visit.closed": "Closed now",
   "visit.receipt": "Get receipt",
@@ -88,6 +90,8 @@ export const visits = {
   "visit.ended.not-mine": "That wasn't me",
   "visit.leave.code": "Note your code, {code}. You also need it to get money back.",
   "visit.left": "You have {amount} left.",
+  "visit.left.desk": "To get it back, show your code at the front desk.",
+  "visit.left.after": "You'll have {amount} left after printing.",
   "visit.left.batch": "Left by visitors, {month}",
   "visit.left.batch.prepaid": "Left of prepaid cards, {month}",
   "visit.left.keep": "Get a voucher",

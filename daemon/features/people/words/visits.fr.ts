@@ -77,6 +77,8 @@ export const visits: Translation<typeof english> = {
   "visit.unused": "Pas imprimé à temps ? Gardez ce code pour récupérer votre argent.",
   "visit.leave.hint": "Sur un ordinateur partagé, notez d'abord votre code. Il reste valable.",
   "visit.idle": "Cette page se ferme après 15 minutes d'inactivité.",
+  "visit.closed-meanwhile":
+    "Votre page s'est fermée entre-temps. Renvoyez votre document, ou passez à l'accueil avec votre code.",
   "visit.open-until": "Ouvert jusqu'à {time}",
   "visit.closed": "Fermé en ce moment",
   "visit.receipt": "Obtenir le reçu",
@@ -91,6 +93,8 @@ export const visits: Translation<typeof english> = {
   "visit.ended.not-mine": "Ce n'était pas moi",
   "visit.leave.code": "Notez votre code, {code}. Il sert aussi à récupérer votre argent.",
   "visit.left": "Il vous reste {amount}.",
+  "visit.left.desk": "Pour récupérer cette somme, montrez votre code à l'accueil.",
+  "visit.left.after": "Il vous restera {amount} après l'impression.",
   "visit.left.batch": "Reste des visiteurs, {month}",
   "visit.left.batch.prepaid": "Restes de cartes prépayées, {month}",
   "visit.left.keep": "Recevoir un bon",
