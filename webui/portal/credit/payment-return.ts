@@ -38,12 +38,8 @@ export function forgetPaymentReturn(): void {
   history.replaceState({ ...history.state, from }, "", location.pathname);
 }
 
-/** Leads a tab that has come back to the page that speaks of its payment. */
+/** Providers return to the account page, which would ask a visitor whose session is idle to sign in. */
 export function routePaymentReturn(): void {
-  const { search, hash, pathname } = location;
-  // Providers return to the account page, which would ask a visitor whose session is idle to sign in.
+  const { search } = location;
   if (departure?.isVisit && search.startsWith("?paid=")) history.replaceState(null, "", `/guest${search}`);
-  // Sign-in services return to the first page.
-  else if (departure && pathname === "/" && hash.startsWith("#sign-in="))
-    history.replaceState(null, "", `/my/account${search}${hash}`);
 }
