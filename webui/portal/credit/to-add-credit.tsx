@@ -11,7 +11,10 @@ export function AddCreditLink({ otherwise = null }: { readonly otherwise?: React
   if (!data) return null;
   if (data.ways.length === 0) return otherwise;
   return (
-    <Button component={Link} href="/my/account" state={{ from: location.pathname }} variant="light">
+    <Button
+      renderRoot={(props) => <Link {...props} href="/my/account" state={{ from: location.pathname }} />}
+      variant="light"
+    >
       {say("pay.title")}
     </Button>
   );
