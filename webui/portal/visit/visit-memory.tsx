@@ -1,5 +1,5 @@
 // The browser keeps the key of a visit's receipt, which leads to the unused money once the session has ended.
-import { Alert, Anchor, Button, Stack } from "@mantine/core";
+import { Alert, Button, Group, Stack } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
 import { IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -126,12 +126,14 @@ function MoneyLeft({ receipt, forget, isLate = false, polls = false }: MoneyLeft
   if (!visit || visit.left <= 0 || !(visit.ended || isLate)) return null;
   return (
     <Alert role="status" title={say("visit.ended.left")}>
-      <Anchor href={receiptUrl(receipt, isLate ? restSearch : undefined)} display="block" py={10}>
-        {say("visit.left.keep")}
-      </Anchor>
-      <Anchor component="button" py={10} onClick={forget}>
-        {say("visit.ended.not-mine")}
-      </Anchor>
+      <Group gap="xs">
+        <Button component="a" href={receiptUrl(receipt, isLate ? restSearch : undefined)} size="md">
+          {say("visit.left.keep")}
+        </Button>
+        <Button variant="subtle" size="md" onClick={forget}>
+          {say("visit.ended.not-mine")}
+        </Button>
+      </Group>
     </Alert>
   );
 }
