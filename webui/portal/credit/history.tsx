@@ -17,6 +17,7 @@ import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { PriceLines } from "#shared/money/price-lines.tsx";
 import { derivedKey, useApi } from "#shared/queries.ts";
@@ -123,9 +124,11 @@ function JobHistory() {
           file={async (loaded) => toHistoryCsv(words, await fetchWholeHistory(filter, loaded))}
         />
       )}
-      {[...groupParts(jobs ?? [])].map(([id, parts]) => (
-        <DocumentCard key={id} parts={parts} />
-      ))}
+      <SteadyRows>
+        {[...groupParts(jobs ?? [])].map(([id, parts]) => (
+          <DocumentCard key={id} parts={parts} />
+        ))}
+      </SteadyRows>
       {hasNextPage && <LoadMoreButton more={fetchNextPage} isPending={isFetchingNextPage} />}
     </>
   );

@@ -50,7 +50,7 @@ export function holdRows({ list, event, heights }: Hold, release: () => void): (
       const goal = now.scrollY + now.top - before.top;
       const first = (isTable ? list.parentElement : list.firstElementChild) as HTMLElement;
       if (goal < 0) pin(first, "margin-top", (Number.parseFloat(first.style.marginTop) || 0) - goal);
-      else document.documentElement.style.minHeight = `${goal + innerHeight}px`;
+      else makeScrollRoom(goal);
       scrollTo(scrollX, goal);
     }
     remeasure();
@@ -77,8 +77,17 @@ export function holdRows({ list, event, heights }: Hold, release: () => void): (
   };
 }
 
-/** The room that a short page got for scrolling outlasts the hold, or the page would jump as the pointer leaves. */
-export const freeScrollRoom = (): void => void document.documentElement.style.removeProperty("min-height");
+let lengthened: HTMLElement | null = null;
+
+/** Makes a short page long enough to be scrolled to `top`. */
+function makeScrollRoom(top: number): void {
+  lengthened = document.querySelector("main");
+  if (lengthened)
+    lengthened.style.minHeight = `${top + innerHeight - lengthened.getBoundingClientRect().top - scrollY}px`;
+}
+
+/** That room outlasts the hold, or the page would jump as the pointer leaves the list. */
+export const freeScrollRoom = (): void => void lengthened?.style.removeProperty("min-height");
 
 /** The space between two rows counts as part of the list. */
 function isOver(list: HTMLElement, x: number, y: number): boolean {

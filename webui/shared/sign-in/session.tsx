@@ -215,8 +215,13 @@ function reloadKeptPage({ persisted }: PageTransitionEvent): void {
   reloadPage();
 }
 
-/** Signs out, then goes to the URL that the box returns, or reloads the page. */
-export async function signOut(): Promise<void> {
+let signingOut: Promise<void> | undefined;
+
+/** Signs out, then goes to the URL that the box returns, or reloads the page. A second call joins the first. */
+export const signOut = (): Promise<void> =>
+  (signingOut ??= endSession().finally(() => (signingOut = undefined)));
+
+async function endSession(): Promise<void> {
   // If the box did not get the request, the user is still signed in, and the page must show that.
   const result = await callApi("DELETE /api/v1/session").catch((error: unknown) => {
     if (error instanceof Problem && error.status === 401) return { next: undefined };
