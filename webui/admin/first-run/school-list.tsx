@@ -1,11 +1,12 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
+
 import { Button, Stack } from "@mantine/core";
 import { useRef, useState } from "react";
 import type { SchoolView } from "#features/first-run/routes/first-run.ts";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import type { SlipResult } from "#features/people/routes/slips.ts";
 import { useAction } from "#shared/actions.ts";
-import { ifFieldsAreReadable } from "#shared/forms/form.tsx";
+import { ifFieldsAreReadable } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { ChosenList } from "../lists/chosen-list.tsx";

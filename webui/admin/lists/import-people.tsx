@@ -1,11 +1,12 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
+
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { IconPlus, IconTableImport, IconUsersPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { useAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { ifFieldsAreReadable } from "#shared/forms/form.tsx";
+import { ifFieldsAreReadable } from "#shared/forms/mistakes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { SteadyRows } from "#shared/layout/steady-rows.tsx";

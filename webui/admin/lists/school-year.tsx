@@ -1,12 +1,14 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
+
 import { Alert, Button, Group, Loader, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useDebouncedValue, useDidUpdate } from "@mantine/hooks";
 import { useState } from "react";
 import type { SchoolYearPreview } from "#features/lists/routes/school-year.ts";
 import { useAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { ifFieldsAreReadable, TextField } from "#shared/forms/form.tsx";
+import { TextField } from "#shared/forms/form.tsx";
+import { ifFieldsAreReadable } from "#shared/forms/mistakes.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";

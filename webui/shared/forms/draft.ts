@@ -1,14 +1,11 @@
 // Keeps what was typed into a form, so that it survives Back and a reload. A draft ends when its form is sent, or is
 // closed while its page stays.
-import { type RefObject, useContext, useEffect, useRef } from "react";
+import { useContext, useEffect, useRef } from "react";
 import { Problem } from "../api.ts";
 import { listKeptFields, radiosOf, readField, writeField } from "./draft-fields.ts";
-import { type Changes, DraftOwnerContext, draftKeyOf, loadDraft, saveDraft } from "./draft-store.ts";
+import { DraftOwnerContext, historySteps } from "./draft-owner.ts";
+import { type Changes, draftKeyOf, loadDraft, saveDraft } from "./draft-storage.ts";
 import { type FieldElement, labelOf, listFields } from "./field-elements.ts";
-
-/** Counts the steps through the browser's history. This listener runs before the router's, which removes the form. */
-let historySteps = 0;
-addEventListener("popstate", () => historySteps++);
 
 const currentPage = (): string => `${location.pathname} ${new URLSearchParams(location.search).get("tab")}`;
 
@@ -111,28 +108,27 @@ class Draft {
   }
 }
 
-interface Sending {
+export interface Sending {
   readonly route?: string | undefined;
   readonly isPending: boolean;
   readonly error: unknown;
 }
 
 /** Returns the handlers with which a form tells its draft what happens. */
-export function useDraft(form: RefObject<HTMLElement | null>, record: unknown, action: Sending | undefined) {
+export function useDraft(form: HTMLElement, record: unknown, action: Sending | undefined) {
   const owner = useContext(DraftOwnerContext);
   const draft = useRef<Draft>(undefined);
   const errorWhenSent = useRef<unknown>(undefined);
   const recordKey = JSON.stringify(record);
   const { route, isPending, error } = action ?? {};
   useEffect(() => {
-    const element = form.current;
     // A form in a row is about that row, which the address does not name.
-    if (owner === undefined || !element || (recordKey === undefined && element.closest("tr, li"))) return;
-    const heading = element.closest("[role=dialog]")?.getAttribute("aria-labelledby");
+    if (owner === undefined || (recordKey === undefined && form.closest("tr, li"))) return;
+    const heading = form.closest("[role=dialog]")?.getAttribute("aria-labelledby");
     const title = heading && document.getElementById(heading)?.textContent;
-    const [first] = listFields(element);
+    const [first] = listFields(form);
     const parts = [location.pathname + location.search, title, route, first && labelOf(first), recordKey];
-    const opened = new Draft(element, draftKeyOf(owner, parts));
+    const opened = new Draft(form, draftKeyOf(owner, parts));
     draft.current = opened;
     return () => opened.close();
   }, [form, owner, route, recordKey]);
@@ -142,7 +138,7 @@ export function useDraft(form: RefObject<HTMLElement | null>, record: unknown, a
     // After a fault or without an answer, nobody knows whether the act was done.
     const isRefused = error
       ? error instanceof Problem && error.status < 500 && error !== errorWhenSent.current
-      : form.current?.querySelector("[aria-invalid=true]");
+      : form.querySelector("[aria-invalid=true]");
     if (isPending) current.isSent = true;
     else if (isRefused) current.isSent = false;
     // A field cannot be filled in while React is at work.

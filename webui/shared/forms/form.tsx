@@ -19,22 +19,15 @@ import {
   type MouseEvent,
   type ReactNode,
   type RefAttributes,
-  type RefObject,
   useContext,
-  useLayoutEffect,
-  useReducer,
-  useRef,
   useState,
 } from "react";
 import type { Action } from "../actions.ts";
 import { useWords } from "../languages/words.tsx";
+import { lazyComponent } from "../layout/lazy-component.tsx";
 import { ProblemNotice } from "../layout/states.tsx";
 import { routeTable } from "../route-table.ts";
-import { useDraft } from "./draft.ts";
-import { type FieldElement, listFields, showsError } from "./field-elements.ts";
-import { FieldMessage } from "./field-message.tsx";
-import { listMistakes, type Mistake } from "./mistakes.ts";
-import { revealRefusal } from "./reveal-refusal.ts";
+import type { Guard } from "./form-guard.tsx";
 
 export type FormAction = Pick<Action, "isPending" | "error" | "route">;
 
@@ -56,80 +49,47 @@ type Submission =
   | { readonly onSubmit: () => void }
   | { readonly onSubmit?: never; readonly action: FormAction & { readonly mutate: () => void } };
 
-const FormContext = createContext<FormState & { readonly endDraft?: () => void }>({});
+const FormContext = createContext<FormState & { readonly guard?: () => Guard | undefined }>({});
+
+const FormGuard = lazyComponent(() => import("./form-guard.tsx").then((file) => file.FormGuard), {
+  early: true,
+});
+
+/** The guard of each form, once it has loaded. */
+const guards = new WeakMap<Element, Guard>();
 
 /** Stacks its fields. It usually ends with a {@link FormFoot}. */
 export function Form(
   props: Omit<StackProps, "onSubmit"> & RefAttributes<HTMLDivElement> & FormState & Submission,
 ) {
   const { action, isReady = true, problem, record, onSubmit: _, ref, children, ...layout } = props;
-  const element = useRef<HTMLDivElement>(null);
-  const { hasMistakes, messages, recheck, check } = useMistakes(element);
-  const draft = useDraft(element, record, action);
+  const [form, setForm] = useState<HTMLElement | null>(null);
+  const [hasMistakes, setHasMistakes] = useState(false);
+  const guard = (): Guard | undefined => guards.get(form as Element);
   return (
-    <FormContext value={{ action, isReady: isReady || hasMistakes, problem, endDraft: draft.end }}>
+    <FormContext value={{ action, isReady: isReady || hasMistakes, problem, guard }}>
       <Stack
         component="form"
-        {...{ noValidate: true }}
         {...layout}
-        ref={useMergedRef(element, ref)}
-        onChange={({ target }) => {
-          draft.noteEdit(target);
-          recheck();
-        }}
-        onClickCapture={draft.noteUse}
-        onKeyDownCapture={draft.noteUse}
-        onBlur={recheck}
+        ref={useMergedRef<HTMLDivElement>(setForm, ref)}
+        onChange={({ target }) => guard()?.noteEdit(target)}
+        onClickCapture={() => guard()?.noteUse()}
+        onKeyDownCapture={() => guard()?.noteUse()}
+        onBlur={() => guard()?.recheck()}
         onSubmit={(event) => {
           event.preventDefault();
-          if (event.target !== (element.current as Element) || action?.isPending) return;
-          if (!check() || !isReady) return;
-          draft.end();
+          if (event.target !== form || action?.isPending) return;
+          if (!(guard()?.check() ?? !form.querySelector("[data-mistake]")) || !isReady) return;
+          guard()?.end();
           if (props.onSubmit) props.onSubmit();
           else props.action.mutate();
         }}
       >
         {children}
-        {messages}
+        {form && <FormGuard {...{ form, record, action, guards }} onMistakes={setHasMistakes} />}
       </Stack>
     </FormContext>
   );
-}
-
-/** For each form, the function that shows its mistakes, and returns true if there are none. */
-const checks = new WeakMap<Element, () => boolean>();
-
-/** Follows the mistakes in a form. Those that `check` has found are shown until they are mended. */
-function useMistakes(form: RefObject<HTMLElement | null>) {
-  const words = useWords();
-  const [, recheck] = useReducer((count: number) => count + 1, 0);
-  const [checked, setChecked] = useState<readonly FieldElement[]>([]);
-  const [hasMistakes, setHasMistakes] = useState(false);
-  const [shown, setShown] = useState<readonly Mistake[]>([]);
-  const list = (): Mistake[] => (form.current ? listMistakes(form.current, words) : []);
-  useLayoutEffect(() => {
-    if (form.current) checks.set(form.current, check);
-    const mistakes = list();
-    setHasMistakes(mistakes.length > 0 || Boolean(form.current?.querySelector("[aria-invalid=true]")));
-    const left = mistakes.filter(({ field }) => checked.includes(field));
-    if (left.length < checked.length) setChecked(left.map(({ field }) => field));
-    const next = left.filter(({ field }) => !showsError(field));
-    const isSame = ({ field, sentence }: Mistake, i: number): boolean =>
-      field === shown[i]?.field && sentence === shown[i].sentence;
-    if (next.length !== shown.length || !next.every(isSame)) setShown(next);
-  });
-  const check = (): boolean => {
-    const fields = list().map(({ field }) => field);
-    setChecked(fields);
-    if (form.current) revealRefusal(form.current);
-    return fields.length === 0;
-  };
-  const messages = shown.map(({ field, sentence }) => (
-    <FieldMessage key={field.id || sentence} field={field}>
-      {sentence}
-    </FieldMessage>
-  ));
-  return { hasMistakes, messages, recheck, check };
 }
 
 /** The form's button alone, for example in one row with a field. */
@@ -151,7 +111,7 @@ interface FootProps extends ButtonProps {
 /** The action's error, then the form's button. Its children are further buttons. */
 export function FormFoot({ label, otherError, cancel, row, children, ...button }: FootProps) {
   const { say } = useWords();
-  const { action, problem, endDraft } = useContext(FormContext);
+  const { action, problem, guard } = useContext(FormContext);
   const buttons = (
     <>
       <SubmitButton {...button}>{label}</SubmitButton>
@@ -162,7 +122,7 @@ export function FormFoot({ label, otherError, cancel, row, children, ...button }
           color="gray"
           size={button.size ?? "sm"}
           onClick={() => {
-            endDraft?.();
+            guard?.()?.end();
             cancel();
           }}
         >
@@ -183,21 +143,7 @@ export function FormFoot({ label, otherError, cancel, row, children, ...button }
 export const ifNoMistakes =
   (act: () => void) =>
   ({ currentTarget: { form } }: MouseEvent<HTMLButtonElement>): void => {
-    if (form && checks.get(form)?.()) act();
-  };
-
-/**
- * Returns the click handler of a button that acts on fields outside a {@link Form}. A half-typed date or a
- * mistyped amount reads as an empty field, so the handler points at such a field instead.
- */
-export const ifFieldsAreReadable =
-  (act: () => void) =>
-  ({ currentTarget }: MouseEvent<HTMLElement>): void => {
-    const unreadable = listFields(currentTarget.closest("[role=dialog]") ?? document).find(
-      (field) => field.dataset["mistake"] || field.validity.badInput,
-    );
-    if (!unreadable) act();
-    else unreadable.focus();
+    if (form && guards.get(form)?.check()) act();
   };
 
 /** What every field takes. `form.bind(name)` provides it. */

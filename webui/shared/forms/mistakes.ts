@@ -1,5 +1,6 @@
 // Finds what is wrong in a form before it is sent, and says what to type instead. A field states its rules by the
 // attributes of HTML, and any other mistake as a sentence in `data-mistake`.
+import type { MouseEvent } from "react";
 import type { Words } from "../languages/words.tsx";
 import { type FieldElement, isTyped, labelOf, listFields } from "./field-elements.ts";
 
@@ -46,3 +47,17 @@ function describeMistake(field: FieldElement, { say, calendarDay }: Words): stri
 
 const isFirstOption = (radio: FieldElement): boolean =>
   (radio.closest("[role=radiogroup]")?.querySelector("input") ?? radio) === radio;
+
+/**
+ * Returns the click handler of a button that acts on fields outside a form. A half-typed date or a
+ * mistyped amount reads as an empty field, so the handler points at such a field instead.
+ */
+export const ifFieldsAreReadable =
+  (act: () => void) =>
+  ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    const unreadable = listFields(currentTarget.closest("[role=dialog]") ?? document).find(
+      (field) => field.dataset["mistake"] || field.validity.badInput,
+    );
+    if (!unreadable) act();
+    else unreadable.focus();
+  };

@@ -26,18 +26,14 @@ import {
   type ComponentType,
   createContext,
   type ReactNode,
+  type Ref,
   type RefAttributes,
   useContext,
   useEffect,
   useEffectEvent,
-  useLayoutEffect,
-  useRef,
-  useState,
 } from "react";
 import { Problem, UnreachableError } from "../api.ts";
-import { listFields, showsError } from "../forms/field-elements.ts";
-import { FieldMessage } from "../forms/field-message.tsx";
-import { findRefusedField } from "../forms/refused-field.ts";
+import { whenCatalogueLoaded } from "../languages/catalogues.ts";
 import { useWords } from "../languages/words.tsx";
 import classes from "./states.module.css";
 import type { Tone } from "./theme.ts";
@@ -96,60 +92,31 @@ export function LoadError({ error }: { readonly error: unknown }) {
 /** The console provides a component that links a refusal to the setting that it asks for. */
 export const RefusalLinkContext = createContext<ComponentType<{ readonly problem: Problem }>>(() => null);
 
-/** Looks in the form around a notice, or else beside the notice. */
-function findFieldNear(notice: Element, problem: Problem): Element | undefined {
-  const fields = listFields(notice.closest("form") ?? notice.parentElement ?? notice).map((element) => {
-    const { path, part, amount } = element.dataset;
-    return {
-      element,
-      path: path ?? part ?? (amount === undefined ? "" : "amount"),
-      value: amount ?? element.value ?? "",
-    };
-  });
-  return findRefusedField(fields, problem)?.element;
-}
+/** It loads after the first screen, which it would delay. Until then a refusal stays in its notice. */
+let refusals: typeof import("../forms/field-refusal.tsx") | undefined;
+void whenCatalogueLoaded()
+  .then(async () => (refusals = await import("../forms/field-refusal.tsx")))
+  .catch(() => undefined);
 
 /** Shows an error: the box's own message for a refusal, or a generic one otherwise. */
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
-  if (error === null || error === undefined) return null;
-  if (error instanceof Problem) return <RefusalNotice problem={error} />;
-  const sentence = error instanceof UnreachableError ? `${say("page.lost")}.` : say("page.bug");
-  return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
-}
-
-/** A refusal that is about one field stands under that field, until the field is changed. */
-function RefusalNotice({ problem }: { readonly problem: Problem }) {
   const RefusalLink = useContext(RefusalLinkContext);
-  const alert = useRef<HTMLDivElement>(null);
-  const [placed, setPlaced] = useState<{ readonly problem: Problem; readonly field?: Element }>();
-  useLayoutEffect(() => {
-    const field = alert.current && findFieldNear(alert.current, problem);
-    if (!field || showsError(field)) return;
-    setPlaced({ problem, field });
-    if (!field.closest("form")) field.scrollIntoView({ block: "center" });
-    const withdraw = ({ target }: Event): void => void (target === field && setPlaced({ problem }));
-    // On the document, so that React has read the new value before the page is drawn again.
-    const change = field.localName === "select" ? "change" : "input";
-    document.addEventListener(change, withdraw);
-    return () => document.removeEventListener(change, withdraw);
-  }, [problem]);
-  const link = <RefusalLink problem={problem} />;
-  if (placed?.problem !== problem)
+  if (error === null || error === undefined) return null;
+  if (!(error instanceof Problem))
     return (
-      <ErrorAlert role="alert" ref={alert}>
-        {problem.message}
-        {link}
+      <ErrorAlert role="alert">
+        {error instanceof UnreachableError ? `${say("page.lost")}.` : say("page.bug")}
       </ErrorAlert>
     );
-  return (
-    placed.field && (
-      <FieldMessage field={placed.field}>
-        {problem.advice ?? problem.message}
-        {link}
-      </FieldMessage>
-    )
+  const link = <RefusalLink problem={error} />;
+  const notice = (ref: Ref<HTMLDivElement>) => (
+    <ErrorAlert role="alert" ref={ref}>
+      {error.message}
+      {link}
+    </ErrorAlert>
   );
+  return refusals ? <refusals.FieldRefusal problem={error} link={link} notice={notice} /> : notice(null);
 }
 
 /** Stands for a section whose data is still loading, or could not be loaded. */

@@ -19,7 +19,7 @@ import type { SessionView } from "#features/sign-in/routes/session.ts";
 import { allLanguages } from "#words/index.ts";
 import { callApi, Problem, setCsrfToken } from "../api.ts";
 import { CutOffNotice } from "../cut-off-notice.tsx";
-import { DraftOwnerContext, keepOnlyDraftsOf } from "../forms/draft-store.ts";
+import { DraftOwnerContext, keepOnlyDraftsOf } from "../forms/draft-owner.ts";
 import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../languages/words.tsx";
 import { lazyComponent } from "../layout/lazy-component.tsx";
 import { PageSpinner, UnreachableNotice } from "../layout/states.tsx";

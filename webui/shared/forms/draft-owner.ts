@@ -1,0 +1,18 @@
+// What drafts need from the first screen on: whose they are, and when the person goes back.
+import { createContext } from "react";
+
+/** The login of the person who is signed in. Without one, as at a terminal, nothing is kept. */
+export const DraftOwnerContext = createContext<string | undefined>(undefined);
+
+export const draftPrefix = "quoin-draft ";
+
+/** A session can end while no page is open, so each page that starts removes the drafts of everybody else. */
+export function keepOnlyDraftsOf(owner: string | undefined): void {
+  for (const key of Object.keys(sessionStorage))
+    if (key.startsWith(draftPrefix) && (owner === undefined || !key.startsWith(`${draftPrefix}${owner} `)))
+      sessionStorage.removeItem(key);
+}
+
+/** Counts the steps through the browser's history. This listener runs before the router's, which removes the form. */
+export let historySteps = 0;
+addEventListener("popstate", () => historySteps++);
