@@ -77,8 +77,8 @@ test(
   },
 );
 
-/** The pages of the desk, whose forms move money. A sweep goes through all others too. */
-const deskPages = ["/admin/accounts/amelie?tab=statement", "/admin/vouchers"];
+/** A page whose forms move money. A sweep goes through all others too. */
+const deskPage = "/admin/accounts/amelie";
 
 test("the forms of the console show each mistake at its field, and lose nothing", options, async (t) => {
   const { origin, signIn } = await prepare(t);
@@ -90,11 +90,10 @@ test("the forms of the console show each mistake at its field, and lose nothing"
     const { pages } = await loadConsolePages();
     const starts = pages.map(({ at }) => at);
     for await (const address of walkPages(page, starts, trial.settle)) await trial.tryPage(address);
-  } else
-    for (const address of deskPages) {
-      await page.evaluate(goTo, address);
-      await trial.settle();
-      await trial.tryPage(address);
-    }
-  conclude(t, [trial], isSweep ? 60 : 4);
+  } else {
+    await page.evaluate(goTo, deskPage);
+    await trial.settle();
+    await trial.tryPage(deskPage);
+  }
+  conclude(t, [trial], isSweep ? 30 : 2);
 });

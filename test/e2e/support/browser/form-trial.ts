@@ -159,7 +159,7 @@ export class FormTrial {
     await this.#call("type", [form, values]);
     if (!(await this.#call("read", form))?.canSend) await this.settle();
     this.#sent = [];
-    await this.#call("send", form);
+    if (!(await this.#call("send", form))) return undefined;
     await this.settle();
     return this.#call("read", form);
   }

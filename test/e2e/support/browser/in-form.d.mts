@@ -30,5 +30,6 @@ export interface FormTools {
   read(form: string): FormState | undefined;
   /** Null leaves a field as it is. */
   type(input: readonly [form: string, values: readonly (string | null)[]]): void;
-  send(form: string): void;
+  /** Returns false if the form's button is disabled. */
+  send(form: string): boolean;
 }

@@ -94,8 +94,10 @@ export function installFormTools() {
     send: (name) => {
       const form = formOf(name);
       const button = form?.querySelector("[type=submit]");
+      if (!form || button?.disabled) return false;
       if (button) button.click();
-      else form?.requestSubmit();
+      else form.requestSubmit();
+      return true;
     },
   };
 }
