@@ -114,7 +114,7 @@ test("the drawer tries a rule after each change, and says when it can have no ef
   await assertAccessible();
   await page.keyboard.press("Escape");
   await chooseAction(form, "Proposer une imprimante");
-  await form.getByRole("button", { name: "à choisir" }).waitFor();
+  await form.getByRole("button", { name: "choisir…" }).waitFor();
   await takePictures("missing");
   await form.getByRole("combobox", { name: "Imprimante" }).click();
   await page.getByRole("option", { name: /hall/i }).click();

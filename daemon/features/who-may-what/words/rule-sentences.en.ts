@@ -88,7 +88,7 @@ export const ruleSentences = {
   "rule.own": "Write my own rule",
   "rule.rename": "Rename",
   "rule.add.this": "Add the rule",
-  "rule.missing": "to choose",
+  "rule.missing": "choose…",
   "rule.apply": "Apply",
   "rule.condition": "condition",
   "rule.condition.add": "Add a condition",

@@ -91,7 +91,7 @@ export const ruleSentences: Translation<typeof english> = {
   "rule.own": "Écrire ma propre règle",
   "rule.rename": "Renommer",
   "rule.add.this": "Ajouter la règle",
-  "rule.missing": "à choisir",
+  "rule.missing": "choisir…",
   "rule.apply": "Appliquer",
   "rule.condition": "condition",
   "rule.condition.add": "Ajouter une condition",
