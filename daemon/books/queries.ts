@@ -294,7 +294,7 @@ export interface EndedJobsQuery {
   readonly to?: number;
   readonly end?: JobEnd;
   readonly printer?: PrinterName;
-  /** True selects jobs that printed at least one impression, false those that printed none. */
+  /** True selects jobs that printed at least one impression or an order, false the others. */
   readonly printed?: boolean;
   /**
    * Words to find in the title, printer, activity code or extra fields. Without `user`, the sender's name and
@@ -378,7 +378,10 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
       "json_extract(json, '$.review') IS NOT NULL",
       `NOT EXISTS (SELECT 1 FROM row AS found WHERE found.id IN (${reviewClosingIds}))`,
     );
-  if (printed !== undefined) where.push(`json_extract(json, '$.impressions') ${printed ? ">" : "="} 0`);
+  if (printed !== undefined)
+    where.push(
+      `${printed ? "" : "NOT "}(json_extract(json, '$.impressions') > 0 OR json ->> 'ordered' IS NOT NULL)`,
+    );
   const addCondition = (condition: string, ...parameters: string[]): void => {
     where.push(condition);
     values.push(...parameters);

@@ -182,7 +182,8 @@ function reportError(
     else io.stderr.write(`quoin: ${sentence}\n`);
   };
   if (error instanceof ProblemAnswer) {
-    report(error.problem.detail, error.problem);
+    const { detail, obstacles = [] } = error.problem;
+    report(obstacles.map(({ sentence }) => sentence).join("\n       ") || detail, error.problem);
     return error.problem.kind === "fault" ? 3 : 1;
   }
   if (isFault(error)) {

@@ -16,6 +16,8 @@ import { describeInvalidValue, refusalSentence } from "#words/problems/refusal-s
 import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import { fill, isKey } from "#words/say.ts";
 import { adviseOnFormat } from "./format-advice.ts";
+import { toObstaclesField } from "./obstacle-views.ts";
+import type { ObstacleView } from "./schemas/obstacles.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
 
 export interface Problem {
@@ -40,7 +42,12 @@ export interface Problem {
   readonly with?: AnyFacts;
   /** Every invalid field of the request, each with its message. */
   readonly errors?: readonly { readonly field: string; readonly detail: string }[];
+  /** For a refused release, everything that keeps the job from printing. */
+  readonly obstacles?: readonly ObstacleView[];
 }
+
+/** The refusal of a release, with all that stands in its way. */
+export type WholeRefusal = Refusal & { readonly obstacles?: readonly Refusal[] };
 
 export const problemType = "application/problem+json";
 
@@ -103,6 +110,7 @@ export const refusalProblem = (language: Language, refusal: Refusal, { currency,
   kind: "refusal",
   ...(refusal.with ? { with: refusal.with } : {}),
   ...("errors" in refusal ? { errors: (refusal as FieldsRefusal).errors } : {}),
+  ...toObstaclesField({ currency, zone }, (refusal as WholeRefusal).obstacles, language),
 });
 
 /**

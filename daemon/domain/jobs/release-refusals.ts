@@ -83,6 +83,8 @@ const reasons = {
 
 export type ReleaseRefusal = Refusal<keyof typeof reasons | DocumentCode>;
 
+export const releaseRefusalCodes = Object.keys(reasons) as readonly (keyof typeof reasons)[];
+
 /** Collects the refusals that a rehearsal goes past, in order to find what else stands in the way. */
 export type PassedRefusals = ReleaseRefusal[];
 

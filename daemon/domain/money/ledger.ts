@@ -212,6 +212,8 @@ export interface JobRow extends RowBase {
   readonly impressionsColor: number;
   /** The sides that were charged as colour, if that is known. Absent in rows of releases before level 7. */
   readonly colorSides?: SideRanges;
+  /** The print room's order that was printed. Absent in rows of releases before level 7. */
+  readonly ordered?: { readonly number?: number; readonly copies: number };
   /** The held job that the rest of this stopped print became. */
   readonly restJob?: JobId;
   /** Number of impressions that were to be printed, where fewer came out. */

@@ -15,6 +15,7 @@ import type { User } from "#domain/people/user.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
 import { isValidPresenceCode } from "#features/terminals/index.ts";
+import type { WholeRefusal } from "#http/error-responses.ts";
 import type { Call } from "#http/handler.ts";
 import { isOnSite } from "#http/on-site.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
@@ -30,6 +31,18 @@ export const releaseView = (reservation: ReservationAnswer) => ({
   reserved: reservedAmount(reservation),
   impressions: reservation.quote.impressions,
 });
+
+/** Releases a job. A refusal that is about the print, and not about the request, names all other obstacles too. */
+export async function releaseOrExplain(
+  { accounting, release }: JobsContext,
+  request: Parameters<JobsContext["release"]>[0],
+): Promise<ReservationAnswer | WholeRefusal> {
+  const outcome = await release(request);
+  if (!isRefusal(outcome)) return outcome;
+  const jobs = [{ job: request.job, printers: [request.printer] }];
+  const { obstacles } = accounting.query({ name: "explain-releases", jobs, depth: "verdict" })[0]?.[0] ?? {};
+  return obstacles?.some(({ refused }) => refused === outcome.refused) ? { ...outcome, obstacles } : outcome;
+}
 
 /**
  * Sets the activity that a held job is charged to. A job that is printing or has ended is left unchanged, so
@@ -141,7 +154,7 @@ export async function releaseOwnJob(
   const { printer, instead, effect, purse } = request;
   const refused = await chooseJobPurse(context, job.id, purse, by);
   if (refused) return refused;
-  return context.release({
+  return releaseOrExplain(context, {
     id,
     job: job.id,
     printer,

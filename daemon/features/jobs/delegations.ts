@@ -10,6 +10,7 @@ import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { withUser } from "#http/find-user.ts";
 import { endOfDay } from "#runtime/days.ts";
+import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { DelegationsView } from "./routes/delegations.ts";
 
 interface DelegationRequest {
@@ -68,3 +69,11 @@ export function buildDelegationsView(core: Core, { id }: User): DelegationsView 
 /** Lists the jobs that others have delegated to a user, newest first. */
 export const listDelegatedJobs = ({ accounting }: Core, me: User): Job[] =>
   accounting.query({ name: "shared-jobs", user: me.id, operates: false }).toReversed();
+
+/** Finds one of the jobs that others have delegated to a user. */
+export function findDelegatedJob(core: Core, me: User, ref: JobRef): Job | undefined {
+  const job = findLiveJob(core, ref);
+  return job && job.sender.user !== me.id
+    ? listDelegatedJobs(core, me).find(({ id }) => id === job.id)
+    : undefined;
+}

@@ -24,10 +24,23 @@ import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
 import { toRefusalField } from "#http/previews.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
-import { chooseActivity, chooseJobPurse, releaseOwnJob, releaseView } from "./api-release-checks.ts";
+import { answerAtRelease, answerForOwner } from "./answers-for-owner.ts";
+import {
+  chooseActivity,
+  chooseJobPurse,
+  releaseOrExplain,
+  releaseOwnJob,
+  releaseView,
+} from "./api-release-checks.ts";
 import { actOnJobs, previewActOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
-import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
+import {
+  buildDelegationsView,
+  findDelegatedJob,
+  listDelegatedJobs,
+  removeDelegation,
+  setDelegation,
+} from "./delegations.ts";
 import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
 import { readJobPicture, readJobPreview } from "./job-contents.ts";
 import { describeJob } from "./job-details.ts";
@@ -47,7 +60,7 @@ import { deleteSoon, keepJob, stopJob } from "./job-stop.ts";
 import { buildEndedJobView, buildJobView, toJobFieldView } from "./job-view.ts";
 import { listJobWays } from "./job-ways.ts";
 import { chargeOf, findLastPrint, labelActivityOf, summarizeUse } from "./my-history.ts";
-import { buildMyJobView } from "./my-job-view.ts";
+import { buildDelegatedJobView, buildMyJobView } from "./my-job-view.ts";
 import { listOwnJobs, pageOwnJobs } from "./own-jobs.ts";
 import { buildPlainPrintingView } from "./plain-printing-view.ts";
 import { planRerouting } from "./rerouting/plan.ts";
@@ -110,11 +123,10 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     if (isRefusal(page)) return page;
     const { rows, ...rest } = page;
     const conditions = rows.length === 0 ? [] : context.printers.conditions();
-    const toView = (job: Job) => {
-      // Only the owner may see the preview of the first page.
-      const { picture: _, ...view } = buildMyJobView(context, job, language, conditions);
-      return { ...view, owner: nameOf(context, job.sender.user) };
-    };
+    const toView = (job: Job) => ({
+      ...buildDelegatedJobView(context, job, language, conditions),
+      owner: nameOf(context, job.sender.user),
+    });
     return { jobs: await mapInTurns(rows, toView, signal), ...rest };
   },
 
@@ -192,9 +204,10 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     const shownPrice = body.shown === undefined ? {} : { shown: money(body.shown) };
     const refusal =
       (body.activity === undefined ? undefined : await chooseActivity(context, job, body.activity, by)) ??
-      (await chooseJobPurse(context, job, body.purse, by));
+      (await chooseJobPurse(context, job, body.purse, by)) ??
+      (await answerAtRelease(context, job, body, by));
     if (refusal) return refusal;
-    const reservation = await context.release({
+    const reservation = await releaseOrExplain(context, {
       id,
       job,
       printer: body.printer,
@@ -315,7 +328,11 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
         ...buildEndedJobView(core, job, language),
         ...(kept.has(job.job) ? { kept: true as const } : {}),
         ...chargeOf(core, job),
-        ...defined({ refunded: job.refunded, activityLabel: labelActivityOf(core, job) }),
+        ...defined({
+          ordered: job.ordered,
+          refunded: job.refunded,
+          activityLabel: labelActivityOf(core, job),
+        }),
       })),
       total,
     };
@@ -404,13 +421,16 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   "GET /api/v1/kiosk/jobs/{job}/preview": (context, { terminal, params, query, signal }) =>
     readTerminalPreview(context, { terminal, job: params.job, side: query.side, signal }),
 
-  "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>
-    withOwnJob(context, me, params.job, async (job) => {
-      const outcome = await changeOwnJob(context, job, body, by);
-      return isRefusal(outcome)
-        ? outcome
-        : buildMyJobView(context, outcome, language, context.printers.conditions());
-    }),
+  "PATCH /api/v1/me/jobs/{job}": async (context, { me, params, body, by, language }) => {
+    const delegated = findDelegatedJob(context, me, params.job);
+    const outcome = await (delegated
+      ? answerForOwner(context, delegated, body, by)
+      : withOwnJob(context, me, params.job, (job) => changeOwnJob(context, job, body, by)));
+    const buildView = delegated ? buildDelegatedJobView : buildMyJobView;
+    return isRefusal(outcome)
+      ? outcome
+      : buildView(context, outcome, language, context.printers.conditions());
+  },
 
   "POST /api/v1/me/jobs/{job}/release": async (context, { me, params, body, by, id, browser }) => {
     const reserved = await releaseOwnJob(context, params.job, body, { me, by, id, address: browser.address });

@@ -16,7 +16,7 @@ import type { Call } from "#http/handler.ts";
 import { changeJobOptions } from "./print-options-view.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
 
-type JobChanges = Call<(typeof myJobRoutes)["PATCH /api/v1/me/jobs/{job}"]>["body"];
+export type JobChanges = Call<(typeof myJobRoutes)["PATCH /api/v1/me/jobs/{job}"]>["body"];
 
 /** Finds to whom an operator gives a job: by login, or else by a visitor's code. */
 export function findNewOwner(core: Core, typed: string): UserId | Refusal {

@@ -16,6 +16,7 @@ import {
 } from "#domain/jobs/release-step.ts";
 import { toEffectField } from "#domain/limits/rule-effect.ts";
 import { isRefusal, isRefusedAs, lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
+import { toObstaclesField } from "#http/obstacle-views.ts";
 import { printerDisplayName, printerTitleOf } from "#http/printer-titles.ts";
 import { mayKeepColor } from "#printing/jobs/color-exemption.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
@@ -66,7 +67,10 @@ export function printersForJob(
       const explanation = explanations[n] as Explanation;
       const quote = quotes[n] as Quote | Refusal;
       const state = states.get(printer) ?? "unknown";
-      const named = { printer, ...printerTitleOf(core, printer) };
+      const obstacles = toObstaclesField(core, explanation.obstacles, language).obstacles?.map((each) =>
+        each.isColor && colorAdvice ? { ...each, sentence: colorAdvice } : each,
+      );
+      const named = { printer, ...printerTitleOf(core, printer), ...defined({ obstacles }) };
       return isRefusal(quote)
         ? {
             ...named,

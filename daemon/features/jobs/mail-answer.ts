@@ -282,7 +282,13 @@ function describeWaitingJob(writer: Writer, title: string, job: Job, n: number):
   const printer = place.title ?? place.printer;
   // The job's own refusal lacks the reason of a suspension.
   const suspended = refuseIfSuspended(writer.user, context.clock.now());
-  const refusal = suspended ? refusalSentence(language, suspended, context.currency) : refusalAt(place);
+  const obstacles = place.obstacles?.filter(({ code }) => code !== suspended?.refused) ?? [];
+  const refusal =
+    (suspended || refusalAt(place)) &&
+    join([
+      suspended && refusalSentence(language, suspended, context.currency),
+      ...obstacles.map(({ sentence }) => sentence),
+    ]);
   const ways = refusal ? listJobWays(context, job, place.printer as PrinterName, language) : [];
   const changes = ways.flatMap(({ change, label }) => (change ? label : []));
   const alternatives = others

@@ -48,7 +48,9 @@ export async function findLastPrint(
     .query({ name: "ended-jobs" })
     .find(({ job, impressions }) => job.sender.user === user && impressions > 0);
   const [booked] = (await books.endedJobs({ user, printed: true, limit: 1 })).jobs;
-  const isBooked = booked && (!recent || booked.job === recent.job.id || booked.at > recent.endedAt);
+  // An order that another machine made has no pages to tell of.
+  const isBooked =
+    booked?.impressions && (!recent || booked.job === recent.job.id || booked.at > recent.endedAt);
   const view = isBooked
     ? buildEndedJobView(core, booked, language)
     : recent && buildJustEndedView(core, recent, language);

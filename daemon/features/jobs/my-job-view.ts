@@ -20,6 +20,7 @@ import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { nameUnusualSizes } from "#words/printing/page-sizes.ts";
+import { otherObstaclesText } from "#words/problems/obstacle-sentences.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { describePictures } from "./job-contents.ts";
 import { printersForJob } from "./job-printers.ts";
@@ -73,6 +74,12 @@ export function buildMyJobView(
   };
 }
 
+/** Only the owner may see the preview of the first page. */
+export const buildDelegatedJobView: typeof buildMyJobView = (...args) => {
+  const { picture: _, ...view } = buildMyJobView(...args);
+  return view;
+};
+
 /** The question's printer is the best of the job's queue, other than one that has turned the job away. */
 function describeQuestion(
   { accounting, currency, clock }: Core,
@@ -86,11 +93,14 @@ function describeQuestion(
   const place =
     places.find(({ printer }) => printer !== job.turnedAway && own.includes(printer)) ?? places[0];
   if (!place) return {};
+  const obstacles = accounting.query({ name: "job-obstacles", job: job.id });
   const msLeft = (answerDeadlineOf(job) ?? 0) - clock.now();
   return {
     question: {
       ...defined({ code: found.refusal?.refused, msLeft: msLeft > 0 ? msLeft : undefined }),
-      sentence: questionSentence(language, found.refusal, currency),
+      sentence:
+        questionSentence(language, found.refusal, currency) +
+        otherObstaclesText(language, found.refusal?.refused, obstacles, currency),
       printer: place.printer,
       ...(own.length > 1 ? { isPool: true as const } : {}),
     },

@@ -26,7 +26,6 @@ import { isAboutOneMail } from "#runtime/mail/mail-failure.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { formatWhen } from "#words/format.ts";
 import { fill, type Language, say, toFullLanguage } from "#words/index.ts";
-import { messageSentence } from "#words/messages.ts";
 import { chooseLanguage } from "#words/offered-languages.ts";
 import { describeIncidentPrinter, signAlarm, type WrittenMail } from "./alarm-mail.ts";
 import { buildChangeMails } from "./change-mail.ts";
@@ -34,6 +33,7 @@ import { findRecipientsByRole } from "./mail-recipients.ts";
 import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
 import { buildTonerMail } from "./toner-mail.ts";
+import { wholeSentence } from "./user-messages.ts";
 
 /**
  * How often to look for mails to send. A box claims a mail (reserves it, so that no other box sends it) only
@@ -179,12 +179,8 @@ function footerOf(language: Language, message: Message): string {
   return say(language, isAboutBudget(message) ? "mail.budget-low.why" : "mail.message.why");
 }
 
-const formatMessage = (
-  { currency, zone }: NotificationsContext,
-  language: Language,
-  message: Message,
-): string =>
-  messageSentence(language, message, currency, message.title || say(language, "portal.untitled"), zone);
+const formatMessage = (context: NotificationsContext, language: Language, message: Message): string =>
+  wholeSentence(context, language, message, message.title || say(language, "portal.untitled"));
 
 async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly WrittenMail[]> {
   if (order.kind === "incident") return buildIncidentMails(context, order);

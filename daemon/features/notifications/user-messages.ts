@@ -4,6 +4,7 @@ import type { User } from "#domain/people/user.ts";
 import { isMessageCurrent, type Message, noticeEvents } from "#domain/reports/user-notification.ts";
 import { type Language, say } from "#words/index.ts";
 import { messageSentence } from "#words/messages.ts";
+import { otherObstaclesText } from "#words/problems/obstacle-sentences.ts";
 
 export const listCurrentMessages = ({ accounting, clock }: Core, me: User): Message[] =>
   accounting
@@ -33,11 +34,20 @@ export function buildNoticePreferences(
 const isolateDirection = (title: string): string =>
   `\u2068${title.replace(/[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "")}\u2069`;
 
-export const formatMessage = ({ currency, zone }: Core, language: Language, message: Message): string =>
-  messageSentence(
-    language,
-    message,
-    currency,
-    isolateDirection(message.title || say(language, "portal.untitled")),
-    zone,
+export const formatMessage = (core: Core, language: Language, message: Message): string =>
+  wholeSentence(core, language, message, isolateDirection(message.title || say(language, "portal.untitled")));
+
+/** A message about a refused job also names whatever else keeps the job from printing now. */
+export function wholeSentence(
+  { accounting, currency, zone }: Pick<Core, "accounting" | "currency" | "zone">,
+  language: Language,
+  message: Message,
+  title: string,
+): string {
+  const { job, problem, credited } = message;
+  const obstacles = job && problem && !credited ? accounting.query({ name: "job-obstacles", job }) : [];
+  return (
+    messageSentence(language, message, currency, title, zone) +
+    otherObstaclesText(language, problem, obstacles, currency, zone)
   );
+}

@@ -23,6 +23,7 @@ import { type JobsService, printersForJob } from "#features/jobs/index.ts";
 import { completeView } from "#http/complete-view.ts";
 import { type Language, say } from "#words/index.ts";
 import { whereToPaySentence } from "#words/printing/release-steps.ts";
+import { obstacleSentences } from "#words/problems/obstacle-sentences.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { describeOrderFile } from "./order-files.ts";
 import type { PrintRoomContext } from "./orders.ts";
@@ -74,9 +75,10 @@ export const listMyOrders = (core: Core, user: UserId, language: Language): MyOr
   core.accounting.query({ name: "orders", user }).map((order) => {
     const refusals = core.accounting
       .query({ name: "order-refusals", order: order.id })
-      .map(({ purse, refusal, placesToPay }) => ({
+      .map(({ purse, refusal, obstacles, placesToPay }) => ({
         purse,
-        ...toRefusalView(core, refusal, language),
+        code: refusal.refused,
+        sentence: obstacleSentences(language, obstacles, core.currency, core.zone).join(" "),
         ...defined({ whereToPay: placesToPay && whereToPaySentence(language, placesToPay) }),
       }));
     const estimate = order.state === "quoted" ? estimateOrder(core, order, language) : undefined;

@@ -8,9 +8,10 @@ import {
   saysOnlyNever,
 } from "#domain/limits/access-right.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
+import { toObstaclesField } from "#http/obstacle-views.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { listBudgets, readOutlooks } from "./budget-list.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";
@@ -161,8 +162,11 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
     lines: listQuotaLineViews(context, { kind: "user", name: me.id }, query.activity),
   }),
 
-  "GET /api/v1/me/activities": (context, { me, query }) => {
-    const { activities, total } = context.accounting.query({ name: "activities-of", user: me.id, ...query });
+  "GET /api/v1/me/activities": (context, { me, query: { job, ...query } }) => {
+    const listShared = () => context.accounting.query({ name: "shared-jobs", user: me.id, operates: false });
+    const user = job === undefined ? me.id : listShared().find(({ id }) => id === job)?.sender.user;
+    if (user === undefined) return refuse("job-not-found");
+    const { activities, total } = context.accounting.query({ name: "activities-of", user, ...query });
     return { activities: [...activities], total };
   },
 
@@ -195,6 +199,11 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
         printers: { all: all.length, ...core.accounting.query({ name: "open-printers", user: member.id }) },
         nextPages: defined({ black, color }),
         caveats,
+        ...toObstaclesField(
+          core,
+          core.accounting.query({ name: "page-obstacles", user: member.id }),
+          language,
+        ),
         rules: listRulesOfPerson(core, member, language),
       };
     }),

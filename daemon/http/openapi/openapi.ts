@@ -257,6 +257,11 @@ const problemSchema: Schema = {
       additionalProperties: { type: ["string", "number"] },
       description: "The values for the placeholders of the message.",
     },
+    obstacles: {
+      type: "array",
+      description: "For a refused release, everything that keeps the job from printing.",
+      items: { $ref: "#/components/schemas/Obstacle" },
+    },
     errors: {
       type: "array",
       items: {

@@ -271,6 +271,10 @@ const jobRow = z.object({
   uncounted: optionalFlag.describe("The document could not be read, so `impressions` is a placeholder."),
   lockedPrint: optionalFlag.describe("The printer holds the job until a code is entered at its panel."),
   watermarked: optionalFlag,
+  ordered: z
+    .object({ number: optionalInt, copies: z.int() })
+    .exactOptional()
+    .describe("The print room's order that was printed."),
   confidential: optionalFlag.describe("Only its owner may read the title."),
   coverSheetAt: optionalString.describe("The box that printed a cover sheet, which the counts leave out."),
   charged: moneyOut,

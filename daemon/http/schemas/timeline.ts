@@ -3,6 +3,7 @@ import { z } from "zod";
 import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
 import { timelineStates } from "#domain/money/ledger.ts";
 import { copierServices } from "#domain/printers/copier.ts";
+import { obstacleList } from "./obstacles.ts";
 import { moneyOut, time } from "./shapes.ts";
 
 export const timelineState = z.enum(timelineStates);
@@ -69,6 +70,7 @@ export const timelineEntry = z
     missing: moneyOut
       .exactOptional()
       .describe("The amount by which the price exceeds the user's current credit."),
+    obstacles: obstacleList,
     remedy: z
       .enum(["credit", "release", "keep", "stop", "refund", "quota", "right", "rule", "hours", "queue"])
       .exactOptional()

@@ -25,6 +25,7 @@ import { collationKeywords, finishingNumbers, orientationNumber } from "#ipp-pro
 import { jobMediaCol, keywordOrName } from "#ipp-protocol/media.ts";
 import { type Attribute, type Group, tags } from "#ipp-protocol/message.ts";
 import { questionSentence } from "#words/messages.ts";
+import { otherObstaclesText } from "#words/problems/obstacle-sentences.ts";
 import { callerOf, mayAccessJob } from "./call-identity.ts";
 import { titleForCaller } from "./caller-job-access.ts";
 import { type ClientJobState, stateForClient } from "./client-quirks.ts";
@@ -303,7 +304,12 @@ export function buildJobGroup(
       const isOwnersJob = isHeld(view.job) && hasStrength(strength, "bound");
       const refusal = isOwnersJob && refuseIfSuspended(owner, context.clock.now());
       const found = refusal ? { refusal } : context.service.query({ name: "job-question", job: view.job.id });
-      return found && questionSentence(call.language, found.refusal, context.currency);
+      if (!found) return undefined;
+      const obstacles = context.service.query({ name: "job-obstacles", job: view.job.id });
+      return (
+        questionSentence(call.language, found.refusal, context.currency) +
+        otherObstaclesText(call.language, found.refusal?.refused, obstacles, context.currency)
+      );
     },
   };
   return group(

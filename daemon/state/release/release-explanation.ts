@@ -101,7 +101,7 @@ export class Rehearsal {
         ...(obstacles.length > 0 ? { obstacles } : {}),
         ...credit,
         ...(isCounted ? { isCounted: true } : {}),
-        steps: this.#listSteps(this.#openView(), user, found),
+        steps: this.#listSteps(this.#openView(), user, found, obstacles),
         ways: this.#depth !== "verdict" && refusal ? this.#findWays(release, found) : [],
       };
     };
@@ -163,8 +163,8 @@ export class Rehearsal {
     return isRefusal(outcome) ? outcome : undefined;
   }
 
-  #listSteps(view: View, user: User | undefined, found: ReleaseFindings): Explanation["steps"] {
-    return this.#depth === "steps" ? listSteps(view, user, found) : [];
+  #listSteps(...decision: Parameters<typeof listSteps>): Explanation["steps"] {
+    return this.#depth === "steps" ? listSteps(...decision) : [];
   }
 
   #findCredit(user: User): Pick<Explanation, "credit" | "withheld"> {

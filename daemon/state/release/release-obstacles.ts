@@ -1,6 +1,6 @@
 // Lists everything that stands between a person and a print, by running the decision of a release past its refusals.
 
-import type { PassedRefusals } from "#domain/jobs/release-refusals.ts";
+import { type PassedRefusals, reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import { withMonochrome } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
@@ -42,7 +42,10 @@ export function listObstacles(
     ticket: withMonochrome(release.ticket),
   });
   const isPossible = inBlack.every(
-    (each) => !lacksOnlyColorRight(each) && asSent.some(({ refused }) => refused === each.refused),
+    (each) =>
+      !lacksOnlyColorRight(each) &&
+      (reasonOfRefusal(each.refused).topic !== "printer" ||
+        asSent.some(({ refused }) => refused === each.refused)),
   );
   if (!isPossible) return asSent;
   const markAsBlack = (each: Refusal): Refusal =>
@@ -80,11 +83,10 @@ function joinWithQuestions(
   const { payer, quote } = priced;
   const isRequired = ({ refused }: Refusal): boolean =>
     refused !== "activity-needed" || (payer !== undefined && waitsForActivity(view, payer));
-  const questions = [findSizeQuestion(quote) ?? [], listOpenQuestions(view, priced, job)]
-    .flat()
-    .filter(isRequired);
+  const asked = [findSizeQuestion(quote) ?? [], listOpenQuestions(view, priced, job)].flat();
+  const questions = asked.filter(isRequired);
   const isPayerOpen =
-    payer && questions.some(({ refused }) => refused === "activity-needed") && hasActivityBudget(view, payer);
+    payer && asked.some(({ refused }) => refused === "activity-needed") && hasActivityBudget(view, payer);
   const certain = refusals.filter(
     (each) => !isPayerOpen || !(lacksMoney(each) || each.refused === "budget-stopped"),
   );

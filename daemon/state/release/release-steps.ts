@@ -3,7 +3,12 @@
 import type { Span } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { type StepTopic, stepTopics } from "#domain/jobs/release-refusals.ts";
-import { type PassedStepCode, type ReleaseStep, toRefusedStep } from "#domain/jobs/release-step.ts";
+import {
+  isQuestion,
+  type PassedStepCode,
+  type ReleaseStep,
+  toRefusedStep,
+} from "#domain/jobs/release-step.ts";
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";
@@ -30,7 +35,7 @@ export interface ReleaseFindings {
   refusal?: Refusal;
 }
 
-/** The order in which a release is checked. What comes after a refusal was not checked, and has no step. */
+/** The order in which a release is checked. What comes after a refusal has a step only if it refuses too. */
 const checkOrder: readonly StepTopic[] = ["groups", "rule", "printer", "right", "quota", "payer"];
 
 /** Lists the steps of a decision. `view` is a scratch view of the state before that decision. */
@@ -38,6 +43,7 @@ export function listSteps(
   view: View,
   user: User | undefined,
   found: ReleaseFindings,
+  obstacles: readonly Refusal[] = [],
 ): readonly ReleaseStep[] {
   const { print, priced, question, refusal } = found;
   const refused = refusal && toRefusedStep(print ? nameOverruledGroup(view, print, refusal) : refusal);
@@ -50,10 +56,18 @@ export function listSteps(
     ...(priced ? [...describeQuotas(view, priced), describePayer(view, priced)] : []),
   ].filter(({ topic, code }) => code === "rule-applies" || checkOrder.indexOf(topic) < end);
   const questions = [priced && findSizeQuestion(priced.quote), question];
+  const told = [refusal, ...questions].map(
+    (each) => each && obstacles.find(({ refused }) => refused === each.refused),
+  );
+  const others = obstacles
+    .filter((each) => !told.includes(each))
+    .map((each) => toRefusedStep(each, isQuestion(each) ? "asks" : "refused"));
+  const isPayerRefused = others.some(({ topic, outcome }) => topic === "payer" && outcome === "refused");
   return [
-    ...passed,
+    ...passed.filter(({ topic }) => topic !== "payer" || !isPayerRefused),
     ...questions.flatMap((each) => (each ? toRefusedStep(each, "asks") : [])),
     ...(refused ? [refused] : []),
+    ...others,
   ].sort((a, b) => stepTopics.indexOf(a.topic) - stepTopics.indexOf(b.topic));
 }
 

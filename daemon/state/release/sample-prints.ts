@@ -3,8 +3,9 @@
 
 import { defined } from "#domain/defined.ts";
 import { sidePrices } from "#domain/jobs/charges/price.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
-import { missingCreditOf } from "#domain/jobs/release-step.ts";
+import { isQuestion, missingCreditOf } from "#domain/jobs/release-step.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type {
   NextPage,
@@ -17,6 +18,7 @@ import type {
 import { budgetOwnerOf, isSameBudget, type Purse } from "#domain/limits/purse.ts";
 import { everyActivity, hasActivityChoice, noActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
+import { lacksMoney, type Refusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { PricedJob } from "../decide/jobs/payer-and-print-checks.ts";
 import type { OfferCounter } from "../limits/offering-quotas.ts";
@@ -220,6 +222,17 @@ export class SamplePrints {
     };
   }
 
+  /** Lists all that keeps a black page from the printer at which the least does. Empty unless it prints nowhere. */
+  listObstacles(): readonly Refusal[] {
+    if (!this.findBlocker()) return [];
+    const lists = [...this.decide("black")]
+      .filter(({ at }) => at.isReachable)
+      .map(({ at }) =>
+        this.#listObstaclesOf(this.#buildJob(at, "black"), at).filter((each) => !isQuestion(each)),
+      );
+    return lists.toSorted((a, b) => a.length - b.length)[0] ?? [];
+  }
+
   describePurse(purse: Purse = "credit"): PagePayer {
     const owner = budgetOwnerOf(purse);
     if (!owner) return { pays: purse === "credit" ? "credit" : "establishment" };
@@ -301,6 +314,22 @@ export class SamplePrints {
   }
 
   #decideAt(at: SamplePrinter, ink: Ink, named: NamedAccount = {}): Sample {
+    const job = this.#buildJob(at, ink, named);
+    const found = new Rehearsal(this.#state, "verdict").examine(job, at.printer.name);
+    // An approval can be had, so what counts is the credit that is checked after it.
+    const credit =
+      found.refusal?.refused === "rule-approval-needed"
+        ? this.#listObstaclesOf(job, at).find(lacksMoney)
+        : undefined;
+    return { at, ...found, ...defined({ refusal: credit }) };
+  }
+
+  #listObstaclesOf(job: Job, { printer }: SamplePrinter): readonly Refusal[] {
+    return new Rehearsal(this.#state, "verdict").explain(job, job.ticket, [printer.name])[0]?.obstacles ?? [];
+  }
+
+  /** Makes up the page, and opens its printer whatever the hour. */
+  #buildJob(at: SamplePrinter, ink: Ink, named: NamedAccount = {}): Job {
     const { purse, activity = this.#answerActivity() } = named;
     const job = buildTrialJob(this.user.id, at.queue.name, {
       pages: 1,
@@ -311,6 +340,6 @@ export class SamplePrints {
       ...defined({ purse, activity }),
     });
     this.#site.open(at);
-    return { at, ...new Rehearsal(this.#state, "verdict").examine(job, at.printer.name) };
+    return job;
   }
 }

@@ -21,6 +21,7 @@ export function nameOrderChoices(language: Language, { ticket, paper, binding }:
   return {
     size: ticket?.sizes.map((size) => sizeLabel(language, size)).join(", ") ?? "",
     color: ticket ? say(language, ticket.colorPages > 0 ? "order.color" : "order.black") : "",
+    booklet: ticket?.layout === "booklet" ? say(language, "ticket.layout.booklet") : "",
     paper: join(
       paper,
       options.filter(({ name }) => name === "paperType"),

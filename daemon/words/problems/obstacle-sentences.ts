@@ -20,3 +20,16 @@ export function obstacleSentences(
     return say(language, key, { missing: formatMoney(language, missing, currency) });
   });
 }
+
+/** Returns what to append to the sentence of the obstacle `told`, so that it names all. Empty if that is none of them. */
+export function otherObstaclesText(
+  language: Language,
+  told: string | undefined,
+  obstacles: readonly Refusal[],
+  currency: string,
+  zone?: string,
+): string {
+  const index = obstacles.findIndex(({ refused }) => refused === told);
+  const others = index < 0 ? [] : obstacleSentences(language, obstacles, currency, zone).toSpliced(index, 1);
+  return others.map((sentence) => ` ${sentence}`).join("");
+}

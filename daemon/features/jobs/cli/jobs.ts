@@ -192,7 +192,10 @@ function formatJobDetails(context: Context, job: Answer<"GET /api/v1/jobs/{job}"
     ["money.refund", money(job.givenBack)],
     ["rest.short", job.restJob],
     ["!", job.rest && restSentences(context, job.rest).join(" ")],
-    ["!", job.sentence ?? job.waitReason],
+    [
+      "!",
+      job.places?.[0]?.obstacles?.map(({ sentence }) => sentence).join(" ") ?? job.sentence ?? job.waitReason,
+    ],
     ["!", job.colorEstimated && context.say("job.color-estimated")],
     ["!", explainReview(language, job)],
   ]);

@@ -15,6 +15,7 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { colorSides } from "#http/schemas/color-sides.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
+import { obstacleList } from "#http/schemas/obstacles.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
 import { printedPaper } from "#http/schemas/printed-paper.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
@@ -223,6 +224,7 @@ export const jobPlace = z
       .describe(
         "Why a release at this price would be refused: a quota, the credit or a budget has too little.",
       ),
+    obstacles: obstacleList,
     otherwise: z
       .array(z.string())
       .exactOptional()
@@ -476,6 +478,8 @@ export const jobRoutes = defineRoutes("jobs", {
       purse: purse
         .exactOptional()
         .describe("Who pays, instead of the preset purse. It must be one of those of the job's owner."),
+      fields: jobFieldValues.exactOptional().describe("Values for the required fields that the job lacks."),
+      agreed: optionalFlag.describe("Confirms the question that a print rule asks."),
     }),
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
   },

@@ -14,6 +14,10 @@ const myEndedJob = jobView
       .string()
       .exactOptional()
       .describe("The code and name of the activity that it counts for."),
+    ordered: z
+      .object({ number: z.int().exactOptional(), copies: z.int() })
+      .exactOptional()
+      .describe("Set if the print room made it."),
     receipt: z.string().exactOptional(),
     refundablePages: z.int().exactOptional(),
     kept: optionalFlag.describe(

@@ -324,8 +324,8 @@ export const myJobRoutes = defineRoutes("me", {
   },
   "PATCH /api/v1/me/jobs/{job}": {
     summary: {
-      en: "Change the print options of one of my held jobs, which reprices it",
-      fr: "Modifier les options d'une de mes impressions en attente, et recalculer son prix",
+      en: "Change the print options of one of my held jobs, which reprices it. For a delegated job, answer its open questions",
+      fr: "Modifier les options d'une de mes impressions en attente, et recalculer son prix. Pour une impression déléguée, répondre à ses questions",
     },
     who: "person",
     permission: "account-or-visit",

@@ -151,6 +151,10 @@ export const accounts = {
   "timeline.remedy.right": "See the rights",
   "timeline.remedy.rule": "See the rules",
   "timeline.remedy.hours": "See the opening hours",
+  "timeline.remedy.approval": "Answer the request",
+  "timeline.remedy.answer": "Answer",
+  "timeline.remedy.budget": "See the budgets",
+  "timeline.remedy.suspension": "See the suspension",
   "timeline.remedy.queue": "See the queue",
   "timeline.kept": "{title} is waiting again.",
 } as const;

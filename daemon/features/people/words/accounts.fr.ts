@@ -155,6 +155,10 @@ export const accounts: Translation<typeof english> = {
   "timeline.remedy.right": "Voir les droits",
   "timeline.remedy.rule": "Voir les règles",
   "timeline.remedy.hours": "Voir les horaires",
+  "timeline.remedy.approval": "Répondre à la demande",
+  "timeline.remedy.answer": "Répondre",
+  "timeline.remedy.budget": "Voir les budgets",
+  "timeline.remedy.suspension": "Voir la suspension",
   "timeline.remedy.queue": "Voir la file",
   "timeline.kept": "{title} est de nouveau en attente.",
 };

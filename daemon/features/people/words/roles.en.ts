@@ -87,6 +87,7 @@ export const roles = {
   "delegation.received.endless": "You can print documents of {name}.",
   "delegation.received.of": "You can print documents of {name} until {day}.",
   "delegation.jobs": "Documents of {name}",
+  "delegation.owner-only": "Only its owner can change this document[[ or add credit]].",
   "delegation.confidential": "Only I can print it",
   "cli.help.delegation": "Release of other people's documents",
   "cli.help.delegation.add": "Let somebody release a person's documents until a day",

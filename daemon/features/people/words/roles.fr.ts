@@ -96,6 +96,7 @@ export const roles: Translation<typeof english> = {
   "delegation.received.endless": "Vous pouvez imprimer les documents de {name}.",
   "delegation.received.of": "Vous pouvez imprimer les documents de {name} jusqu'au {day}.",
   "delegation.jobs": "Documents de {name}",
+  "delegation.owner-only": "Seule la personne qui l'a envoyé peut le modifier[[ ou ajouter du crédit]].",
   "delegation.confidential": "Moi seul peux l'imprimer",
   "cli.help.delegation": "Libération des documents d'autres personnes",
   "cli.help.delegation.add": "Laisser quelqu'un libérer les documents d'une personne jusqu'à un jour",

@@ -5,6 +5,7 @@ import type { PrinterName } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import {
   certainRefusalOf,
+  type Explanation,
   missingCreditOf,
   type ReleaseStep,
   toRefusedStep,
@@ -19,7 +20,7 @@ export function explainHeldJob(
   core: Core,
   job: Job,
   language: Language,
-): { readonly refusal?: Refusal; readonly why: string[] } {
+): Pick<Explanation, "refusal" | "obstacles"> & { readonly why: string[] } {
   const { accounting, currency } = core;
   const explain = (printers: readonly PrinterName[], depth: "verdict" | "steps") =>
     accounting.query({ name: "explain-releases", jobs: [{ job: job.id, printers }], depth })[0] ?? [];
@@ -30,13 +31,13 @@ export function explainHeldJob(
   );
   const cheapest = prices.includes(-1) ? undefined : printers[prices.indexOf(Math.min(...prices))];
   const [explanation] = cheapest === undefined ? [] : explain([cheapest], "steps");
-  const { refusal, steps = [], ways = [] } = explanation ?? {};
-  const decisive = steps.filter(({ outcome, code }) => outcome === "refused" || code === "rule-applies");
+  const { refusal, obstacles, steps = [], ways = [] } = explanation ?? {};
+  const decisive = steps.filter(({ code }) => code === refusal?.refused || code === "rule-applies");
   const why = [
     ...(refusal ? describeSteps(core, refusal, decisive, language) : []),
     ...ways.filter(({ way }) => way !== "add-credit").map((way) => waySentence(language, way, currency)),
   ];
-  return { ...defined({ refusal }), why };
+  return { ...defined({ refusal, obstacles }), why };
 }
 
 /** Explains a refusal from the facts that its ledger row holds. */

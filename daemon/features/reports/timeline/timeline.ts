@@ -32,6 +32,7 @@ import {
   withCurrentPayer,
 } from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
+import { toObstaclesField } from "#http/obstacle-views.ts";
 import { byNameOf } from "#http/person-names.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
@@ -130,9 +131,14 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
   const state = timelineStateOf[phaseOfView(view)];
   if (!view.held) return { ...entry, ...defined({ sentence: problemText }), state, remedy: "stop" };
   if (view.deleting) return { ...entry, state, remedy: "keep" };
-  const { refusal, why } = explainHeldJob(context, job, language);
+  const { refusal, obstacles, why } = explainHeldJob(context, job, language);
   const missing = user.limited ? missingCreditOf(refusal) : undefined;
-  const waiting = { ...entry, state, ...(why.length > 0 ? { why } : {}) };
+  const waiting = {
+    ...entry,
+    state,
+    ...(why.length > 0 ? { why } : {}),
+    ...toObstaclesField(context, obstacles, language),
+  };
   if (missing !== undefined)
     return { ...waiting, missing, sentence: describeShortfall(context, language, missing), remedy: "credit" };
   const code = problem ?? refusal?.refused;
@@ -271,7 +277,7 @@ function buildAttemptEntry(
     ...defined({ printer }),
     ...(explanation === "" ? {} : { sentence: explanation }),
     ...(why.length > 0 ? { why } : {}),
-    ...defined({ missing: current?.missing, remedy }),
+    ...defined({ missing: current?.missing, obstacles: current?.obstacles, remedy }),
   };
 }
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
 import { beyondQuotaChoices, quotaOwnerKinds, quotaUnits } from "#domain/limits/quota.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done, optionalFlag, text, version } from "#http/schemas/shapes.ts";
+import { done, jobId, optionalFlag, text, version } from "#http/schemas/shapes.ts";
 
 const ownerKind = z.enum(quotaOwnerKinds);
 const params = z.object({
@@ -155,6 +155,7 @@ export const quotaRoutes = defineRoutes("people", {
     query: z.strictObject({
       search: z.string().max(100).exactOptional(),
       limit: z.coerce.number().int().min(1).max(200).default(50),
+      job: jobId.exactOptional().describe("A job that was delegated to me, to list its owner's activities."),
     }),
     answer: z.object({
       activities: z.array(

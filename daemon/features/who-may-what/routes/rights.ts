@@ -3,6 +3,7 @@ import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "#domain/limits/access-right.ts";
 import { caveats } from "#domain/limits/print-terms.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { obstacleList } from "#http/schemas/obstacles.ts";
 import { optionalFlag, printerName, text, typedLogin } from "#http/schemas/shapes.ts";
 import { nextPage } from "./print-terms.ts";
 
@@ -89,6 +90,7 @@ export const rightRoutes = defineRoutes("people", {
       caveats: z
         .array(z.enum(caveats))
         .describe("Why some jobs may be decided differently: opening hours, or print rules."),
+      obstacles: obstacleList.describe("Everything that keeps the person from printing one black page now."),
       rules: z
         .array(z.object({ id: z.string(), sentence: z.string() }))
         .describe("The print rules that can apply to the person, in their order."),

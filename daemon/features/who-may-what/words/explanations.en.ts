@@ -64,9 +64,8 @@ export const explanations = {
   "way.place.online": "in the portal",
   "way.where": "You can add credit {places}.",
   "way.ask-for-credit": "Ask for credit at the front desk.",
-  "way.credit-later": "You'll also need {missing} more credit. Settle the rest before you pay.",
-  "way.credit-later.black":
-    "In black, you'll also need {missing} more credit. Settle the rest before you pay.",
+  "way.credit-later": "Credit is also {missing} short. Paying alone won't print it.",
+  "way.credit-later.black": "In black, credit is also {missing} short. Paying alone won't print it.",
   "way.renews": "The quota renews on {renews}.",
   "way.together": "The documents that print with it are counted first.",
   "way.lacks.request": "needs approval",

@@ -67,9 +67,8 @@ export const explanations: Translation<typeof english> = {
   "way.place.online": "sur le portail",
   "way.where": "Vous pouvez ajouter du crédit {places}.",
   "way.ask-for-credit": "Demandez du crédit à l'accueil.",
-  "way.credit-later": "Il manque aussi {missing} de crédit. Ne payez qu'une fois le reste résolu.",
-  "way.credit-later.black":
-    "En noir, il manque aussi {missing} de crédit. Ne payez qu'une fois le reste résolu.",
+  "way.credit-later": "Il manque aussi {missing} de crédit. Payer ne suffira pas.",
+  "way.credit-later.black": "En noir, il manque aussi {missing} de crédit. Payer ne suffira pas.",
   "way.renews": "Renouvellement le {renews}.",
   "way.together": "Les documents à imprimer avec lui sont décomptés d'abord.",
   "way.lacks.request": "accord requis",

@@ -154,7 +154,10 @@ export function appendJobRow(view: View, ending: Ending): void {
   const owner = ownerOfJob(view, job);
   const { department, activity, purse } = ending.attribution ?? unitsOfJob(view, job);
   const hasTitle =
-    printed?.service || (owner && owner.visit === undefined && (printed?.impressions || printed?.charged));
+    printed?.service ||
+    (owner &&
+      owner.visit === undefined &&
+      (printed?.impressions || printed?.charged || hasMadeOrder(ending)));
   const typed = defined({
     namedActivity: activity === undefined ? job.activity : undefined,
     fields: job.fields,
@@ -185,6 +188,7 @@ export function appendJobRow(view: View, ending: Ending): void {
     ...printed,
     ...defined({ offered: printed?.counted?.offered }),
     ...toLinesField(ending),
+    ...toOrderedField(view, ending),
     report: { ...defined({ department }), ...buildJobReport(view, owner, ending) },
   });
 }
@@ -193,6 +197,19 @@ export function appendJobRow(view: View, ending: Ending): void {
 function toLastingTitle(view: View, { title, confidential }: Job): Pick<JobRow, "title" | "confidential"> {
   if (!confidential) return { title };
   return isEveryBoxUpdated(view) ? { title, confidential } : { title: hiddenTitle };
+}
+
+/** An order that was made on another machine is completed without any counted page. */
+const hasMadeOrder = ({ job, ended, printed }: Ending): boolean =>
+  job.order !== undefined && (ended === "completed" || Boolean(printed?.impressions));
+
+/** The order itself is deleted after a month. */
+function toOrderedField(view: View, ending: Ending): Pick<JobRow, "ordered"> {
+  const { job } = ending;
+  const order = hasMadeOrder(ending) && job.order && view.get(keys.order(job.order));
+  return order && isEveryBoxUpdated(view)
+    ? { ordered: { copies: order.copies, ...defined({ number: order.number }) } }
+    : {};
 }
 
 function toLinesField({ lines = [], printed }: Ending): Pick<JobRow, "lines"> {

@@ -229,9 +229,15 @@ export function priceRelease(
     return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
   };
   const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
+  const lackOf = (ticket: Ticket): string => {
+    const way = waysTo(ticket);
+    return "lacks" in way ? way.lacks.join() : "";
+  };
   const can = (ticket: Ticket): boolean =>
     (ticket.sides === baseTicket.sides || !continuesSheets(job, facts, baseTicket)) &&
-    mayRuleChange(queue, facts, ticket, waysTo(ticket));
+    (mayRuleChange(queue, facts, ticket, waysTo(ticket)) ||
+      // A rehearsal goes on as if the printer could make the print, so its rules must apply as they would then.
+      (passed !== undefined && lackOf(ticket) !== "" && lackOf(ticket) === lackOf(baseTicket)));
   const at = { priced, can };
   const isLenient = queue.mode === "tracked";
   const passesRefusals = passed !== undefined && !isLenient;
@@ -247,20 +253,24 @@ export function priceRelease(
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
   const canPrint = (other: Printer): boolean =>
     !("lacks" in planWithBatches(ways, facts, ruled.ticket, other));
-  const planWay = (): PrintWay | ReleaseRefusal => {
-    const usual = waysTo(ruled.ticket);
-    if (usual === unchangeableDocument) return refuse("document-unchangeable");
-    if (!("lacks" in usual)) return planStampedWay(request, usual, { ruled, printer, prices });
-    return offerToBeginAgain(
-      refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
-      ruled.ticket,
-      waysTo,
-    );
-  };
-  const wanted = planWay();
-  // A rehearsal goes on as if the printer could make the print.
-  const way = "refused" in wanted ? (stopAt(passed, wanted) ?? { ticket: ruled.ticket }) : wanted;
-  if ("refused" in way) return way;
+  const usual = waysTo(ruled.ticket);
+  const unfit =
+    usual === unchangeableDocument
+      ? refuse("document-unchangeable")
+      : "lacks" in usual
+        ? offerToBeginAgain(
+            refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
+            ruled.ticket,
+            waysTo,
+          )
+        : undefined;
+  const unstamped: PrintWay = "lacks" in usual ? { ticket: ruled.ticket } : usual;
+  const stamped = planStampedWay(request, unstamped, { ruled, printer, prices });
+  // Options that the printer lacks anyway are not the watermark's fault.
+  const isUnstampable = isRefusal(stamped) && !(unfit && stamped.refused === "watermark-options");
+  const unmade = stopAt(passed, unfit, isUnstampable ? stamped : undefined);
+  if (unmade) return unmade;
+  const way = isRefusal(stamped) ? unstamped : stamped;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
   const sizes = toSizeFields(request, way, { requested, printer, prices });
   const total = { ...quoteDocument(facts, way.ticket, ruledPrices), ...sizes };

@@ -20,6 +20,7 @@ import {
   type PrintRoomOrder,
   restOfOrder,
 } from "#domain/jobs/print-room-order.ts";
+import type { PassedRefusals } from "#domain/jobs/release-refusals.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -138,14 +139,14 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
     name === undefined || options.some((option) => option.name === name);
   if (!isOffered(wish.paper, papers)) return refuse("bad-input", { field: "paper" });
   if (!isOffered(wish.binding, bindings)) return refuse("bad-input", { field: "binding" });
-  // The owner cannot change the activity once the job is an order.
   const person = view.get(keys.user(user));
-  const activityRefusal = person && waitsForActivity(view, person) && checkActivityChosen(view, person, job);
-  if (activityRefusal) return activityRefusal;
   // Its owner hands the document over, so their computer no longer holds it back.
   const ordered = toHeldJob({ ...job, heldByClient: false, ticket, order: id });
   const refused = person && checkOrder(view, person, ordered);
   if (refused) return refused;
+  // The owner cannot change the activity once the job is an order.
+  const activityRefusal = person && waitsForActivity(view, person) && checkActivityChosen(view, person, job);
+  if (activityRefusal) return activityRefusal;
   view.put(keys.job(job.id), ordered);
   const order: PrintRoomOrder = {
     ...wish,
@@ -233,7 +234,12 @@ function quoteOrder(
   return putOrder(view, { ...unquoted, ...answerField, price }, "quoted");
 }
 
-export function answerOrder(command: Command<"answer-order">, view: View): PrintRoomOrder | Refusal {
+/** Only a rehearsal gives `passed`, to meet every quota and purse that has too little. */
+export function answerOrder(
+  command: Command<"answer-order">,
+  view: View,
+  passed?: PassedRefusals,
+): PrintRoomOrder | Refusal {
   const { user, order: id, price, purse: chosen } = command;
   const order = view.get(keys.order(id));
   if (order?.user !== user) return notFound("order", id);
@@ -253,8 +259,13 @@ export function answerOrder(command: Command<"answer-order">, view: View): Print
   if (refused) return refused;
   const quoted = priceOrder(view, order, person, chosen);
   if (isRefusal(quoted)) return quoted;
-  const decided = holdPages(view, quoted, command, ({ quote: { total } }) =>
-    (command.shown ?? total) === total ? undefined : refuse("price-changed", { total }),
+  const decided = holdPages(
+    view,
+    quoted,
+    command,
+    ({ quote: { total } }) =>
+      (command.shown ?? total) === total ? undefined : refuse("price-changed", { total }),
+    passed,
   );
   if (isRefusal(decided)) return decided;
   const { impressions, impressionsColor, sheets, offered } = decided.priced.quote;
@@ -291,7 +302,7 @@ function finishOrder(
   // A refund or a move needs the ordered pages, even if no quota counts them.
   const counted = order.pages && { use: restOfOrder(order).use, quotas: [] };
   (waiting ? endJob : appendJobRow)(view, {
-    job,
+    job: { ...job, order: id },
     ended: "completed",
     by,
     // The order was printed on a machine outside Quoin, so its pages are unknown.

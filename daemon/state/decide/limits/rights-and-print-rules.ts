@@ -92,8 +92,8 @@ export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Finding
     ...refusing.map((refused) => findRuleRefusal(view, { ...ruled, refused }, { ...check, machine: name })),
     redirected && refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected }),
     checkCleared(check),
-    checkInService(printer) ??
-      checkPrinterHours(view, printer) ??
+    checkInService(printer),
+    checkPrinterHours(view, printer) ??
       (isClosedTo(view, user, printer.site, view.at) ? refuse("printer-closed", { name }) : undefined),
     ...checkPrintRights(view, check),
   ];

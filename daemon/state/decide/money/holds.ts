@@ -79,7 +79,7 @@ export function holdPages<P extends PricedPages>(
   const refused = checkFinalPrice?.(priced) ?? stopAt(passed, checkOfferNotAtCopier(view, priced));
   if (refused || !payer) return refused ?? { priced, held: { holds: [] } };
   const drawn = drawOnPlan(view, payer, priced);
-  const holds = holdInPurse(view, payer, priced, request);
+  const holds = holdInPurse(view, payer, priced, request, passed);
   // A tracked queue records a job that its budget cannot pay, and charges nobody.
   const charged = purse === "establishment" || (!isRefusal(holds) && holds.length > 0) ? purse : undefined;
   const quotas = holdQuotas(view, payer, priced, charged, passed);
@@ -137,6 +137,7 @@ function holdInPurse(
   user: User,
   priced: PricedPages,
   { by, recalled }: HoldRequest,
+  passed: PassedRefusals | undefined,
 ): readonly Hold[] | ReleaseRefusal {
   const { quote, shortfall, isUncharged } = priced;
   const { purse, total: amount } = quote;
@@ -144,7 +145,12 @@ function holdInPurse(
   const account = openPurse(view, user, purse);
   const funds = readPurse(view, user.id, purse);
   if (!account || !funds) return refuse("account-closed");
-  const refusal = shortfall === "owe" ? undefined : checkFunds(view, user, funds.payable, priced, recalled);
+  const stopped = shortfall === "owe" ? undefined : checkPages(view, purse, quote);
+  const refusal =
+    stopAt(
+      shortfall === "refuse" ? passed : undefined,
+      stopped && addFacts(stopped, mentionCredit(view, user)),
+    ) ?? (shortfall === "owe" ? undefined : checkFunds(view, user, funds.payable, priced, recalled));
   if (refusal) return shortfall === "record" && !refusal.with?.recall ? [] : refusal;
   for (const each of [funds.payable, ...listShareAccounts(view, user.id, purse)]) {
     const copying = sumSlicesAgainst(each, view.at, !by || by.kind === "user" ? { user: user.id } : {});
@@ -165,8 +171,6 @@ function checkFunds(
 ): ReleaseRefusal | undefined {
   const { purse, total: amount } = priced.quote;
   const owner = budgetOwnerOf(purse);
-  const declined = checkPages(view, purse, priced.quote);
-  if (declined) return addFacts(declined, mentionCredit(view, user));
   const short = checkSpendable(account, amount);
   if (!owner) return short;
   return (

@@ -3,6 +3,7 @@
 import { actorOfUser } from "#domain/access/actor.ts";
 import type { OrderId, UserId } from "#domain/ids.ts";
 import type { PrintRoom, PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import type { PassedRefusals } from "#domain/jobs/release-refusals.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import type { Offer } from "#domain/limits/offer.ts";
 import type { Purse } from "#domain/limits/purse.ts";
@@ -19,6 +20,8 @@ import { recordsInScope } from "../scope-rules.ts";
 interface OrderRefusal {
   readonly purse: Purse;
   readonly refusal: Refusal;
+  /** The refusal, and all that would follow it. */
+  readonly obstacles: readonly Refusal[];
   /** Set if only credit is missing. */
   readonly placesToPay?: ReturnType<typeof listPlacesToPay>;
 }
@@ -84,9 +87,19 @@ function listOrderRefusals(
   } as const;
   const rehearsal = new Rehearsal(state, "verdict");
   return listOwnPurses(state, user).flatMap((purse) => {
-    const refusal = rehearsal.tryCommand((view) => answerOrder({ ...accepted, purse }, view));
+    const passed: PassedRefusals = [];
+    const last = rehearsal.tryCommand((view) => answerOrder({ ...accepted, purse }, view, passed));
     // A price that a cut has raised is a question, which the portal asks after the press.
-    if (!refusal || refusal.refused === "price-changed") return [];
-    return { purse, refusal, ...(missingCreditOf(refusal) ? { placesToPay: listPlacesToPay(state) } : {}) };
+    const obstacles = [...passed, ...(last ? [last] : [])].filter(
+      ({ refused }) => refused !== "price-changed",
+    );
+    const [refusal] = obstacles;
+    if (!refusal) return [];
+    return {
+      purse,
+      refusal,
+      obstacles,
+      ...(missingCreditOf(refusal) ? { placesToPay: listPlacesToPay(state) } : {}),
+    };
   });
 }

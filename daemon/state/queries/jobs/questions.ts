@@ -23,6 +23,8 @@ export interface QuestionQueries {
    * release it. Undefined for any other job.
    */
   "job-question": { input: { job: JobId }; answer: { readonly refusal?: Refusal } | undefined };
+  /** Everything that keeps a held job from the printer of its queue at which the least does. */
+  "job-obstacles": { input: { job: JobId }; answer: readonly Refusal[] };
   /**
    * What to ask before a job prints by itself, if its owner can answer at once: the activity on a tracked queue,
    * or whether to use a cheaper printer.
@@ -43,6 +45,7 @@ export const questionQueries: QueryTable<QuestionQueries> = {
     scope: { filter: (printers, { includesPrinter }) => printers.filter(includesPrinter) },
   },
   "job-question": { answer: (state, { job }) => findQuestion(state, state.jobs.job(job)), scope },
+  "job-obstacles": { answer: (state, { job }) => listFewestObstacles(state, state.jobs.job(job)), scope },
   "optional-activity": {
     answer: (state, { job, printer }) => findOptionalActivity(state, state.jobs.job(job), printer),
     scope,
@@ -84,6 +87,16 @@ function findObstacle(state: StateReader, job: Job): Refusal | undefined {
     first ??= obstacle;
   }
   return first;
+}
+
+/** A mere name must not learn its owner's credit. */
+function listFewestObstacles(state: StateReader, job: Job | undefined): readonly Refusal[] {
+  if (!job?.document?.facts || !isHeld(job) || !hasStrength(job.sender.strength, "bound")) return [];
+  const printers = state.get(keys.queue(job.queue))?.printers ?? [];
+  const lists = new Rehearsal(state, "verdict")
+    .explain(job, job.ticket, printers)
+    .map(({ obstacles = [] }) => obstacles);
+  return lists.toSorted((a, b) => a.length - b.length)[0] ?? [];
 }
 
 function findOptionalActivity(

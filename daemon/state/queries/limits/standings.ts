@@ -6,6 +6,7 @@ import type { UserId } from "#domain/ids.ts";
 import type { Caveat, NextPage } from "#domain/limits/print-terms.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import type { PeopleSearch } from "#state/people/people-index.ts";
 import { readWholeNesting } from "#state/people/units.ts";
 import { createCaveatFinder } from "#state/release/print-caveats.ts";
@@ -29,6 +30,8 @@ interface NextPages {
 export interface StandingQueries {
   /** What happens to a person's next page, in black and in colour. */
   "next-pages": { input: { user: UserId }; answer: NextPages | undefined };
+  /** Everything that keeps a person from printing one black page. Empty if some printer and payer allow it. */
+  "page-obstacles": { input: { user: UserId }; answer: readonly Refusal[] };
   /** At how many printers rights and rules let a person print, and print in colour. */
   "open-printers": { input: { user: UserId; within?: Reach }; answer: { print: number; color: number } };
   /** What a side and a sheet cost a person at each printer. */
@@ -64,6 +67,10 @@ export const standingQueries: QueryTable<StandingQueries> = {
       };
     },
     scope: ifUserInScope(undefined),
+  },
+  "page-obstacles": {
+    answer: (state, { user }) => sample(state, user)?.listObstacles() ?? [],
+    scope: ifUserInScope([]),
   },
   "open-printers": {
     answer(state, { user, within }) {

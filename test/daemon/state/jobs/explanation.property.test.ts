@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { CommandId, JobId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { WayOut } from "#domain/jobs/release-step.ts";
+import { isQuestion } from "#domain/jobs/release-step.ts";
 import { fundsOf } from "#domain/money/account.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { answerQuery } from "#state/queries.ts";
@@ -68,14 +69,16 @@ test("the check of whether a job can print predicts the same price or refusal as
       { name: "explain-releases", jobs, depth: "steps" },
       toReader(world),
     ).flat();
-    for (const [n, { quote, refusal, ways, steps }] of explanations.entries()) {
+    for (const [n, { quote, refusal, obstacles = [], ways, steps }] of explanations.entries()) {
       const [id, where] = [ids[n] as JobId, `seed ${seed}, job ${n}`];
       for (const way of ways) assert.equal(takeWay(world, id, way), way.quote.total, `${where}, ${way.way}`);
       const outcome = tryRelease(world, id);
       assert.deepEqual(isRefusal(outcome) ? outcome : outcome.quote.total, refusal ?? quote?.total, where);
       assert.deepEqual(
-        steps.flatMap(({ outcome: end, code }) => (end === "refused" ? code : [])),
-        refusal ? [refusal.refused] : [],
+        new Set(steps.flatMap(({ outcome: end, code }) => (end === "refused" ? code : []))),
+        new Set(
+          [refusal ?? [], obstacles.filter((each) => !isQuestion(each))].flat().map(({ refused }) => refused),
+        ),
         where,
       );
       for (const step of steps)
