@@ -183,7 +183,8 @@ function OtherFacts({ job }: { readonly job: JobDetailsView }) {
         [say("acts.job.from"), job.address],
         [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
         [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
-        [say("admin.job.price"), price === undefined ? undefined : priceText(price)],
+        // A waiting job has a price at each printer, which are listed below.
+        [say("admin.job.price"), price === undefined || job.places ? undefined : priceText(price)],
         [say("offer.column"), describeOffer(words, job)],
         [say("move.paid-by"), words.charges ? describePayer(words, job) : undefined],
         [say("admin.job.by"), nameActor(language, job, "within") === job.releasedBy ? undefined : actor],

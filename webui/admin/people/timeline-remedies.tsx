@@ -8,8 +8,9 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
+import { ObstacleAct } from "../jobs/obstacle-list.tsx";
 import { Allowed, type Permission, usePermissions } from "../parts/permissions.tsx";
-import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
+import { endedJobUrl, jobUrl } from "../parts/urls.ts";
 
 const isLive = ({ state, remedy }: TimelineEntry): boolean =>
   state === "waiting" ||
@@ -22,31 +23,18 @@ const isLive = ({ state, remedy }: TimelineEntry): boolean =>
 export const jobUrlOf = (entry: TimelineEntry): string | undefined =>
   entry.job === undefined ? undefined : isLive(entry) ? jobUrl(entry.job) : endedJobUrl(entry.job);
 
-/** The permission that each remedy needs. Without it, the remedy's button is hidden. */
-const permissionFor: Readonly<Record<NonNullable<TimelineEntry["remedy"]>, Permission>> = {
+/** The permission that each act needs. Without it, its button is hidden. */
+const permissionFor = {
   credit: "money.add",
   release: "jobs.release",
   keep: "jobs.change",
   stop: "jobs.change",
   refund: "money.refund",
-  quota: "local.change",
-  right: "prices.change",
-  rule: "prices.change",
-  hours: "printers.change",
-  queue: "printers.change",
-};
-
-/** Returns the URL of the page whose setting caused a job to be refused. */
-function settingUrlOf({ remedy, printer }: TimelineEntry): string | undefined {
-  if (remedy === "quota") return "?tab=limits";
-  if (remedy === "right") return "/admin/rights";
-  if (remedy === "rule") return "/admin/rules";
-  if (remedy === "queue") return "/admin/queues";
-  return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerUrl(printer)) : undefined;
-}
+} as const satisfies Readonly<Record<string, Permission>>;
 
 interface Props {
   readonly entry: TimelineEntry;
+  readonly login: string;
   readonly changeCredit: (act: CreditAct) => void;
 }
 
@@ -55,7 +43,7 @@ interface Props {
  * for a deleted job the button restores it. A release or refund opens in place. Every other button links
  * to the job or to the setting concerned.
  */
-export function Remedies({ entry, changeCredit }: Props) {
+export function Remedies({ entry, login, changeCredit }: Props) {
   const { say, money } = useWords();
   const { remedy, missing = 0, job = "", title = "" } = entry;
   const restoreJob = useApiAction(
@@ -65,6 +53,14 @@ export function Remedies({ entry, changeCredit }: Props) {
   );
   const may = usePermissions();
   const { put } = useAddressParams();
+  if (
+    remedy === "quota" ||
+    remedy === "right" ||
+    remedy === "rule" ||
+    remedy === "hours" ||
+    remedy === "queue"
+  )
+    return <ObstacleAct obstacle={{ remedy }} login={login} printer={entry.printer} />;
   if (remedy === undefined || !may(permissionFor[remedy])) return null;
   if (remedy === "credit") {
     // Nobody can pay a fraction of a cent.
@@ -92,22 +88,17 @@ export function Remedies({ entry, changeCredit }: Props) {
         </ActionButton>
       </>
     );
-  if (remedy === "release" || remedy === "refund")
+  if (remedy === "stop")
     return (
-      <Allowed to="jobs.see">
-        <Button variant="subtle" size="compact-xs" onClick={() => put({ edit: remedy, job })}>
-          {label}
-        </Button>
-      </Allowed>
+      <LinkButton variant="subtle" size="compact-xs" href={jobUrlOf(entry) ?? ""}>
+        {label}
+      </LinkButton>
     );
-  const setting = settingUrlOf(entry);
   return (
-    <LinkButton
-      variant={setting ? "default" : "subtle"}
-      size={setting ? "xs" : "compact-xs"}
-      href={setting ?? jobUrlOf(entry) ?? ""}
-    >
-      {label}
-    </LinkButton>
+    <Allowed to="jobs.see">
+      <Button variant="subtle" size="compact-xs" onClick={() => put({ edit: remedy, job })}>
+        {label}
+      </Button>
+    </Allowed>
   );
 }

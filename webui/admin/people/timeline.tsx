@@ -31,6 +31,7 @@ import { toUpperStart } from "#words/format.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { UndoAside, useStatement } from "../credit/statement.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
+import { ObstacleList } from "../jobs/obstacle-list.tsx";
 import { usePages } from "../parts/lists/paging.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
@@ -135,6 +136,7 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
           <Entry
             key={entry.id}
             entry={entry}
+            login={user.login}
             isOpen={isOpen(entry)}
             row={rows.get(entry.id)}
             undo={setRowToUndo}
@@ -165,17 +167,18 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
 }
 
 /** Says whether a document cannot be printed until somebody acts. */
-const isBlocked = ({ state, remedy }: TimelineEntry): boolean =>
-  (state === "refused" || state === "waiting") && remedy !== undefined && remedy !== "release";
+const isBlocked = ({ state, remedy, obstacles }: TimelineEntry): boolean =>
+  (state === "refused" || state === "waiting") && (remedy ?? obstacles) !== undefined && remedy !== "release";
 
 interface EntryProps extends Pick<Props, "changeCredit"> {
   readonly entry: TimelineEntry;
+  readonly login: string;
   readonly isOpen: boolean;
   readonly row: StatementRow | undefined;
   readonly undo: (row: StatementRow) => void;
 }
 
-function Entry({ entry, isOpen, row, undo, changeCredit }: EntryProps) {
+function Entry({ entry, login, isOpen, row, undo, changeCredit }: EntryProps) {
   const words = useWords();
   const { say, printerName } = words;
   const { at, state, service, title, printer, sentence, by, impressions, why, parts } = entry;
@@ -194,7 +197,10 @@ function Entry({ entry, isOpen, row, undo, changeCredit }: EntryProps) {
     heading === undefined && (by === undefined ? sentence : sentence?.replace(/\.$/, "")),
     by !== undefined && say("timeline.by", { name: nameActor(words.language, entry, "within") }),
   ];
-  const remedies = <Remedies entry={entry} changeCredit={changeCredit} />;
+  const remedies = <Remedies entry={entry} login={login} changeCredit={changeCredit} />;
+  // One obstacle is the entry's own sentence and remedy. Several are listed, each beside its act.
+  const { obstacles = [] } = entry;
+  const isListed = obstacles.length > 1 || (obstacles.length > 0 && entry.remedy === undefined);
   const isGone = state === "deleted" || state === "expired";
   const subject = hasDocument ? (
     <PageLink href={address} inherit c="inherit" underline={heading ? "always" : "hover"} dir="auto">
@@ -234,7 +240,18 @@ function Entry({ entry, isOpen, row, undo, changeCredit }: EntryProps) {
         </Group>
       }
     >
-      {isOpen && remedies}
+      {isOpen &&
+        (isListed ? (
+          <ObstacleList
+            obstacles={obstacles}
+            said={heading}
+            job={entry.job}
+            login={login}
+            printer={printer}
+          />
+        ) : (
+          remedies
+        ))}
     </TimelineItem>
   );
 }

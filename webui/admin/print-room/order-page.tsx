@@ -88,7 +88,10 @@ interface AnswerFormProps extends OrderProps {
 /** A quote or a refusal, with a message to the order's owner. */
 function AnswerForm({ order, refusal, done }: AnswerFormProps) {
   const { say, charges } = useWords();
-  const form = useFields({ amount: order.price ?? order.estimate ?? (charges ? undefined : 0), answer: "" });
+  const form = useFields({
+    amount: order.price ?? order.estimate ?? (charges ? undefined : 0),
+    answer: refusal ? "" : (order.answer ?? ""),
+  });
   const { amount, answer } = form.values;
   const price = refusal ? undefined : amount;
   const send = useApiAction(

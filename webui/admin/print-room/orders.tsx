@@ -132,11 +132,12 @@ function Board({ orders }: { readonly orders: readonly OrderView[] }) {
 function OrderCard({ order }: OrderProps) {
   const { say, language, priceText } = useWords();
   const { title, name, number, copies, price, file } = order;
-  const { size, color, paper, finishing } = nameOrderChoices(language, order);
+  const { size, color, booklet, paper, finishing } = nameOrderChoices(language, order);
   const numbered = number !== undefined && say("order.number", { number: String(number) });
   const choices = [
     say("orders.copies.short", { n: copies }),
     `${size} ${color.toLowerCase()}`.trim(),
+    booklet,
     paper,
     finishing,
   ];
@@ -190,6 +191,7 @@ const buildPastColumns = ({ say }: Words): Column<OrderView>[] => [
     link: orderUrl,
   },
   { key: "number", head: say("orders.number"), text: ({ number }) => String(number ?? "") },
+  { key: "copies", head: say("portal.copies"), text: ({ copies }) => String(copies) },
   { key: "name", head: say("payments.person") },
   { key: "at", head: say("payments.at"), time: ({ changedAt }) => changedAt },
   { key: "state", head: say("payments.state"), text: (order) => say(orderStateKeyOf(order)) },

@@ -6,6 +6,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
+import { ObstacleList } from "../jobs/obstacle-list.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
@@ -15,10 +16,10 @@ import { useRuleWords } from "./use-rule-words.ts";
 export const useRights = (login: string) =>
   useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;
 
-/** Says in one sentence where a user's rights let them print, and whether in colour. */
+/** Says in one sentence where a user's rights let them print, and whether in colour, and if they cannot print now. */
 export function RightsSentence({ user: { login, name } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { printers, caveats = [] } = useRights(login) ?? {};
+  const { printers, caveats = [], obstacles } = useRights(login) ?? {};
   if (!printers) return "…";
   const { all, print, color } = printers;
   const where = print === all ? say("person.may.all", { n: all }) : say("person.may.some", { n: print, all });
@@ -32,14 +33,27 @@ export function RightsSentence({ user: { login, name } }: { readonly user: UserV
           : color === print
             ? "color"
             : "some-color";
+  const stopped = print > 0 && obstacles && (obstacles[0]?.remedy === "credit" ? "after-paying" : "not-now");
   return (
     <>
-      {say(`person.may.${what}`, { name, where, color })}{" "}
+      {say(`person.may.${what}`, { name, where, color })} {stopped && <b>{say(`person.may.${stopped}`)} </b>}
       {print > 0 && caveats.map((each) => `${say(`caveat.${each}`)} `)}
       <PageLink href="?tab=limits" size="sm">
         {say("person.may.why")}
       </PageLink>
     </>
+  );
+}
+
+export function UserObstacles({ login }: { readonly login: string }) {
+  const { say } = useWords();
+  const obstacles = useRights(login)?.obstacles;
+  return (
+    obstacles && (
+      <Section title={say("person.may.obstacles")}>
+        <ObstacleList obstacles={obstacles} login={login} />
+      </Section>
+    )
   );
 }
 

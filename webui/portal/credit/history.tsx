@@ -194,9 +194,11 @@ function formatCharge({ say, money, charges }: Words, parts: Parts): string {
 }
 
 function formatJobFacts({ say, when, printerName }: Words, job: MyEndedJobView): string {
-  const { endedAt, impressions = 0, expected, printer } = job;
+  const { endedAt, impressions = 0, expected, printer, ordered } = job;
   const facts = [
     endedAt === undefined ? undefined : when(endedAt),
+    ordered?.number === undefined ? undefined : say("order.number", { number: String(ordered.number) }),
+    ordered && say("portal.copies-of", { n: ordered.copies }),
     printer && printerName(printer),
     impressions === 0
       ? undefined
@@ -220,6 +222,8 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
   const isWhole = job.state === "completed" && job.expected === undefined;
   const reasonsKey = isWhole ? "portal.history.otherwise" : "portal.history.stopped";
   const stopReasons = describeStopReason(language, job);
+  // The pages of an order that was made on another machine are not known.
+  const isMade = impressions > 0 || job.ordered !== undefined;
   return (
     <>
       {showsMoney && offered && job.lines.length === 0 && (
@@ -234,11 +238,13 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
         </Text>
       )}
       {job.part && <Text size="sm">{say(job.part === "late" ? "rest.late" : restText)}</Text>}
-      {job.activityLabel && impressions > 0 && (
+      {job.activityLabel && isMade && (
         <Text size="sm">{say("portal.history.activity", { activity: job.activityLabel })}</Text>
       )}
-      {charges && purse && impressions > 0 && (
-        <Text size="sm">{say("payer.note", { payer: purseLabel(language, purse, job.purseTitle) })}</Text>
+      {charges && (purse ?? job.ordered) && isMade && (
+        <Text size="sm">
+          {say("payer.note", { payer: purseLabel(language, purse ?? "credit", job.purseTitle) })}
+        </Text>
       )}
       {stopReasons !== "" && <Text size="sm">{say(reasonsKey, { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}

@@ -145,7 +145,7 @@ export const describeStopReason = (
 ): string => (impressions === 0 ? "" : stopReasonsSentence(language, reason));
 
 function describeEnding({ say, language }: Words, job: MyEndedJobView): string {
-  if ((job.impressions ?? 0) === 0) return say(unprintedTextKeyOf(job));
+  if (!job.impressions && !job.ordered) return say(unprintedTextKeyOf(job));
   return [
     job.releasedBy ? say("job.released-by", { name: job.releasedBy }) : "",
     describeStopReason(language, job),

@@ -1,12 +1,11 @@
 // Form for a waiting job's custom fields, as defined by the administrator.
-import { Select } from "@mantine/core";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { Form, SubmitButton } from "#shared/forms/form.tsx";
+import { JobFieldInput } from "#shared/forms/job-field-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { maxLengthOf } from "#shared/limits.ts";
 
 export function JobFields({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
@@ -25,30 +24,14 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
   const isMissing = extras.some(({ name, required }) => required && textOf(name).trim() === "");
   return (
     <Form record={job.id} action={save} isReady={!isMissing && Object.keys(typed).length > 0} gap="sm">
-      {extras.map(({ name, title, required, choices }) =>
-        choices ? (
-          <Select
-            key={name}
-            size="md"
-            label={title}
-            required={required}
-            data={choices}
-            value={textOf(name) || null}
-            allowDeselect={!required}
-            onChange={(value) => setField(name, value ?? "")}
-          />
-        ) : (
-          <TextField
-            key={name}
-            size="md"
-            label={title}
-            required={required}
-            maxLength={maxLengthOf("PATCH /api/v1/me/jobs/{job}", "fields")}
-            value={textOf(name)}
-            change={(text) => setField(name, text)}
-          />
-        ),
-      )}
+      {extras.map((field) => (
+        <JobFieldInput
+          key={field.name}
+          field={field}
+          value={textOf(field.name)}
+          change={(text) => setField(field.name, text)}
+        />
+      ))}
       <SubmitButton size="md" variant="default">
         {say("job.fields.save")}
       </SubmitButton>

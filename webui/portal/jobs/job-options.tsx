@@ -13,6 +13,7 @@ import { maximumOf } from "#shared/limits.ts";
 import { JobFields } from "./job-fields.tsx";
 import { PagePicker } from "./page-picker.tsx";
 import { hasFinishPositions, PrintOptions } from "./print-options.tsx";
+import type { PrinterPlace } from "./printer-choice.tsx";
 
 type JobChange = Body<"PATCH /api/v1/me/jobs/{job}">;
 
@@ -21,7 +22,13 @@ export const useJobChange = (job: MyJobView) =>
     refetch: "awaited",
   });
 
-export function JobOptions({ job }: { readonly job: MyJobView }) {
+interface JobAtPrinter {
+  readonly job: MyJobView;
+  /** The chosen printer. An option that a rule decides there shows the rule's choice. */
+  readonly place?: PrinterPlace | undefined;
+}
+
+export function JobOptions({ job, place }: JobAtPrinter) {
   const { say } = useWords();
   /** The copies field's text while it is being edited. If it is left empty, the saved value returns. */
   const [typed, setTyped] = useState<number | string>();
@@ -44,8 +51,8 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
           }}
           onBlur={() => setTyped(undefined)}
         />
-        {job.colored && <ColorSwitch job={job} change={(color) => mutate({ color })} />}
-        <SheetOptions job={job} change={mutate} />
+        {job.colored && <ColorSwitch job={job} place={place} change={mutate} />}
+        <SheetOptions job={job} place={place} change={mutate} />
       </SimpleGrid>
       <PrintOptions job={job} onChange={(options) => mutate({ options })} />
       {job.extras && !job.asked?.fields && <JobFields job={job} />}
@@ -65,17 +72,16 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
   );
 }
 
-interface OptionProps<Value> {
-  readonly job: MyJobView;
+interface OptionProps<Value> extends JobAtPrinter {
   readonly change: (value: Value) => void;
 }
 
 /** How the pages are put on paper: sides, layout, size and finishing. */
-export function SheetOptions({ job, change }: OptionProps<JobChange>) {
+export function SheetOptions({ job, place, change }: OptionProps<JobChange>) {
   const { say } = useWords();
   return (
     <>
-      <SidesSelect job={job} change={(sides) => change({ sides })} />
+      <SidesSelect job={job} place={place} change={(sides) => change({ sides })} />
       {(job.documentPages ?? 1) > 1 && (
         <ValueSelect
           label={say("ticket.layout")}
@@ -102,17 +108,22 @@ export function SheetOptions({ job, change }: OptionProps<JobChange>) {
   );
 }
 
-function SidesSelect({ job, change }: OptionProps<MyJobView["sides"]>) {
+function SidesSelect({ job, place, change }: OptionProps<MyJobView["sides"]>) {
   const { say } = useWords();
   const options = {
     "one-sided": say("portal.one-sided"),
     "two-sided-long-edge": say("portal.two-sided"),
     "two-sided-short-edge": say("portal.two-sided-short"),
   };
+  const isRuled = place?.ruled?.includes("two-sided");
   return (
     <ValueSelect
       label={say("portal.sides")}
-      value={job.sides}
+      value={isRuled ? "two-sided-long-edge" : job.sides}
+      {...(isRuled && {
+        description: say("rule.becomes.two-sided"),
+        offered: ["two-sided-long-edge", "two-sided-short-edge"] as const,
+      })}
       disabled={job.layout === "booklet"}
       options={options}
       change={change}
@@ -141,6 +152,7 @@ function FinishingSelect({ job, change }: OptionProps<MyJobView["finishing"]>) {
 
 interface ValueSelectProps<Value extends string> extends Bound<Value> {
   readonly label: string;
+  readonly description?: string;
   readonly options: Readonly<Record<Value, string>>;
   /** The values to offer. Defaults to all of `options`. */
   readonly offered?: readonly Value[];
@@ -155,19 +167,27 @@ function ValueSelect<Value extends string>({ options, offered, ...props }: Value
 }
 
 /** Colour or black. With only two choices, a segmented control needs one tap where a select needs two. */
-function ColorSwitch({ job, change }: OptionProps<"auto" | "monochrome">) {
+function ColorSwitch({ job, place, change }: OptionProps<JobChange>) {
   const { say } = useWords();
+  const isRuled = place?.ruled?.includes("black") ?? false;
   return (
-    <Input.Wrapper size="md" label={say("portal.color")} labelElement="div">
+    <Input.Wrapper
+      size="md"
+      label={say("portal.color")}
+      description={isRuled && say("rule.becomes.black")}
+      labelElement="div"
+    >
       <SegmentedControl
         fullWidth
         aria-label={say("portal.color")}
-        value={job.color === "monochrome" ? "monochrome" : "auto"}
+        value={isRuled || job.color === "monochrome" ? "monochrome" : "auto"}
         data={[
-          { value: "auto", label: say("portal.in-color") },
+          { value: "auto", label: say("portal.in-color"), disabled: isRuled && !place?.keepsColor },
           { value: "monochrome", label: say("portal.in-black") },
         ]}
-        onChange={(color) => change(color as "auto" | "monochrome")}
+        onChange={(color) =>
+          change(color === "auto" ? { color, ...(isRuled && { asSent: true }) } : { color: "monochrome" })
+        }
       />
     </Input.Wrapper>
   );

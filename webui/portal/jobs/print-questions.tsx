@@ -10,27 +10,40 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { activityLabel } from "#words/money/purses.ts";
 import { JobFields } from "./job-fields.tsx";
 
-export function PrintQuestions({ job }: { readonly job: MyJobView }) {
+interface Props {
+  readonly job: MyJobView;
+  readonly asked: NonNullable<MyJobView["asked"]>;
+  /** The job belongs to another user, who has delegated it. */
+  readonly fixed?: boolean;
+}
+
+export function PrintQuestions({ job, asked: { activities, doubt, agree, fields }, fixed = false }: Props) {
   const { say } = useWords();
-  const { activities, doubt, agree, fields } = job.asked ?? {};
   const { mutate, error, isPending } = useApiAction(
     "PATCH /api/v1/me/jobs/{job}",
     (body: { activity: string } | { agreed: true }) => ({ params: { job: job.id }, body }),
     { refetch: "awaited" },
   );
+  // A delegate changes nothing that the owner has filled in.
+  const extras = job.extras?.filter(({ name }) => !fixed || !job.fields?.[name]) ?? [];
   return (
     <Stack gap="sm">
       {doubt && <Text>{doubt}</Text>}
-      {activities ? (
-        <ActivitySelect choose={(activity) => mutate({ activity })} isChoosing={isPending} />
-      ) : fields ? (
-        <JobFields job={job} />
-      ) : (
+      {activities && (
+        <ActivitySelect
+          delegated={fixed ? job.id : undefined}
+          choose={(activity) => mutate({ activity })}
+          isChoosing={isPending}
+        />
+      )}
+      {fields && <JobFields job={{ ...job, extras }} />}
+      {agree !== undefined && (
         <>
-          <Text>{agree === undefined || agree === "" ? say("refused.rule-asks") : agree}</Text>
+          <Text>{agree || say("refused.rule-asks")}</Text>
           <Button size="lg" loading={isPending} onClick={() => mutate({ agreed: true })}>
             {say("job.agree")}
           </Button>
@@ -57,6 +70,8 @@ export function JobActivity({ job }: { readonly job: MyJobView }) {
 
 interface ActivitySelectProps {
   readonly chosen?: MyJobView["chosenActivity"] | undefined;
+  /** Another user's job, whose owner's activities are listed. */
+  readonly delegated?: string | undefined;
   readonly choose: (activity: string) => void;
   readonly isChoosing: boolean;
 }
@@ -65,12 +80,12 @@ interface ActivitySelectProps {
  * Activity picker. The box does the searching, because a site may have thousands; the last one used comes
  * first.
  */
-function ActivitySelect({ chosen, choose, isChoosing }: ActivitySelectProps) {
+function ActivitySelect({ chosen, delegated, choose, isChoosing }: ActivitySelectProps) {
   const { say, language } = useWords();
   const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(typed === chosen?.label ? "" : toSearch(typed), 150);
   const { data } = useApi("GET /api/v1/me/activities", {
-    query: search === "" ? {} : { search },
+    query: defined({ search: search || undefined, job: delegated }),
     keepsPrevious: true,
   });
   const found =
@@ -80,6 +95,7 @@ function ActivitySelect({ chosen, choose, isChoosing }: ActivitySelectProps) {
     })) ?? [];
   return (
     <SelectField
+      data-no-draft
       size="md"
       label={say("job.activity.ask")}
       placeholder={say("job.activity.choose")}

@@ -68,6 +68,10 @@ export const useChosenPrinter = (): string | null =>
 
 export type PrinterPlace = MyJobView["places"][number];
 
+/** Lists what keeps a job from a printer, other than the questions that are still to be answered. */
+export const listRefusals = (place: PrinterPlace | undefined): NonNullable<PrinterPlace["obstacles"]> =>
+  place?.obstacles?.filter(({ isQuestion }) => !isQuestion) ?? [];
+
 /** Lists the printers available for these jobs, sorted by name. It omits those that their owners may not use. */
 export const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [

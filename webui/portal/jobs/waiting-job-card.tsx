@@ -4,7 +4,6 @@ import { IconAdjustments, IconArrowBackUp, IconDots, IconTrash } from "@tabler/i
 import { type ReactElement, useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
-import { Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
@@ -15,6 +14,7 @@ import { priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { phaseOfView, phaseRules } from "#words/printing/job-phase.ts";
 import { DeleteButton } from "./delete-button.tsx";
 import {
+  listRefusals,
   type PrinterPlace,
   scannedCodeOf,
   toKnownPrinterState,
@@ -50,26 +50,13 @@ const RefusedOrder = lazyComponent(
   },
 );
 const RuleNotices = lazySection(() => import("./rule-notices.tsx").then((file) => file.RuleNotices), 24);
-const PrintInBlackOffer = lazySection(
-  () => import("./rule-notices.tsx").then((file) => file.PrintInBlackOffer),
-  92,
-);
-const ApprovalNotice = lazySection(
-  () => import("./rule-notices.tsx").then((file) => file.ApprovalNotice),
-  92,
-);
 const PrintQuestions = lazySection(
   () => import("./print-questions.tsx").then((file) => file.PrintQuestions),
   74,
 );
 const JobActivity = lazySection(() => import("./print-questions.tsx").then((file) => file.JobActivity), 74);
 const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => file.JobPayer), 67);
-const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
-const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
-const OtherPrinterChoice = lazySection(
-  () => import("./ways-out.tsx").then((file) => file.OtherPrinterChoice),
-  74,
-);
+const JobObstacles = lazySection(() => import("./job-obstacles.tsx").then((file) => file.JobObstacles), 74);
 const JobWarnings = lazySection(() => import("./job-warnings.tsx").then((file) => file.JobWarnings), 0);
 const JobRest = lazySection(() => import("./job-rest.tsx").then((file) => file.JobRest), 42);
 const PrintingStatus = lazySection(
@@ -96,6 +83,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const { mayChange = false } = phaseRules[phaseOfView(job)];
   const isEditing = isOpened && mayChange;
   const [showsMore, setShowsMore] = useState(false);
+  const choice = useJobPrinter(job);
   useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;
   const mayWarn = job.away ?? job.later ?? job.question ?? job.sentTwice ?? job.unverified;
@@ -131,7 +119,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
               >
                 {title}
               </Text>
-              <JobSummary job={job} />
+              <JobSummary job={job} place={choice.place} />
             </Box>
           </Group>
           {job.held && (
@@ -149,15 +137,16 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
         {hasMore && showsMore && <MoreActions remove={remove} disown={disown} />}
         {mayWarn && <JobWarnings job={job} />}
         {isLost && <ErrorAlert>{job.sentence}</ErrorAlert>}
-        <JobBody job={job} isEditing={isEditing} isLost={isLost} fixed={fixed} />
+        <JobBody job={job} choice={choice} isEditing={isEditing} isLost={isLost} fixed={fixed} />
       </Stack>
     </Card>
   );
 }
 
-type JobBodyProps = { readonly job: MyJobView } & Record<"isEditing" | "isLost" | "fixed", boolean>;
+type JobBodyProps = Pick<JobReleaseProps, "job" | "choice"> &
+  Record<"isEditing" | "isLost" | "fixed", boolean>;
 
-function JobBody({ job, isEditing, isLost, fixed }: JobBodyProps): ReactElement | null {
+function JobBody({ job, choice, isEditing, isLost, fixed }: JobBodyProps): ReactElement | null {
   switch (phaseOfView(job)) {
     case "incoming":
     case "unowned":
@@ -167,8 +156,8 @@ function JobBody({ job, isEditing, isLost, fixed }: JobBodyProps): ReactElement 
         <>
           <RefusedOrder job={job} />
           {!isLost && job.rest && <JobRest job={job} isEditing={isEditing} />}
-          {isEditing && <JobOptions job={job} />}
-          {!isLost && <JobRelease job={job} explained={isEditing} fixed={fixed} />}
+          {isEditing && <JobOptions job={job} place={choice.place} />}
+          {!isLost && <JobRelease job={job} choice={choice} explained={isEditing} fixed={fixed} />}
           {isEditing && <PrintRoomLink job={job} />}
         </>
       );
@@ -223,10 +212,10 @@ function MoreActions({ remove, disown }: Required<Pick<JobCardProps, "remove" | 
   );
 }
 
-function JobSummary({ job }: { readonly job: MyJobView }) {
+function JobSummary({ job, place }: { readonly job: MyJobView; readonly place: PrinterPlace | undefined }) {
   const { say } = useWords();
   const { impressions: pages, impressionsColor = 0, copies = 1 } = job;
-  const isInColor = job.colored && job.color !== "monochrome";
+  const isInColor = job.colored && job.color !== "monochrome" && !place?.ruled?.includes("black");
   const facts =
     pages === undefined
       ? []
@@ -275,17 +264,24 @@ function useJobPrinter({ places }: MyJobView): {
 
 interface JobReleaseProps {
   readonly job: MyJobView;
+  readonly choice: ReturnType<typeof useJobPrinter>;
   readonly explained: boolean;
   readonly fixed: boolean;
 }
 
-/** One question at a time: the activity, which may settle who pays, or else the payer that stands for it. */
+/** Asks for the activity, which may settle who pays, or else for the payer that stands for it. */
 const asksActivity = ({ asked, purses }: MyJobView): boolean =>
   asked?.activities !== undefined && !(asked.byPayer && purses && asked.agree === undefined && !asked.fields);
 
+/** Returns what must be answered before the job prints there. A rule may ask at one printer only. */
+function findQuestions(job: MyJobView, place: PrinterPlace | undefined): MyJobView["asked"] {
+  const agree = place?.obstacles?.find(({ code }) => code === "rule-asks")?.sentence;
+  const asked = agree === undefined ? job.asked : { agree, ...job.asked };
+  return asked && (!asked.activities || asksActivity({ ...job, asked })) ? asked : undefined;
+}
+
 /** Who pays for a job at its printer, and the button that prints it there. */
-function JobRelease({ job, explained, fixed }: JobReleaseProps) {
-  const choice = useJobPrinter(job);
+function JobRelease({ job, choice, explained, fixed }: JobReleaseProps) {
   if (job.rest?.suggested) return null;
   const quoted = choice.place?.price === undefined ? job : choice.place;
   // Where the activity's own budget pays, the payer says it all.
@@ -334,29 +330,21 @@ function useRelease(job: MyJobView, place: PrinterPlace | undefined) {
 /**
  * Button that releases a job. It shows exactly the pages, printer and price that will be printed and charged.
  */
-function ReleaseButton({
-  job,
-  explained,
-  fixed,
-  choice,
-}: JobReleaseProps & { readonly choice: ReturnType<typeof useJobPrinter> }) {
+function ReleaseButton({ job, explained, fixed, choice }: JobReleaseProps) {
   const words = useWords();
   const { say, printerName } = words;
-  const { place, wanted: selectedPrinter, choose } = choice;
+  const { place, wanted: selectedPrinter } = choice;
   const { mutate, error, isPending } = useRelease(job, place);
   if (job.lock) return <UnlockForm job={{ ...job, lock: job.lock }} />;
-  if (place?.inBlack !== undefined)
-    return <PrintInBlackOffer job={job} sentence={place.sentence} price={place.inBlack} />;
-  if (job.asked?.doubt) return <PrintQuestions job={job} />;
-  if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined))
-    return <RefusedJob job={job} place={place} fixed={fixed} />;
-  if (job.asked && (!job.asked.activities || asksActivity(job))) return <PrintQuestions job={job} />;
+  const refusals = listRefusals(place);
+  const asked = findQuestions(job, place);
+  const questions = asked && <PrintQuestions job={job} asked={asked} fixed={fixed} />;
+  const obstacles = <JobObstacles {...choice} job={job} questions={questions} fixed={fixed} />;
+  if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined)) return obstacles;
+  if (questions) return refusals.length === 0 ? questions : obstacles;
   if (job.places.length === 0 || selectedPrinter === null)
     return <StatusBadge tone="waiting">{say("job.checking")}</StatusBadge>;
-  if (place?.price === undefined)
-    return <OtherPrinterChoice job={job} wanted={selectedPrinter} place={place} choose={choose} />;
-  if (place.approval && place.lacks?.code.startsWith("rule-"))
-    return <ApprovalNotice job={job} place={place} />;
+  if (place?.price === undefined || place.approval) return obstacles;
   const { printer, price, effect = "none", missing, state } = place;
   const name = printerName(printer);
   return (
@@ -375,6 +363,8 @@ function ReleaseButton({
         <RuleNotices
           job={job}
           place={place}
+          isInOptions={explained}
+          fixed={fixed}
           move={({ price: shown, ...cheaperPrinter }) =>
             mutate({ effect: "none", ...cheaperPrinter, shown, instead: printer })
           }
@@ -388,7 +378,7 @@ function ReleaseButton({
       {words.charges && (explained || missing !== undefined) && (
         <PriceBreakdown job={job} printer={printer} price={price} />
       )}
-      {place.lacks === undefined ? (
+      {refusals.length === 0 ? (
         <Button
           {...wrappingButtonProps}
           size="lg"
@@ -404,24 +394,8 @@ function ReleaseButton({
           })}
         </Button>
       ) : (
-        <Shortage job={job} place={place} fixed={fixed} />
+        obstacles
       )}
     </Stack>
-  );
-}
-
-/** Explains why no printer takes the job. */
-function RefusedJob({
-  job,
-  place,
-  fixed,
-}: Omit<JobReleaseProps, "explained"> & { readonly place: PrinterPlace | undefined }) {
-  return (
-    <>
-      <ProblemNotice
-        error={new Problem({ code: job.problem ?? "", status: 0, detail: job.sentence ?? "" })}
-      />
-      {place && <WaysOut job={job} place={place} fixed={fixed} />}
-    </>
   );
 }

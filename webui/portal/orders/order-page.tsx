@@ -25,7 +25,9 @@ import { sanitizeName } from "#shared/names.ts";
 import { useApi } from "#shared/queries.ts";
 import { toUpperStart } from "#words/format.ts";
 import { useJobChange } from "../jobs/job-options.tsx";
+import { JobRest } from "../jobs/job-rest.tsx";
 import { JobPayer } from "../jobs/payer-select.tsx";
+import { JobActivity } from "../jobs/print-questions.tsx";
 import { JobThumbnail } from "../jobs/thumbnail.tsx";
 import classes from "./order.module.css";
 
@@ -59,6 +61,7 @@ export function OrderPage() {
           <Hint>{say("portal.pages", { n: job.documentPages ?? 1 })}</Hint>
         </div>
       </Group>
+      {job.rest?.suggested && <JobRest job={job} isEditing />}
       <OrderForm job={job} room={orders.data.room} />
     </div>
   );
@@ -86,9 +89,16 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
     () => navigate("/"),
   );
   const { refusal, estimate } =
-    useApi("GET /api/v1/me/order-trial", { query: wish, enabled: copies >= 1, keepsPrevious: true }).data ??
-    {};
-  const mayAsk = refusal?.code === "rule-approval-needed";
+    useApi("GET /api/v1/me/order-trial", {
+      query: wish,
+      enabled: copies >= 1,
+      keepsPrevious: true,
+      dependsOn: [job],
+    }).data ?? {};
+  // An approval holds for one payer, whom the activity may change.
+  const mayAsk =
+    refusal?.code === "rule-approval-needed" &&
+    !job.places[0]?.obstacles?.some(({ code }) => code === "activity-needed");
   return (
     <Form action={placing} isReady={copies >= 1 && (!refusal || mayAsk)} gap="xs" flex={1}>
       <NumberInput
@@ -112,6 +122,7 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
       )}
       <FinishingSelect job={job} bindings={room.bindings} value={binding} change={form.set("binding")} />
       <ComingDateField className={classes.row} label={say("orders.due")} {...form.bind("due")} />
+      {(job.hasActivityChoice || job.asked?.activities) && <JobActivity job={job} />}
       {job.purses && (
         <div className={classes.payer}>
           <JobPayer job={job} value={job.price === undefined ? undefined : (job.purse ?? "credit")} />
@@ -146,29 +157,54 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
 function ColorAndSides({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   const { mutate, error } = useJobChange(job);
+  const { ruled = [], keepsColor } = job.places[0] ?? {};
+  const [isRuledBlack, isRuledTwoSided] = [ruled.includes("black"), ruled.includes("two-sided")];
+  const isBooklet = job.layout === "booklet";
   return (
     <>
       <SegmentedControl
         data-no-draft
         aria-label={say("portal.color")}
-        value={job.colored && job.color !== "monochrome" ? "auto" : "monochrome"}
+        value={job.colored && job.color !== "monochrome" && !isRuledBlack ? "auto" : "monochrome"}
         data={[
           { value: "monochrome", label: say("order.black") },
-          { value: "auto", label: say("order.color"), disabled: !job.colored },
+          {
+            value: "auto",
+            label: say("order.color"),
+            disabled: !job.colored || (isRuledBlack && !keepsColor),
+          },
         ]}
-        onChange={(color) => mutate({ color: color === "auto" ? "auto" : "monochrome" })}
+        onChange={(color) =>
+          mutate(
+            color === "auto" ? { color, ...(isRuledBlack && { asSent: true }) } : { color: "monochrome" },
+          )
+        }
       />
       <SegmentedControl
         data-no-draft
         aria-label={say("portal.sides")}
-        disabled={job.layout === "booklet"}
-        value={job.sides === "one-sided" ? "one" : "two"}
+        value={isBooklet ? "booklet" : job.sides === "one-sided" && !isRuledTwoSided ? "one" : "two"}
         data={[
-          { value: "one", label: toUpperStart(say("portal.one-sided")) },
+          { value: "one", label: toUpperStart(say("portal.one-sided")), disabled: isRuledTwoSided },
           { value: "two", label: toUpperStart(say("portal.two-sided")) },
+          ...((job.documentPages ?? 1) > 1
+            ? [{ value: "booklet", label: toUpperStart(say("ticket.layout.booklet")) }]
+            : []),
         ]}
-        onChange={(sides) => mutate({ sides: sides === "one" ? "one-sided" : "two-sided-long-edge" })}
+        onChange={(sides) =>
+          mutate(
+            sides === "booklet"
+              ? { layout: "booklet" }
+              : {
+                  sides: sides === "one" ? "one-sided" : "two-sided-long-edge",
+                  ...(isBooklet && { layout: "1" }),
+                },
+          )
+        }
       />
+      {ruled.map((change) => (
+        <Hint key={change}>{say(`rule.becomes.${change}`)}</Hint>
+      ))}
       <ProblemNotice error={error} />
     </>
   );

@@ -121,12 +121,12 @@ function OrderSummary({ order, hasFile }: { readonly order: MyOrderView; readonl
   const { say, language } = useWords();
   const { linkTo, error } = useFileLinks();
   const { ticket, due, number } = order;
-  const { size, color, paper, finishing } = nameOrderChoices(language, order);
+  const { size, color, booklet, paper, finishing } = nameOrderChoices(language, order);
   const sides = ticket && say(ticket.sides === "one-sided" ? "portal.one-sided" : "portal.two-sided");
   const numbered = number !== undefined && say("order.number", { number: String(number) });
   return (
     <div className={classes.summary}>
-      <p>{[numbered, size, paper, color, sides, finishing].filter(Boolean).join(" · ")}</p>
+      <p>{[numbered, size, paper, color, booklet || sides, finishing].filter(Boolean).join(" · ")}</p>
       {due && <p>{say("order.for", { day: formatDueDay(language, due, Date.now()) })}</p>}
       {hasFile && (
         <Anchor

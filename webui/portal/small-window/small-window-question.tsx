@@ -16,7 +16,7 @@ import { priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { activityLabel, payerLabel, purseAmount } from "#words/money/purses.ts";
 import { PriceButton } from "../jobs/price-button.tsx";
 import { PrintQuestions } from "../jobs/print-questions.tsx";
-import { formatPrinterLabel, type PrinterPlace } from "../jobs/printer-choice.tsx";
+import { formatPrinterLabel, listRefusals, type PrinterPlace } from "../jobs/printer-choice.tsx";
 import { ChangeNotices, listChanges } from "../jobs/rule-notices.tsx";
 import classes from "./small-window.module.css";
 
@@ -65,6 +65,7 @@ export function JobQuestion({ job, readAt, postpone }: Props) {
   const release = useRelease(job);
   const { asked, question, impressions: n = 0 } = job;
   const msLeft = question?.msLeft;
+  const refusals = listRefusals(job.places.find(({ printer }) => printer === question?.printer));
   return (
     <>
       <div className={classes.row}>
@@ -78,10 +79,11 @@ export function JobQuestion({ job, readAt, postpone }: Props) {
         )}
       </div>
       <ProblemNotice error={release.error} />
+      {asked && <ChangeNotices changes={refusals.map(({ sentence }) => sentence)} />}
       {asked?.activities ? (
         <ActivityQuestion job={job} release={release} />
       ) : asked ? (
-        <PrintQuestions job={job} />
+        <PrintQuestions job={job} asked={asked} />
       ) : (
         <PrinterQuestion job={job} release={release} />
       )}
@@ -112,7 +114,8 @@ function ActivityQuestion({ job, release }: QuestionProps) {
   const [picked, choose] = useState<string>();
   const chosen = (activities.find(({ name }) => name === picked) ?? activities[0])?.name;
   const place = job.places.find(
-    ({ printer, price }) => printer === job.question?.printer && price !== undefined,
+    (each) =>
+      each.printer === job.question?.printer && each.price !== undefined && listRefusals(each).length === 0,
   );
   const changes = listChanges(words, place);
   const answer = useApiAction(

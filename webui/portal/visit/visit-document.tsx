@@ -40,7 +40,7 @@ export function VisitDocument({ job, priced, printer }: Props) {
       </Group>
       <ProblemNotice error={remove.error} />
       {job.lock && <UnlockForm job={{ ...job, lock: job.lock }} />}
-      {job.impressions !== undefined && <DocumentOptions job={job} priced={priced} />}
+      {job.impressions !== undefined && <DocumentOptions job={job} priced={priced} printer={printer} />}
     </Stack>
   );
 }
@@ -49,12 +49,16 @@ export function VisitDocument({ job, priced, printer }: Props) {
 export function DocumentSummary({ job, priced, printer }: Props) {
   const { say, priceText } = useWords();
   const place = job.places.find((each) => each.printer === printer);
-  const problem = job.sentence ?? place?.sentence ?? priced?.refused;
+  const refusal = job.sentence ?? place?.sentence ?? priced?.refused;
+  // What a visitor has to pay is on the bill, and is no obstacle.
+  const obstacles = place?.obstacles?.filter(({ missing }) => missing === undefined) ?? [];
+  const problem =
+    refusal && obstacles.length > 1 ? obstacles.map(({ sentence }) => sentence).join(" ") : refusal;
   const facts = [
     job.impressions !== undefined && say("portal.pages", { n: job.impressions }),
     priced &&
       (priced.colorPages > 0 ? say("portal.color-pages", { n: priced.colorPages }) : say("portal.in-black")),
-    job.sides !== "one-sided" && say("portal.two-sided"),
+    (job.sides !== "one-sided" || place?.ruled?.includes("two-sided")) && say("portal.two-sided"),
     priced && priceText(priced.price),
   ];
   return (
@@ -71,13 +75,16 @@ export function DocumentSummary({ job, priced, printer }: Props) {
         )}
         {job.colorEstimated && <Text size="sm">{say("job.color-estimated")}</Text>}
         {problem && <Text c="var(--quoin-danger)">{problem}</Text>}
+        {place?.ruled && (
+          <Text size="sm">{place.ruled.map((change) => say(`rule.becomes.${change}`)).join(" ")}</Text>
+        )}
         {place?.otherwise && <Text size="sm">{place.otherwise.join(" ")}</Text>}
       </Stack>
     </Group>
   );
 }
 
-function DocumentOptions({ job, priced }: Omit<Props, "printer">) {
+function DocumentOptions({ job, priced, printer }: Props) {
   const { say, priceText, charges } = useWords();
   const { mutate, error } = useJobChange(job);
   const price = (amount?: number): string => (amount === undefined && charges ? "–" : priceText(amount ?? 0));
@@ -128,7 +135,11 @@ function DocumentOptions({ job, priced }: Omit<Props, "printer">) {
           </FoldedRow>
         )}
         <FoldedRow label={say("visit.paper")}>
-          <SheetOptions job={job} change={mutate} />
+          <SheetOptions
+            job={job}
+            place={job.places.find((each) => each.printer === printer)}
+            change={mutate}
+          />
           <PrintOptions job={job} onChange={(options) => mutate({ options })} />
         </FoldedRow>
       </div>

@@ -15,7 +15,7 @@ import { unitUrl } from "#admin/parts/unit-kinds.ts";
 import { useUnitNames } from "#admin/parts/unit-names.ts";
 import { AccountPrivacy } from "#admin/privacy/account-privacy.tsx";
 import { QuotaSection } from "#admin/who-may-what/quotas.tsx";
-import { RightsSentence, UserRights, UserRules } from "#admin/who-may-what/user-rights.tsx";
+import { RightsSentence, UserObstacles, UserRights, UserRules } from "#admin/who-may-what/user-rights.tsx";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
@@ -144,6 +144,7 @@ function AccountTabs({ user, changeCredit }: Props & { readonly changeCredit: (a
     besideFacts(<PersonTimeline user={user} isWaitingOnly={isWaitingOnly} changeCredit={changeCredit} />);
   const limits = (
     <>
+      <UserObstacles login={user.login} />
       {may("people.change") && (
         <Text size="sm">
           {say("person.groups.give")}{" "}
