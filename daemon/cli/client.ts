@@ -66,6 +66,8 @@ export interface ProblemDocument {
   readonly retry?: RetryHint;
   /** The facts of a refusal. */
   readonly with?: AnyFacts;
+  /** For a refused release, everything that keeps the job from printing. */
+  readonly obstacles?: readonly { readonly sentence: string }[];
 }
 
 /** Delays before each retry. Only idempotent requests and those with an idempotency key are retried. */
