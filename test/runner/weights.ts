@@ -14,6 +14,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/copiers/copier.test.ts": 80,
   "test/e2e/copiers/copier-panel.test.ts": 60,
   "test/e2e/terminals/kiosk.test.ts": 75,
+  "test/e2e/terminals/every-face.test.ts": 50,
   "test/e2e/portal/portal.test.ts": 75,
   "test/e2e/product/every-form.test.ts": 90,
   "test/e2e/product/twice-is-once.test.ts": 90,
