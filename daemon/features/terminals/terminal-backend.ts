@@ -5,11 +5,10 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { listOmissions } from "#domain/jobs/driver-passthrough.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
-import { isSameTicket } from "#domain/limits/print-approval.ts";
 import type { User } from "#domain/people/user.ts";
 import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
 import { displayName, type Terminal } from "#domain/printers/printing.ts";
@@ -115,12 +114,6 @@ export function createTerminalService({
   const mayPreview = (user: UserId, { name, printers }: Terminal): boolean =>
     verifiedUsers.get(name) === user ||
     !printers.some((printer) => accounting.query({ name: "printer", printer })?.pinNeeded);
-  const refuseWithoutPin = (name: PrinterName, isVerified: boolean): Refusal | undefined => {
-    const printer = accounting.query({ name: "printer", printer: name });
-    return printer?.pinNeeded && !isVerified
-      ? refuse("pin-needed", { name: displayName(printer) })
-      : undefined;
-  };
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
@@ -203,7 +196,8 @@ export function createTerminalService({
         },
         ({ job, printer }) =>
           place &&
-          (refuseWithoutPin(printer, verifiedUsers.has(place)) ?? releases.findObstacle(job, printer)),
+          (refuseWithoutPin(accounting, printer, verifiedUsers.has(place)) ??
+            releases.findObstacle(job, printer)),
       ),
     outlook: (id, printer, ticket) => {
       const job = accounting.query({ name: "job", id });
@@ -256,7 +250,11 @@ export function createTerminalService({
     confirmMessage: (user, message, by) => accounting.execute({ name: "confirm-message", user, message, by }),
     userCredit: (user) => (placeCharges() ? accounting.query({ name: "user-credit", user }) : undefined),
     release: async ({ jobAnswer, at, ...request }) => {
-      const unverified = refuseWithoutPin(request.printer, verifiedUsers.get(at.terminal) === at.user);
+      const unverified = refuseWithoutPin(
+        accounting,
+        request.printer,
+        verifiedUsers.get(at.terminal) === at.user,
+      );
       if (unverified) return unverified;
       const changeOutcome =
         jobAnswer &&
@@ -272,11 +270,6 @@ export function createTerminalService({
     tellOwner: (request, refusal) => releases.tellOwner(request, refusal),
     refused: (request, refusal) => releases.refused(request, refusal),
     unlock: (job, secret, by, isSignedIn) => locks.unlock(job, secret, by, isSignedIn),
-    saveOptions: async (request, before) => {
-      const job = accounting.query({ name: "job", id: request.job });
-      if (job && isHeld(job) && isSameTicket(job.ticket, before))
-        await accounting.execute({ name: "change-job", ...request });
-    },
     deleteJob: (job, by) =>
       accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     kept: (user, terminal) => filterJobsForTerminal(accounting, kept.list(user), terminal),
@@ -312,6 +305,15 @@ export function createTerminalService({
       };
     },
   };
+}
+
+function refuseWithoutPin(
+  accounting: Accounting,
+  name: PrinterName,
+  isVerified: boolean,
+): Refusal | undefined {
+  const printer = accounting.query({ name: "printer", printer: name });
+  return printer?.pinNeeded && !isVerified ? refuse("pin-needed", { name: displayName(printer) }) : undefined;
 }
 
 /**

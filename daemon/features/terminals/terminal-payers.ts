@@ -1,6 +1,8 @@
-// The part of a terminal's service that lists who can pay, and saves the user's choice.
+// The part of a terminal's service that lists who can pay, and saves the user's choice of payer and options.
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { isSameTicket } from "#domain/limits/print-approval.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Copiers } from "#features/copiers/index.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
@@ -9,7 +11,7 @@ import { placeCharges } from "#words/place-usage.ts";
 export const createPayerService = (
   accounting: Accounting,
   copiers: Pick<Copiers, "purseOf">,
-): Pick<TerminalService, "payers" | "choosePayer"> => ({
+): Pick<TerminalService, "payers" | "choosePayer" | "saveOptions"> => ({
   payers: (user, place) => {
     if (!placeCharges()) return undefined;
     const { choices = [], hasMore = false } = accounting.query({ name: "purses", user }) ?? {};
@@ -35,5 +37,10 @@ export const createPayerService = (
       if (isRefusal(changed)) return changed;
     }
     return undefined;
+  },
+  saveOptions: async (request, before) => {
+    const job = accounting.query({ name: "job", id: request.job });
+    if (job && isHeld(job) && isSameTicket(job.ticket, before))
+      await accounting.execute({ name: "change-job", ...request });
   },
 });

@@ -10,7 +10,14 @@ import { delaySentence } from "#words/printing/progress.ts";
 import { restOfferSentences, restWarnings } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
 import { visitorRestSentences } from "#words/printing/visitor-rest.ts";
-import { type EndedView, type Header, type Screen, type ScreenOf, saysInUse } from "../screen.ts";
+import {
+  type EndedView,
+  type Header,
+  isPreparing,
+  type Screen,
+  type ScreenOf,
+  saysInUse,
+} from "../screen.ts";
 import {
   backgroundPrintTexts,
   chargedText,
@@ -170,7 +177,6 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
     case "deleting":
       return deletingLines(screen, viewer);
     case "releasing":
-      return screen.preparing ? text(say(language, "screen.checking")) : printingLines(screen, viewer);
     case "stopped":
       return printingLines(screen, viewer);
     case "price-changed":
@@ -322,6 +328,7 @@ export function newPriceText(
 
 function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): string[] {
   const { language } = viewer;
+  if (isPreparing(screen)) return wrapToCells(say(language, "screen.checking"), textColumns);
   const { place, of, impressions, expected } = screen;
   const out =
     impressions === undefined

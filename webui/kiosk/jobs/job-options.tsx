@@ -108,7 +108,6 @@ export function JobOptions({
             }
           />
         )}
-        {/* Last, because the choice of the edge comes and goes with two-sided printing. */}
         {listFurtherOptions(options, wording).map((option) => (
           <Tile
             key={option.on}
@@ -215,6 +214,7 @@ function TwoPayers({ screen: { options, payer } }: { readonly screen: JobState }
   );
 }
 
+/** These tiles come last, because the choice of the edge comes and goes with two-sided printing. */
 function listFurtherOptions(
   { sides, finishing, finishings = [], layout }: JobState["options"],
   { say }: Wording,
