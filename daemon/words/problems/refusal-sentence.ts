@@ -1,9 +1,10 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
-import { defaultPriceName, priceTitle } from "../money/price-names.ts";
+
 import { type Money, money } from "#domain/money/money.ts";
 import type { AnyFacts, FactName, Refusal } from "#domain/refusal.ts";
 import type { Flag } from "#domain/refusal-facts.ts";
 import { formatBytes, formatCount, formatDate, formatIsoDay, formatMoney, formatTime } from "../format.ts";
+import { defaultPriceName, priceTitle } from "../money/price-names.ts";
 import { unprintedSentence } from "../printing/print-end.ts";
 import { joinConditions } from "../printing/rule-conditions.ts";
 import { effectText } from "../printing/rule-effect.ts";

@@ -1,10 +1,11 @@
 // Finds the records that name something which no longer exists, or somebody who has left.
-import { priceTitle } from "#words/money/price-names.ts";
+
 import type { Core } from "#core.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { DanglingName } from "#domain/references.ts";
 import { isLeaversAddress } from "#features/people/index.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import { priceTitle } from "#words/money/price-names.ts";
 import { fill, isKey, type Language } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 
