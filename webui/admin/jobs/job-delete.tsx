@@ -28,6 +28,7 @@ export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }
   const owners = [...new Set(jobs.flatMap(({ login, userName = login }) => userName ?? []))].join(", ");
   return (
     <Form
+      action={{ isPending, error: error as Error | null }}
       record={jobs.map(({ id }) => id)}
       isReady={reason.trim() !== ""}
       onSubmit={() => remove(reason.trim())}

@@ -18,13 +18,13 @@ export function installFormTools() {
     if (field.matches("[inputmode=decimal], [inputmode=numeric]")) return "number";
     return field.matches("[type=text], :not([type])") ? "text" : field.type;
   };
-  const nameOf = (form) => fieldsOf(form).map(labelOf).join(", ").replace(/\d+/g, "0");
+  const nameOf = (form) => fieldsOf(form).map(labelOf).join(" | ").replace(/\d+/g, "0");
   const forms = () =>
     [...(topLayer() ?? document).querySelectorAll("form")].filter((form) => fieldsOf(form).length > 0);
   const formOf = (name) =>
     forms().find((form) => nameOf(form) === name) ??
     // Typing can bring further fields.
-    forms().find((form) => nameOf(form).split(", ")[0] === name.split(", ")[0]);
+    forms().find((form) => nameOf(form).split(" | ")[0] === name.split(" | ")[0]);
   const buttons = () =>
     [
       ...(topLayer() ?? document.querySelector("main") ?? document).querySelectorAll(
