@@ -27,8 +27,11 @@ async function prepare(t: TestContext) {
   const signIn = async (login: string, size: "desk" | typeof phone) => {
     await call(`PUT users/${login}/password`, { password });
     const window = await openWindow(t, browser, { language: "en", size });
-    await signInDirectly(window, box, login);
     const { request } = window.page;
+    // An earlier release knows no own device, whose session outlasts a long run.
+    await signInDirectly(window, box, login).catch(() =>
+      request.post(`${box.ready.http}/api/v1/session`, { data: { login, password } }),
+    );
     const { csrf } = await (await request.get(`${box.ready.http}/api/v1/session`)).json();
     const headers = { "quoin-csrf": csrf, origin: box.ready.http };
     await request.patch(`${box.ready.http}/api/v1/me`, { data: { language: "en" }, headers });
