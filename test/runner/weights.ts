@@ -18,6 +18,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/portal/portal.test.ts": 75,
   "test/e2e/product/every-form.test.ts": 90,
   "test/e2e/product/twice-is-once.test.ts": 90,
+  "test/e2e/product/by-touch.test.ts": 120,
   "test/e2e/product/every-page.test.ts": 120,
   "test/e2e/boxes/cluster.test.ts": 70,
   "test/e2e/recovery/crash.test.ts": 70,

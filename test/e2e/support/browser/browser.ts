@@ -43,6 +43,8 @@ export interface WindowOptions {
    * doubles the cost of loading a page.
    */
   readonly worker?: boolean;
+  /** Gives the window a touch screen, and lets it zoom out of a page that is too wide. */
+  readonly isPhone?: boolean;
 }
 
 export interface Window {
@@ -98,11 +100,14 @@ export async function openWindow(
     userAgent,
     ignoreCertificate = false,
     worker = false,
+    isPhone = false,
   }: WindowOptions = {},
 ): Promise<Window> {
   const viewport = typeof size === "string" ? sizes[size] : size;
   const context = await browser.newContext({
     viewport,
+    isMobile: isPhone,
+    hasTouch: isPhone,
     locale: locales[language] ?? language,
     colorScheme: scheme,
     reducedMotion: "reduce",

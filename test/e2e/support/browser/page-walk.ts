@@ -5,7 +5,7 @@ import { goTo, linkedPages, pressNewButton } from "#test/e2e/support/browser/in-
 import { until } from "../box-process.ts";
 
 /** Longer than the pages wait after a keystroke before they ask the box. */
-const quietMs = 200;
+const quietAfterKeyMs = 200;
 
 /** Reduces an address to its kind of page, so that one record of each list is opened, with each of its tabs. */
 function kindOf(address: string): string {
@@ -23,7 +23,7 @@ function kindOf(address: string): string {
 }
 
 /** Collects a page's forbidden requests. `settle` waits until the page asks for nothing more. */
-export function watchRequests(page: Page) {
+export function watchRequests(page: Page, quietMs = quietAfterKeyMs) {
   const forbidden = new Set<string>();
   const pending = new Set<unknown>();
   let count = 0;
@@ -51,12 +51,13 @@ export function watchRequests(page: Page) {
 
 /**
  * Opens the given addresses, then one page of each kind that links lead to, within the app of the first address.
- * Yields each address while its page shows.
+ * Follows only the links that match `followed`. Yields each address while its page shows.
  */
 export async function* walkPages(
   page: Page,
   starts: readonly string[],
   settle: () => Promise<unknown>,
+  followed = /./,
 ): AsyncGenerator<string> {
   const app = starts[0]?.startsWith("/admin") ? "/admin" : "/my";
   const addresses = new Set(starts);
@@ -65,7 +66,7 @@ export async function* walkPages(
     await page.evaluate(goTo, address);
     await settle();
     for (const link of await page.evaluate(linkedPages)) {
-      if (link.startsWith(app) && !kinds.has(kindOf(link))) addresses.add(link);
+      if (link.startsWith(app) && followed.test(link) && !kinds.has(kindOf(link))) addresses.add(link);
       kinds.add(kindOf(link));
     }
     yield address;
