@@ -56,7 +56,7 @@ export const units = {
   "cli.option.activity.needed": "Their documents wait for an activity; --no-needed ends that",
   "cli.activity.offered": "The offer is saved.",
   "unit.comment": "Comment",
-  "unit.manager": "Manager",
+  "unit.manager": "Head",
   "unit.source": "Source",
   "unit.zone": "Time zone",
   "unit.zone.hint": "Such as Europe/Paris. Empty: the same as the box.",
