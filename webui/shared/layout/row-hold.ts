@@ -43,10 +43,12 @@ export function holdRows({ list, event, heights }: Hold, release: () => void): (
   };
   // What appears above the row, such as the bar of a selection, pushes the top of the page up instead.
   const keepPlace = (): void => {
+    const pins = pinned.length;
     keepHeights();
     const now = measure();
     const hasShifted = Math.abs(now.top + now.scrollY - before.top - before.scrollY) >= 1;
-    if (hasShifted && !list.closest("[role=dialog]")) {
+    // Until a row was pinned the page was shorter, which may have scrolled it.
+    if ((hasShifted || pinned.length > pins) && !list.closest("[role=dialog]")) {
       const goal = now.scrollY + now.top - before.top;
       const first = (isTable ? list.parentElement : list.firstElementChild) as HTMLElement;
       if (goal < 0) pin(first, "margin-top", (Number.parseFloat(first.style.marginTop) || 0) - goal);
