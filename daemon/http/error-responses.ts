@@ -16,7 +16,7 @@ import { describeInvalidValue, refusalSentence } from "#words/problems/refusal-s
 import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import { fill, isKey } from "#words/say.ts";
 import { adviseOnFormat } from "./format-advice.ts";
-import { toObstaclesField } from "./obstacle-views.ts";
+import { toObstaclesField } from "./schemas/obstacle-views.ts";
 import type { ObstacleView } from "./schemas/obstacles.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
 

@@ -16,8 +16,8 @@ import {
 } from "#domain/jobs/release-step.ts";
 import { toEffectField } from "#domain/limits/rule-effect.ts";
 import { isRefusal, isRefusedAs, lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
-import { toObstaclesField } from "#http/obstacle-views.ts";
 import { printerDisplayName, printerTitleOf } from "#http/printer-titles.ts";
+import { toObstaclesField } from "#http/schemas/obstacle-views.ts";
 import { mayKeepColor } from "#printing/jobs/color-exemption.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import { formatMoney } from "#words/format.ts";

@@ -11,7 +11,7 @@ import { entryOf } from "#domain/people/group-nesting.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
-import { toObstaclesField } from "#http/obstacle-views.ts";
+import { toObstaclesField } from "#http/schemas/obstacle-views.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { listBudgets, readOutlooks } from "./budget-list.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";

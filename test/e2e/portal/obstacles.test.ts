@@ -100,16 +100,12 @@ test("a pupil learns at once that she needs an approval and credit, and is asked
   await desk.page.getByText(text("person.may.not-now")).waitFor();
   await look(desk, "obstacles-person");
   await desk.page.getByRole("link", { name: text("person.may.why") }).click();
-  await desk.page
-    .getByRole("tabpanel")
-    .getByText(/Il manque aussi 0,05/)
-    .waitFor();
+  await desk.page.getByText(text("person.may.obstacles")).waitFor();
+  assert.match(await desk.page.getByText(/Il manque aussi/).innerText(), /0,05/);
   await look(desk, "obstacles-why");
   await desk.page.goto(new URL(`/admin/jobs?open=${job}`, desk.page.url()).href);
-  await desk.page
-    .getByRole("dialog")
-    .getByRole("link", { name: /Encaisser 0,20/ })
-    .waitFor();
+  const payment = desk.page.getByRole("dialog").getByRole("link", { name: /Encaisser/ });
+  assert.match(await payment.innerText(), /0,20/);
   await look(desk, "obstacles-drawer");
 
   await button(pupil, text("print-approval.ask")).click();

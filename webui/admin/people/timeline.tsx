@@ -170,6 +170,10 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
 const isBlocked = ({ state, remedy, obstacles }: TimelineEntry): boolean =>
   (state === "refused" || state === "waiting") && (remedy ?? obstacles) !== undefined && remedy !== "release";
 
+/** One obstacle is the entry's own sentence and remedy. Several are listed, each beside its act. */
+const listsObstacles = ({ obstacles = [], remedy }: TimelineEntry): boolean =>
+  obstacles.length > (remedy === undefined ? 0 : 1);
+
 interface EntryProps extends Pick<Props, "changeCredit"> {
   readonly entry: TimelineEntry;
   readonly login: string;
@@ -198,9 +202,6 @@ function Entry({ entry, login, isOpen, row, undo, changeCredit }: EntryProps) {
     by !== undefined && say("timeline.by", { name: nameActor(words.language, entry, "within") }),
   ];
   const remedies = <Remedies entry={entry} login={login} changeCredit={changeCredit} />;
-  // One obstacle is the entry's own sentence and remedy. Several are listed, each beside its act.
-  const { obstacles = [] } = entry;
-  const isListed = obstacles.length > 1 || (obstacles.length > 0 && entry.remedy === undefined);
   const isGone = state === "deleted" || state === "expired";
   const subject = hasDocument ? (
     <PageLink href={address} inherit c="inherit" underline={heading ? "always" : "hover"} dir="auto">
@@ -241,9 +242,9 @@ function Entry({ entry, login, isOpen, row, undo, changeCredit }: EntryProps) {
       }
     >
       {isOpen &&
-        (isListed ? (
+        (listsObstacles(entry) ? (
           <ObstacleList
-            obstacles={obstacles}
+            obstacles={entry.obstacles ?? []}
             said={heading}
             job={entry.job}
             login={login}

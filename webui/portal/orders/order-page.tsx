@@ -95,10 +95,7 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
       keepsPrevious: true,
       dependsOn: [job],
     }).data ?? {};
-  // An approval holds for one payer, whom the activity may change.
-  const mayAsk =
-    refusal?.code === "rule-approval-needed" &&
-    !job.places[0]?.obstacles?.some(({ code }) => code === "activity-needed");
+  const mayAsk = refusal?.code === "rule-approval-needed" && !lacksActivity(job);
   return (
     <Form action={placing} isReady={copies >= 1 && (!refusal || mayAsk)} gap="xs" flex={1}>
       <NumberInput
@@ -122,12 +119,7 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
       )}
       <FinishingSelect job={job} bindings={room.bindings} value={binding} change={form.set("binding")} />
       <ComingDateField className={classes.row} label={say("orders.due")} {...form.bind("due")} />
-      {(job.hasActivityChoice || job.asked?.activities) && <JobActivity job={job} />}
-      {job.purses && (
-        <div className={classes.payer}>
-          <JobPayer job={job} value={job.price === undefined ? undefined : (job.purse ?? "credit")} />
-        </div>
-      )}
+      <ActivityAndPayer job={job} />
       <Textarea
         size="md"
         label={say("orders.note")}
@@ -152,6 +144,21 @@ function OrderForm({ job, room }: { readonly job: MyJobView; readonly room: Room
     </Form>
   );
 }
+
+/** An approval holds for one payer, whom the activity may change, so it is asked for afterwards. */
+const lacksActivity = ({ places }: MyJobView): boolean =>
+  places[0]?.obstacles?.some(({ code }) => code === "activity-needed") ?? false;
+
+const ActivityAndPayer = ({ job }: { readonly job: MyJobView }) => (
+  <>
+    {(job.hasActivityChoice || job.asked?.activities) && <JobActivity job={job} />}
+    {job.purses && (
+      <div className={classes.payer}>
+        <JobPayer job={job} value={job.price === undefined ? undefined : (job.purse ?? "credit")} />
+      </div>
+    )}
+  </>
+);
 
 /** These are options of the document itself, so each change is saved at once. */
 function ColorAndSides({ job }: { readonly job: MyJobView }) {

@@ -32,8 +32,8 @@ import {
   withCurrentPayer,
 } from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
-import { toObstaclesField } from "#http/obstacle-views.ts";
 import { byNameOf } from "#http/person-names.ts";
+import { toObstaclesField } from "#http/schemas/obstacle-views.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { formatMoney } from "#words/format.ts";

@@ -59,6 +59,7 @@ import {
   type PrintWay,
   toQuoteFields,
   unchangeableDocument,
+  type WayRequest,
 } from "./driver-passthrough.ts";
 import { continuesSheets, offerToBeginAgain, planWithBatches } from "./job-rests.ts";
 import { validateTicket } from "./jobs.ts";
@@ -253,24 +254,8 @@ export function priceRelease(
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
   const canPrint = (other: Printer): boolean =>
     !("lacks" in planWithBatches(ways, facts, ruled.ticket, other));
-  const usual = waysTo(ruled.ticket);
-  const unfit =
-    usual === unchangeableDocument
-      ? refuse("document-unchangeable")
-      : "lacks" in usual
-        ? offerToBeginAgain(
-            refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
-            ruled.ticket,
-            waysTo,
-          )
-        : undefined;
-  const unstamped: PrintWay = "lacks" in usual ? { ticket: ruled.ticket } : usual;
-  const stamped = planStampedWay(request, unstamped, { ruled, printer, prices });
-  // Options that the printer lacks anyway are not the watermark's fault.
-  const isUnstampable = isRefusal(stamped) && !(unfit && stamped.refused === "watermark-options");
-  const unmade = stopAt(passed, unfit, isUnstampable ? stamped : undefined);
-  if (unmade) return unmade;
-  const way = isRefusal(stamped) ? unstamped : stamped;
+  const way = planRuledWay(view, request, { ruled, printer, prices }, { waysTo, canPrint }, passed);
+  if (isRefusal(way)) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
   const sizes = toSizeFields(request, way, { requested, printer, prices });
   const total = { ...quoteDocument(facts, way.ticket, ruledPrices), ...sizes };
@@ -302,6 +287,40 @@ export function priceRelease(
     queue,
     ...defined({ original: way.original }),
   };
+}
+
+interface Planner {
+  readonly waysTo: ReturnType<typeof createPrintPlanner>;
+  readonly canPrint: (other: Printer) => boolean;
+}
+
+/** Plans how the printer makes what the rules have left, with its watermark. Refuses if it cannot. */
+function planRuledWay(
+  view: TimedReader,
+  request: WayRequest,
+  at: Parameters<typeof planStampedWay>[2],
+  { waysTo, canPrint }: Planner,
+  passed: PassedRefusals | undefined,
+): PrintWay | ReleaseRefusal {
+  const { ticket } = at.ruled;
+  const format = toPrintFormat(request.format);
+  const usual = waysTo(ticket);
+  const unfit =
+    usual === unchangeableDocument
+      ? refuse("document-unchangeable")
+      : "lacks" in usual
+        ? offerToBeginAgain(
+            refuseUnsupportedFeature(view, request.queue, at.printer, format, usual.lacks[0], canPrint),
+            ticket,
+            waysTo,
+          )
+        : undefined;
+  const unstamped: PrintWay = "lacks" in usual ? { ticket } : usual;
+  const stamped = planStampedWay(request, unstamped, at);
+  if (!isRefusal(stamped)) return stopAt(passed, unfit) ?? stamped;
+  // Options that the printer lacks anyway are not the watermark's fault.
+  const isOwnFault = !unfit || stamped.refused !== "watermark-options";
+  return stopAt(passed, unfit, isOwnFault ? stamped : undefined) ?? unstamped;
 }
 
 function withRules(

@@ -6,7 +6,7 @@ import type { Obstacle } from "#domain/limits/print-terms.ts";
 import { lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
 import type { Language } from "#words/index.ts";
 import { obstacleSentences } from "#words/problems/obstacle-sentences.ts";
-import type { ObstacleView } from "./schemas/obstacles.ts";
+import type { ObstacleView } from "./obstacles.ts";
 
 const remedyByObstacle: Readonly<Partial<Record<Obstacle, ObstacleView["remedy"]>>> = {
   budget: "budget",
