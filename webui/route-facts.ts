@@ -11,14 +11,18 @@ export const routeFactsPlugin = (app: string): Plugin => ({
   name: "quoin-route-facts",
   load: {
     filter: { id: /\/shared\/route-table\.ts$/ },
-    handler: () => writeRouteTable(readAppSources(app).join("\n")),
+    handler: () => {
+      const source = readAppSources(app).join("\n");
+      return writeRouteTable(keepUsedLimits(buildRouteTable(source), source));
+    },
   },
 });
 
-const writeRouteTable = (source: string): string =>
-  `export const routeTable = ${JSON.stringify(buildRouteTable(source))};`;
+const writeRouteTable = (table: Record<string, RouteFacts>): string =>
+  `export const routeTable = ${JSON.stringify(table)};`;
 
-export const writeWholeRouteTable = (): string => writeRouteTable(JSON.stringify(Object.keys(contract)));
+export const writeWholeRouteTable = (): string =>
+  writeRouteTable(buildRouteTable(JSON.stringify(Object.keys(contract))));
 
 const limitLookup = /\b(minLength|maxLength|maximum|maxItems)Of\(\s*"([^"]+)",\s*"([^"]+)"/g;
 
@@ -33,6 +37,25 @@ export function buildRouteTable(source: string): Record<string, RouteFacts> {
     if (table[route]?.fields[field]?.[limit as keyof FieldLimits] === undefined)
       throw new Error(`a page asks for the ${limit} of "${field}", which ${route} does not set`);
   return table;
+}
+
+/** Keeps the limits that `source` asks for, and the lengths of the fields that it can bind by name. */
+function keepUsedLimits(table: Record<string, RouteFacts>, source: string): Record<string, RouteFacts> {
+  const asked = new Set(
+    Array.from(source.matchAll(limitLookup), ([, , route, field]) => `${route} ${field}`),
+  );
+  const keep = (route: string, path: string, limits: FieldLimits): [string, FieldLimits][] => {
+    if (asked.has(`${route} ${path}`)) return [[path, limits]];
+    const { maxLength } = limits;
+    const isBindable = !route.startsWith("GET ") && source.includes(`${path.split(".").at(-1)}"`);
+    return maxLength !== undefined && isBindable ? [[path, { maxLength }]] : [];
+  };
+  return Object.fromEntries(
+    Object.entries(table).map(([route, facts]) => {
+      const fields = Object.entries(facts.fields).flatMap(([path, limits]) => keep(route, path, limits));
+      return [route, { ...facts, fields: Object.fromEntries(fields) }];
+    }),
+  );
 }
 
 function describeRoute({ subject, repeat, params, query, body }: Route): RouteFacts {

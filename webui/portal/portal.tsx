@@ -1,6 +1,6 @@
 // Layout of the portal, designed for phones. The header shows who pays and the notifications; four tabs are
 // at the bottom.
-import { Anchor, Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
+import { Anchor, Box, MantineThemeProvider, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -163,9 +163,8 @@ function Bell({ isOpen, toggle }: { readonly isOpen: boolean; readonly toggle: (
       aria-label={n === 0 ? say("portal.messages") : say("portal.messages.count", { n })}
       onClick={toggle}
     >
-      <Indicator disabled={n === 0} label={n} size={18} offset={3} color="teal" aria-hidden>
-        <IconBell size={24} stroke={1.6} />
-      </Indicator>
+      <IconBell size={24} stroke={1.6} aria-hidden />
+      {n > 0 && <span aria-hidden>{n}</span>}
     </UnstyledButton>
   );
 }

@@ -1,13 +1,22 @@
 // Remembers in this tab the jobs about which the person wants no further question.
-import { useSessionStorage } from "@mantine/hooks";
+import { useSyncExternalStore } from "react";
 import { useSession } from "#shared/sign-in/session.tsx";
+
+const listeners = new Set<() => void>();
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
 
 export function useDeclinedJobs(): readonly [readonly string[], (...ids: string[]) => void] {
   const key = `quoin-declined ${useSession().login}`;
-  const [declined, save] = useSessionStorage<string[]>({
-    key,
-    defaultValue: [],
-    getInitialValueInEffect: false,
-  });
-  return [declined, (...ids) => save([...declined, ...ids])];
+  const declined: string[] = JSON.parse(
+    useSyncExternalStore(subscribe, () => sessionStorage.getItem(key)) ?? "[]",
+  );
+  const decline = (...ids: string[]): void => {
+    sessionStorage.setItem(key, JSON.stringify([...declined, ...ids]));
+    for (const listener of listeners) listener();
+  };
+  return [declined, decline];
 }

@@ -3,7 +3,8 @@ import { Text } from "@mantine/core";
 import { useWords } from "#shared/languages/words.tsx";
 import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
-import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
+import { MoreJobs, useJobPages } from "./job-pages.tsx";
+import { JobSearch } from "./job-search.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
 import { JobCard } from "./waiting-job-card.tsx";
 

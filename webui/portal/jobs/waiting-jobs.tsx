@@ -12,7 +12,7 @@ import { refreshMs, useApi } from "#shared/queries.ts";
 import { DeletableJob, useDeleteJobs } from "../removable.tsx";
 import { type FilePicker, UploadButton, useFilePicker } from "../upload/upload-button.tsx";
 import { queueUploads, useUploads } from "../upload/upload-queue.ts";
-import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
+import { MoreJobs, useJobPages } from "./job-pages.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
 import classes from "./waiting.module.css";
 
@@ -43,6 +43,7 @@ const CheckboxField = lazySection(
   44,
 );
 const BulkPrintBar = lazySection(() => import("./bulk-print-bar.tsx").then((file) => file.BulkPrintBar), 0);
+const JobSearch = lazySection(() => import("./job-search.tsx").then((file) => file.JobSearch), 0);
 const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => file.SharedJobs), 0);
 
 /** A print's progress changes no record, so the box does not announce it. */

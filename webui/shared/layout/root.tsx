@@ -13,7 +13,6 @@ import { trackCatalogueLoading } from "../languages/catalogues.ts";
 import type { App } from "../languages/page-language.ts";
 import { findLanguage, loadCataloguePart, WordsProvider } from "../languages/words.tsx";
 import { refetchRoute } from "../queries.ts";
-import { keepRefusalsInSight } from "./refusals-in-sight.ts";
 import { theme } from "./theme.ts";
 
 /**
@@ -80,8 +79,6 @@ export async function renderApp(
   if (app !== "kiosk") ignoreSecondClicks();
   const language = findLanguage(app, undefined);
   setRequestLanguage(language);
-  // The screen beside a printer does not scroll.
-  if (app !== "kiosk") keepRefusalsInSight(client);
   // The page asks again for what failed here, and shows the error.
   const prefetches = Promise.allSettled([client.prefetchQuery(establishmentQuery), prefetch(client)]);
   while (!(await loadCataloguePart(language, "first"))) await pause(retryMs);
@@ -90,6 +87,12 @@ export async function renderApp(
   navigator.serviceWorker?.register("/worker.js").catch(() => undefined);
   const loadRemainingTexts = async (): Promise<void> => {
     if (!isLazy) await Promise.race([waitForFirstPaint(), pause(paintTimeoutMs)]);
+    // The screen beside a printer does not scroll. A page works without this, should the download fail.
+    if (app !== "kiosk")
+      import("./refusals-in-sight.ts").then(
+        (file) => file.keepRefusalsInSight(client),
+        () => undefined,
+      );
     while (!(await loadCataloguePart(language, "rest"))) await pause(retryMs);
   };
   trackCatalogueLoading(loadRemainingTexts());

@@ -9,7 +9,10 @@ import {
   useLayoutEffect,
   useState,
 } from "react";
-import { freeScrollRoom, type Hold, holdRows, listRows } from "./row-hold.ts";
+import type { Hold } from "./row-hold.ts";
+
+/** The portal's first view has no room for this code. Until it has come, rows move as in any list. */
+let holding: typeof import("./row-hold.ts") | undefined;
 
 const gaps = { div: "div", tbody: "tr", ul: "li" } as const;
 
@@ -32,13 +35,20 @@ export function SteadyRows({ as: List = "div", children, ...props }: Props) {
     return row ?? <Gap key={key} aria-hidden />;
   });
   const shown = [...placed, ...unplaced.values()];
-  useLayoutEffect(() => hold && holdRows(hold, () => setHold(undefined)), [hold]);
-  useLayoutEffect(() => freeScrollRoom, []);
+  useLayoutEffect(() => hold && holding?.holdRows(hold, () => setHold(undefined)), [hold]);
+  useLayoutEffect(() => {
+    if (!holding)
+      import("./row-hold.ts").then(
+        (file) => (holding = file),
+        () => undefined,
+      );
+    return () => holding?.freeScrollRoom();
+  }, []);
   const begin = ({ currentTarget: list, nativeEvent: event }: PointerEvent<HTMLElement>): void => {
     if ((event.pointerType === "touch") !== (event.type === "pointerdown") || unplaced.size === 0) return;
     // React also passes on the events of a row's drawer, which lies outside the list.
-    if (!list.contains(event.target as Node) || list.children.length !== shown.length) return;
-    const heights = listRows(list).map((row) => row.getBoundingClientRect().height);
+    if (!holding || !list.contains(event.target as Node) || list.children.length !== shown.length) return;
+    const heights = holding.listRows(list).map((row) => row.getBoundingClientRect().height);
     setHold({ list, event, heights, keys: shown.map(({ key }) => key) });
   };
   if (List === "div" && shown.length === 0) return null;
