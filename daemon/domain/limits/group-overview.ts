@@ -123,7 +123,7 @@ export interface GroupCard extends Readonly<Group> {
 }
 
 export interface GroupOverview {
-  /** Each group after its parent, by title. Everybody comes last. */
+  /** Each group after its parent, the largest first. Everybody comes last. */
   readonly cards: readonly GroupCard[];
 }
 
@@ -218,7 +218,9 @@ function addSettings(groups: Groups, { rights, quotas, payers, gifts, rules, pri
 const collator = new Intl.Collator("fr", { numeric: true });
 
 function listInOrder(groups: Groups): readonly Group[] {
-  const sorted = [...groups.values()].sort((a, b) => collator.compare(a.title, b.title));
+  const sorted = Array.from(groups.values(), (group) => ({ group, people: countPeople(group.members) }))
+    .sort((a, b) => b.people - a.people || collator.compare(a.group.title, b.group.title))
+    .map(({ group }) => group);
   const children = Map.groupBy(sorted, ({ parents }) => parents[0]);
   const listed = new Set<Group>();
   const add = (group: Group, depth: number): void => {

@@ -3,6 +3,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { pricesAt } from "#domain/jobs/charges/price.ts";
 import type { PrinterFunction } from "#domain/limits/access-right.ts";
+import { findAlikeCards } from "#domain/limits/alike-groups.ts";
 import { createToldBelowTest, type GroupCard } from "#domain/limits/group-overview.ts";
 import { countPeople, countPeopleBy, type Members, tallyDetails } from "#domain/limits/group-tally.ts";
 import { budgetOwnerOf, toBudgetName } from "#domain/limits/purse.ts";
@@ -17,6 +18,7 @@ import { listLoginsInRule, toQuotaView, toRightsRow, toRulesView } from "./views
 
 const maxDisagreements = 10;
 const maxNamedMembers = 200;
+const compareTitles = (a: string, b: string): number => a.localeCompare(b, "fr", { numeric: true });
 
 type Outline = NonNullable<OverviewView["outline"]>;
 
@@ -52,7 +54,7 @@ function selectCards(
   core: Core,
   all: readonly GroupCard[],
   query: OverviewQuery,
-): { selected: readonly GroupCard[]; outline?: Outline } {
+): { selected: readonly GroupCard[]; outline?: Outline; alike?: ReturnType<typeof findAlikeCards> } {
   if (Object.keys(query).length === 0) return { selected: all };
   const wanted = foldForSearch(query.search?.trim() ?? "");
   const included = foldForSearch(query.include ?? "");
@@ -61,11 +63,18 @@ function selectCards(
   const matching = (query.warned ? warned : groups).filter(({ name, title }) =>
     containsText(foldForSearch(`${title} ${name}`), wanted),
   );
-  const found = query.plain === false ? foldPlainCards(matching, included) : matching;
+  const differing = query.plain === false ? foldPlainCards(matching, included) : matching;
+  const alike = findAlikeCards(
+    query.alike === false ? differing : [],
+    ({ name }) => foldForSearch(name) === included,
+  );
+  const repeated = new Set(alike.values().flatMap((others) => others));
+  const found = differing.filter((card) => !repeated.has(card));
   const kept = new Set([...found.slice(0, query.limit), all.at(-1)]);
   const selected = all.filter((card) => kept.has(card) || foldForSearch(card.name) === included);
   return {
     selected,
+    alike,
     outline: {
       groups: all.map(({ name, title, openPrinters, rules, payer, prepays }) => ({
         name,
@@ -76,7 +85,7 @@ function selectCards(
         prepays,
       })),
       found: found.length,
-      folded: matching.length - found.length,
+      folded: matching.length - differing.length,
       warned: warned.length,
       disputes: listDisputes(all, selected),
     },
@@ -90,11 +99,17 @@ export async function showOverview(
 ): Promise<OverviewView> {
   const { accounting, clock } = core;
   const overview = await finishInTurns(accounting.query({ name: "group-overview" }), signal);
-  const { selected, outline } = selectCards(core, overview.cards, query);
+  const { selected, outline, alike } = selectCards(core, overview.cards, query);
   const isToldBelow = createToldBelowTest(overview.cards);
-  const cards = await mapInTurns(selected, (card) =>
-    toCardView(core, card, isToldBelow, foldForSearch(card.name) === foldForSearch(query.include ?? "")),
-  );
+  const cards = await mapInTurns(selected, (card) => ({
+    ...toCardView(core, card, isToldBelow, foldForSearch(card.name) === foldForSearch(query.include ?? "")),
+    ...defined({
+      alike: alike
+        ?.get(card)
+        ?.map(({ title }) => title)
+        .sort(compareTitles),
+    }),
+  }));
   const printers = accounting.query({ name: "printers" });
   const shownRules = new Set(cards.flatMap(({ rules }) => rules));
   const shownPrices = new Set([

@@ -96,7 +96,7 @@ test("a class's ban on colour overrides a club's permission, as a dry run for a 
   await sixth.locator(":focus").waitFor();
   await reads(club, "Désaccord avec « 6e » pour 1 personne.");
   await reads(club, "sans effet : « 6e » l'emporte");
-  await reads(club.locator("s"), "couleur permise");
+  await reads(club.locator("s"), "Couleur");
   const body = { login: "lina", printer: "hall", pages: 4, colorPages: 4 };
   assert.equal((await box.client.call("POST /api/v1/limits/trial", { body })).code, "right-missing");
   await trial.getByRole("heading", { name: "Refusé en couleur" }).waitFor();

@@ -159,6 +159,12 @@ const card = z.object({
     .describe(
       "Why some jobs may be decided differently: opening hours, or print rules. Empty if its parent's card has them.",
     ),
+  alike: z
+    .array(z.string())
+    .exactOptional()
+    .describe(
+      "With `alike=false`: the titles of the groups that are left out because their cards say the same.",
+    ),
   losses: z.array(loss).describe("Its settings that have no effect for some or all of its people."),
 });
 
@@ -185,6 +191,9 @@ const overviewQuery = z.strictObject({
   plain: queryBoolean
     .exactOptional()
     .describe("With `false`, leaves out the groups that differ in nothing from the card above."),
+  alike: queryBoolean
+    .exactOptional()
+    .describe("With `false`, groups that are in the same group and have the same settings share one card."),
   limit: z.coerce.number().int().min(0).max(1_000_000).exactOptional(),
   include: z
     .string()
@@ -213,7 +222,7 @@ const overview = z
     cards: z
       .array(card)
       .describe(
-        "A card for each group, after that of the first group that it is in. Everybody's is always there, and comes last.",
+        "A card for each group, after that of the first group that it is in, the largest first. Everybody's is always there, and comes last.",
       ),
     outline: outline
       .exactOptional()

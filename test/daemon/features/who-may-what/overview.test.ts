@@ -113,3 +113,35 @@ test("the overview of groups' printing limits details only the groups searched f
   assert.deepEqual([outline?.groups[0]?.payer?.pays, outline?.groups[0]?.prepays], ["credit", true]);
   assert.deepEqual(outline?.disputes, [{ group: "choir", function: "print" }]);
 });
+
+test("the group overview lists the largest groups first, and folds classes with the same settings into one card", async () => {
+  await using it = await startFurnishedApi();
+  const call = (route: string, body?: object) => must(it.socket, route, body);
+  const sizes = { adults: 1, "5A": 1, "6A": 1, "6B": 2, "6C": 1, "6D": 1 };
+  for (const [group, size] of Object.entries(sizes)) {
+    const isClass = group !== "adults";
+    await call(`PUT /groups/${group}`, { parents: isClass ? ["pupils"] : [] });
+    await call(`PUT /quotas/group/${group}`, { pages: group === "5A" ? 80 : 50, offered: true });
+    await call(`PUT /rights/${group}`, { ticks: { "print-color": group === "6D" ? false : "never" } });
+    for (let n = 0; n < size; n++) {
+      const login = `${group}-${n}`.toLowerCase();
+      await call("POST /users", { login, name: login });
+      await call(`PATCH /users/${login}`, { groups: [group] });
+    }
+  }
+  const list = async (query: string) => {
+    const { cards } = (await call(`GET /limits/overview?${query}`)) as unknown as OverviewView;
+    return cards.map(({ name, alike = [] }) => [name, ...alike].join(" "));
+  };
+  assert.deepEqual(await list("alike=true"), ["pupils", "6B", "5A", "6A", "6C", "6D", "adults", "*"]);
+  assert.deepEqual(await list("alike=false"), ["pupils", "6B 6A 6C", "5A", "6D", "adults", "*"]);
+  assert.deepEqual(await list("alike=false&include=6C"), [
+    "pupils",
+    "6B 6A",
+    "5A",
+    "6C",
+    "6D",
+    "adults",
+    "*",
+  ]);
+});

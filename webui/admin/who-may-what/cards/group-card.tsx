@@ -1,4 +1,4 @@
-// The card of one group: its name, its three lines and its warnings.
+// The card of one group: its name, its lines and its warnings.
 import { Button, Stack } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { type CSSProperties, useEffect, useId, useRef, useState } from "react";
@@ -15,21 +15,24 @@ import { type CardProps, everybody, useOverview } from "./overview.ts";
 import { PayerLine } from "./payer.tsx";
 import { PayerWordForm } from "./payer-form.tsx";
 import { ShareWordForm } from "./prices.tsx";
-import { BanLine, PrintersWordForm, RightWordForm } from "./rights.tsx";
+import { PrintersWordForm, RightLines, RightWordForm } from "./rights.tsx";
 import { Opener, type Subject, useClose } from "./sentence.tsx";
 import { Warnings } from "./warnings.tsx";
 
 /** Deeper groups are indented no further, so that their lines keep some room. */
 const maxIndent = 3;
+const maxNamedAlike = 12;
 
 interface Props extends CardProps {
   /** A new value moves the focus to this card. */
   readonly call: object | undefined;
   /** Whether a later card is in the same group, so that the line to it passes this one. */
   readonly hasNextSibling: boolean;
+  /** Gives the groups that are alike their own cards. */
+  readonly unfold: () => void;
 }
 
-export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
+export function GroupCard({ card: stored, call, hasNextSibling, unfold }: Props) {
   const { say, charges } = useWords();
   const above = useOverview().groupOf(stored.parents[0] ?? "")?.title;
   const heading = useId();
@@ -65,7 +68,7 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
             <dl className={classes.lines}>
               {charges && <PayerLine card={card} />}
               <LimitLine card={card} openRule={(id) => setOpenRule({ id })} />
-              <BanLine card={card} />
+              <RightLines card={card} />
             </dl>
             <p className={classes.alike}>
               {isEverybody ? say("may.no-limit") : say("may.like", { name: above ?? say("may.everybody") })}
@@ -86,6 +89,7 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
           </Allowed>
         </Withheld>
       </div>
+      <AlikeGroups card={card} unfold={unfold} />
       <Warnings card={card} />
       <RuleDrawer
         open={openRule}
@@ -95,6 +99,22 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
         }}
       />
     </article>
+  );
+}
+
+/** Names the groups that are folded into a card. */
+function AlikeGroups({ card: { alike }, unfold }: Pick<Props, "card" | "unfold">) {
+  const { say, language } = useWords();
+  if (!alike) return null;
+  const n = alike.length - maxNamedAlike;
+  const names = n > 0 ? [...alike.slice(0, maxNamedAlike), say("may.alike.others", { n })] : alike;
+  return (
+    <p className={classes.folded}>
+      {say("may.alike", { names: new Intl.ListFormat(language).format(names) })}{" "}
+      <button type="button" className={classes.link} onClick={unfold}>
+        {say("may.folded.show", { n: alike.length })}
+      </button>
+    </p>
   );
 }
 

@@ -30,7 +30,7 @@ function countFitting(parts: readonly Part[]): number {
 }
 
 interface Props {
-  readonly about: "payer" | "limit" | "ban";
+  readonly about: "payer" | "limit" | "ban" | "permission";
   readonly parts: readonly Part[];
 }
 

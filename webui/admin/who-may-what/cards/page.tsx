@@ -47,6 +47,8 @@ interface Filter {
   readonly warned: boolean;
   /** Whether groups without a difference are shown. */
   readonly plain: boolean;
+  /** Whether groups with the same settings each have their card. */
+  readonly alike: boolean;
   readonly limit: number;
 }
 
@@ -54,13 +56,20 @@ export function CardsPage() {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const [call, setCall] = useState<Call>();
-  const [filter, setFilter] = useState<Filter>({ search: "", warned: false, plain: false, limit: pageSize });
+  const [filter, setFilter] = useState<Filter>({
+    search: "",
+    warned: false,
+    plain: false,
+    alike: false,
+    limit: pageSize,
+  });
   const [search] = useDebouncedValue(filter.search.trim(), 250);
   const { params, put } = useAddressParams();
   const query = {
     ...filter,
     search,
     plain: filter.plain || search !== "",
+    alike: filter.alike || filter.plain || search !== "",
     ...(call ? { include: call.group } : {}),
   };
   const { data: view, error } = useApi("GET /api/v1/limits/overview", {
@@ -143,6 +152,7 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
       key={card.name}
       card={card}
       call={card === called ? call : undefined}
+      unfold={() => change({ alike: true })}
       hasNextSibling={shown.slice(index + 1).find(({ depth }) => depth <= card.depth)?.depth === card.depth}
     />
   );

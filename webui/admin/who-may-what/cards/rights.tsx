@@ -1,4 +1,4 @@
-// The line "Forbidden" of a card: a group's bans and permissions, and the form behind their words.
+// The lines "Forbidden" and "Allowed" of a card, and the form behind their words.
 import { Radio, Stack } from "@mantine/core";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
@@ -29,7 +29,7 @@ export function listPlaces({ rights }: Card, name: PrinterFunction, mark: Mark):
   ].filter((place) => tickAt(rights, name, place) === ticks[mark]);
 }
 
-export function BanLine({ card }: CardProps) {
+export function RightLines({ card }: CardProps) {
   const words = useWords();
   const { say } = words;
   const overview = useOverview();
@@ -38,21 +38,26 @@ export function BanLine({ card }: CardProps) {
   const never = listParts("never");
   const always = (word: string): string =>
     say(never.length > 1 ? "may.ban.always" : "may.ban.never", { word });
+  const printers = toPrintersPart(words, overview, card);
   const bans = [
     ...listParts("no"),
-    ...card.forbidden.map((name) => ({ label: say(`may.no.${name}`) })),
-    ...listClosedPrinters(words, overview, card),
+    ...card.forbidden.map((name) => ({ label: say(`may.function.${name}`) })),
+    ...(printers?.isBan ? [printers] : []),
     ...never.map((part) => (card.name === everybody ? part : { ...part, frame: always })),
   ];
   const permissions = [
     ...listParts("yes"),
     ...card.permitted
       .filter((name) => listPlaces(card, name, "yes").length === 0)
-      .map((name) => ({ label: say(`may.yes.${name}`), toWord: rightWord(overview, card, name, "no") })),
+      .map((name) => ({ label: say(`may.function.${name}`), toWord: rightWord(overview, card, name, "no") })),
+    ...(printers?.isBan === false ? [printers] : []),
   ];
-  const hasNoBan = bans.length === 0 && permissions.length > 0;
-  const nothing = { label: say(card.parents.length > 0 ? "may.ban.no-more" : "may.ban.nothing") };
-  return <Line about="ban" parts={[...(hasNoBan ? [nothing] : bans), ...permissions]} />;
+  return (
+    <>
+      <Line about="ban" parts={bans} />
+      <Line about="permission" parts={permissions} />
+    </>
+  );
 }
 
 const rightWord =
@@ -80,30 +85,40 @@ function toRightPart(
   const places = listPlaces(card, name, mark);
   const [place] = places;
   if (!place) return undefined;
-  const right = say(`may.${mark === "yes" ? mark : "no"}.${name}`);
+  const right = say(`may.function.${name}`);
   const named =
     places.length > maxNamedPlaces
       ? say("may.right.places", { n: places.length })
       : places.map(nameOf).join(", ");
-  const label = nameOf(place) === undefined ? right : say("may.right.at", { right, places: named });
+  const isGeneral = nameOf(place) === undefined;
+  const label = isGeneral ? right : say("may.right.at", { right, places: named });
+  // A function is on both lines if some printers differ from the rest. Nothing differs from a general "never".
+  const opposites = { yes: ["no", "never"], no: ["yes"], never: [] } as const;
+  const isRest = isGeneral && opposites[mark].some((other) => listPlaces(card, name, other).length > 0);
+  const frame = isRest ? (word: string) => say("may.right.elsewhere", { word }) : undefined;
   return markLoss(
     { card, about: "right", function: name },
-    { label, toWord: rightWord(overview, card, name, mark) },
+    { label, frame, toWord: rightWord(overview, card, name, mark) },
   );
 }
 
 /** Counts the printers that refuse a group's members, where no right of its own says so. */
-function listClosedPrinters({ say }: Words, { printers }: Overview, card: Card): Part[] {
+function toPrintersPart(
+  { say }: Words,
+  { printers }: Overview,
+  card: Card,
+): (Part & { readonly isBan: boolean }) | undefined {
   const total = printers.length;
   const n = total - card.terms.printers;
   const hasOwn = marks.some((mark) => listPlaces(card, "print", mark).length > 0);
-  if (hasOwn || isToldAbove(card, "printers") || (n <= 0 && card.name === everybody)) return [];
+  if (hasOwn || isToldAbove(card, "printers") || (n <= 0 && card.name === everybody)) return undefined;
   const toWord: Part["toWord"] = (label) => (
     <Word about="printers" of={card.title} label={label}>
       <PrintersWordForm card={card} />
     </Word>
   );
-  return [{ label: n > 0 ? say("may.printers.some", { n, total }) : say("may.ban.no-printer"), toWord }];
+  const label = n > 0 ? say("may.printers.some", { n, total }) : say("may.printers.every");
+  return { label, toWord, isBan: n > 0 };
 }
 
 /** Opens or closes one printer, or a group of printers. It begins on one that is closed, if there is one. */

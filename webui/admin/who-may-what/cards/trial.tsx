@@ -99,7 +99,7 @@ interface DocumentProps {
 function DocumentLabel({ pages, size, isColor, isTwoSided }: DocumentProps) {
   const { say } = useWords();
   const traits = [
-    say(isColor ? "may.no.print-color" : "may.trial.black"),
+    say(isColor ? "may.function.print-color" : "may.trial.black"),
     toUpperStart(size),
     ...(isTwoSided ? [toLowerStart(say("may.trial.two-sided"))] : []),
   ];
