@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadPlainModule } from "./plain-modules.ts";
 
-const keys = { language: "en", say: (key: string): string => key, away: (): string => "away" };
+const keys = { language: "en", say: (key: string): string => key };
 interface JobWords {
   jobStateLabelOf(words: typeof keys, job: object): object;
   formatJobTitle(words: typeof keys, job: object): string;
@@ -18,10 +18,10 @@ test("a job's label says what it waits for, or how much of it printed", async ()
   for (const [job, tone, word] of [
     [unowned, "waiting", "job.unclaimed"],
     [{ ...held, problem: "document-unreadable" }, "needs", "admin.job.cannot"],
-    [{ ...held, away: {} }, "unknown", "away"],
+    [{ ...held, away: {} }, "unknown", "admin.job.away"],
     [held, "unknown", "job.checking"],
     [{ ...held, impressions: 1 }, "held", "job.waiting"],
-    [{ state: "processing", away: {} }, "unknown", "away"],
+    [{ state: "processing", away: {} }, "unknown", "admin.job.away"],
     [{ state: "completed", away: {}, endedAt: 1 }, "ready", "job.printed"],
     [{ state: "completed", review: {} }, "needs", "admin.job.review"],
     [{ state: "completed", service: "copy" }, "ready", "copier.made.copy"],
@@ -31,6 +31,8 @@ test("a job's label says what it waits for, or how much of it printed", async ()
     [{ state: "aborted", impressions: 0, unproven: true }, "unknown", "job.stopped"],
     [{ state: "aborted", impressions: 1 }, "unknown", "job.partly-printed"],
     [{ state: "processing-stopped" }, "needs", "job.stopped"],
+    [{ ...held, impressions: 1, approver: "Claire" }, "held", "admin.job.approval"],
+    [{ state: "processing", waitsForPrinter: true }, "held", "admin.job.in-line"],
     [{ state: "processing" }, "ready", "job.printing"],
   ] as const)
     assert.deepEqual(jobStateLabelOf(keys, { reasons: [], ...job }), { tone, word });

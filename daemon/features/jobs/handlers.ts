@@ -489,7 +489,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "POST /api/v1/jobs/{job}/rest": async (context, { params, body, by, language }) => {
     const job = await prepareRest(context, params.job, body, by);
-    return isRefusal(job) ? job : buildJobView(context, job, language, body.printer);
+    return isRefusal(job) ? job : buildJobView(context, job, language, { printer: body.printer });
   },
 
   "POST /api/v1/me/jobs/{job}/rest": async (context, { params, body, me, by, language }) => {

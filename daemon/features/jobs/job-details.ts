@@ -28,7 +28,7 @@ export async function describeJob(
       isHeld(job) && job.document?.facts
         ? printersForJob(context, job, language, context.printers.conditions())
         : undefined;
-    return { ...buildJobView(context, job, language, printer), ...defined({ places, order: job.order }) };
+    return { ...buildJobView(context, job, language, { printer }), ...defined({ places, order: job.order }) };
   }
   // Only the ledger finds an ended job by its watermark.
   if ("watermark" in ref) await context.catchUp();

@@ -33,9 +33,8 @@ import { completeView } from "#http/complete-view.ts";
 import { byNameOf, nameAuthor, userIdOf, userNameOf } from "#http/person-names.ts";
 import type { EndedJob } from "#state/release/job-index.ts";
 import { type Language, say } from "#words/index.ts";
-import { questionSentence } from "#words/messages.ts";
 import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { type Reader, refusalSentenceFor, staffSentence } from "#words/problems/staff-sentence.ts";
 import { boxLabelOf } from "./job-refs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
 import type { JobFieldView } from "./routes/job-fields.ts";
@@ -61,7 +60,7 @@ export function buildJobView(
     Pick<JobsContext, "unreachableBox" | "isDocumentLost" | "deletions" | "printers" | "progressOf">,
   job: Job,
   language: Language,
-  printer?: PrinterName,
+  { printer, reader = "staff" }: { readonly printer?: PrinterName | undefined; readonly reader?: Reader } = {},
 ): JobView {
   const held = isHeld(job);
   const at = defined({ printer });
@@ -76,8 +75,8 @@ export function buildJobView(
   return {
     ...buildCommonJobFields(context, job),
     held,
-    ...describeUnprinted(context, job, language),
-    ...describeLoss(context, job, language),
+    ...describeUnprinted(context, job, language, reader),
+    ...describeLoss(context, job, language, reader),
     ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
     ...(isOwnerOnly(job) ? { confidential: true as const } : {}),
     ...defined({ waitReason: refusal ? undefined : explainWait(context, job, language) }),
@@ -95,9 +94,9 @@ export function buildJobView(
         }
       : {}),
     ...(refusal
-      ? { problem: refusal.refused, sentence: refusalSentence(language, refusal, context.currency) }
+      ? { problem: refusal.refused, sentence: refusalSentenceFor[reader](language, refusal, context.currency) }
       : {}),
-    ...describeDelay(context, job, language),
+    ...describeDelay(context, job, language, reader),
     ...(away && isReleased(job) ? { sentence: say(language, "job.away.released", { box: away.box }) } : {}),
   };
 }
@@ -115,12 +114,13 @@ function describeActivityChoice(
 
 /** Says that a job's document is gone, if it is. */
 export const describeLoss = (
-  { isDocumentLost }: Pick<JobsContext, "isDocumentLost">,
+  { isDocumentLost, currency }: Pick<JobsContext, "isDocumentLost" | "currency">,
   job: Job,
   language: Language,
+  reader: Reader,
 ): Pick<JobView, "problem" | "sentence"> | undefined =>
   isDocumentLost?.(job)
-    ? { problem: "document-lost", sentence: say(language, "refused.document-lost") }
+    ? { problem: "document-lost", sentence: refusalSentenceFor[reader](language, refuse("document-lost"), currency) }
     : undefined;
 
 /** Says why a job waits for its owner, unless it merely waits for a card. */
@@ -139,10 +139,8 @@ function explainWait({ accounting, currency }: Core, job: Job, language: Languag
     return say(language, "admin.job.wait.manual");
   if (mode === "direct" && unconfirmed) return unconfirmed;
   const question = accounting.query({ name: "job-question", job: job.id });
-  return (
-    question &&
-    say(language, "admin.job.wait.told", { sentence: questionSentence(language, question.refusal, currency) })
-  );
+  if (question?.refusal) return staffSentence(language, question.refusal, currency);
+  return question && say(language, "admin.job.wait.confirm");
 }
 
 /** Names who was asked to approve a held job and has not answered. */
@@ -158,23 +156,28 @@ function describeUnprinted(
   { currency }: Core,
   job: Job,
   language: Language,
+  reader: Reader,
 ): Pick<JobView, "sentence"> | undefined {
-  if (!isHeld(job) || causesOfQuestion(job.question).length === 0) return undefined;
-  return { sentence: questionSentence(language, job.question, currency) };
+  if (!isHeld(job) || !job.question || causesOfQuestion(job.question).length === 0) return undefined;
+  return { sentence: refusalSentenceFor[reader](language, job.question, currency) };
 }
+
+export const describePlaceToStaff = (language: Language, ahead: number | undefined): string =>
+  ahead ? say(language, "admin.job.ahead", { n: ahead }) : say(language, "admin.job.busy");
 
 /** Says why a released job is not coming out. Of a job that another box prints, only its printer's state is known. */
 function describeDelay(
   { printers, progressOf }: Pick<JobsContext, "printers" | "progressOf">,
   job: Job,
   language: Language,
+  reader: Reader,
 ): Partial<Pick<JobView, "state" | "sentence" | "waitsForPrinter">> | undefined {
   if (!isReleased(job) || job.printer === undefined) return undefined;
   const condition = printers.condition(job.printer);
   const progress = phaseOf(job) === "queued" ? undefined : progressOf?.(job.id);
   const isExplained = progress?.state === "stopped" || progress?.reasons?.length;
   const delay = condition.state === "stopped" && !isExplained ? condition : progress;
-  const sentence = delay && delaySentence(language, delay);
+  const sentence = delay && delaySentence(language, delay, reader === "staff" ? describePlaceToStaff : undefined);
   if (sentence === undefined) return undefined;
   const isStopped = delay?.state === "stopped" || condition.state === "stopped";
   return {

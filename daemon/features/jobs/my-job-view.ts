@@ -40,9 +40,9 @@ export function buildMyJobView(
   conditions: readonly PrinterCondition[],
 ): MyJobView {
   const facts = job.document?.facts;
-  const loss = describeLoss(context, job, language);
+  const loss = describeLoss(context, job, language, "owner");
   const lock = loss ? undefined : context.locks.of(job);
-  const view = buildJobView(context, job, language);
+  const view = buildJobView(context, job, language, { reader: "owner" });
   const { held } = view;
   const places = held && facts ? printersForJob(context, job, language, conditions) : [];
   return {

@@ -7,6 +7,7 @@ import { mailAnswer } from "./words/mail-answer.en.ts";
 import { rerouting } from "./words/rerouting.en.ts";
 import { rests } from "./words/rests.en.ts";
 import { senders } from "./words/senders.en.ts";
+import { staff } from "./words/staff.en.ts";
 import { toPrint } from "./words/to-print.en.ts";
 
 export const words = {
@@ -18,5 +19,6 @@ export const words = {
   ...rerouting,
   ...rests,
   ...senders,
+  ...staff,
   ...toPrint,
 } as const;

@@ -7,6 +7,7 @@ import { mailAnswer } from "./words/mail-answer.fr.ts";
 import { rerouting } from "./words/rerouting.fr.ts";
 import { rests } from "./words/rests.fr.ts";
 import { senders } from "./words/senders.fr.ts";
+import { staff } from "./words/staff.fr.ts";
 import { toPrint } from "./words/to-print.fr.ts";
 
 export const words = {
@@ -18,5 +19,6 @@ export const words = {
   ...rerouting,
   ...rests,
   ...senders,
+  ...staff,
   ...toPrint,
 };

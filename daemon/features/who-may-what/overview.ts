@@ -68,7 +68,7 @@ function selectCards(
     query.alike === false ? differing : [],
     ({ name }) => foldForSearch(name) === included,
   );
-  const repeated = new Set(alike.values().flatMap((others) => others));
+  const repeated = new Set([...alike.values()].flat());
   const found = differing.filter((card) => !repeated.has(card));
   const kept = new Set([...found.slice(0, query.limit), all.at(-1)]);
   const selected = all.filter((card) => kept.has(card) || foldForSearch(card.name) === included);

@@ -233,9 +233,10 @@ export const admin = {
   "admin.job.price": "Price",
   "admin.job.charged": "Charged",
   "admin.job.saved": "Saved",
+  "admin.job.not-saved": "Could have saved",
   "admin.job.since": "Since",
   "admin.job.ended": "Ended",
-  "admin.job.cannot": "can't be printed",
+  "admin.job.cannot": "blocked",
   "admin.job.came-later": {
     one: "The printer confirmed {n} page afterwards. It is listed[[ and charged]] separately.",
     other: "The printer confirmed {n} pages afterwards. They are listed[[ and charged]] separately.",

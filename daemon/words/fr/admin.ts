@@ -239,9 +239,10 @@ export const admin: Translation<typeof english> = {
   "admin.job.price": "Prix",
   "admin.job.charged": "Débité",
   "admin.job.saved": "Économisé",
+  "admin.job.not-saved": "Économie manquée",
   "admin.job.since": "Depuis",
   "admin.job.ended": "Terminée",
-  "admin.job.cannot": "impossible à imprimer",
+  "admin.job.cannot": "bloquée",
   "admin.job.came-later": {
     one: "L'imprimante a confirmé {n} page après coup. Elle est comptée[[ et débitée]] à part.",
     other: "L'imprimante a confirmé {n} pages après coup. Elles sont comptées[[ et débitées]] à part.",

@@ -15,17 +15,22 @@ export function endCausesSentence(
   return say(language, "screen.result.why", { printer: printer ?? say(language, "end.printer"), reasons });
 }
 
-/** Says that nothing came out, why, and what happens next. Undefined if the question is about something else. */
-export function unprintedSentence(language: Language, { refused, with: facts }: Refusal): string | undefined {
-  const causes = splitCauses(facts?.causes);
-  const reasons = causesSentence(language, causes);
+/** Says that nothing came out, and why. Undefined if the question is about something else. */
+export function unprintedOutcome(language: Language, { with: facts }: Refusal): string | undefined {
+  const reasons = causesSentence(language, splitCauses(facts?.causes));
   if (reasons === "") return undefined;
   const printer = facts?.printer;
-  const outcome =
-    printer === undefined
-      ? say(language, "end.not-printed", { reasons })
-      : say(language, "end.not-printed.at", { printer, reasons });
-  if (facts?.printRoom) return outcome;
+  return printer === undefined
+    ? say(language, "end.not-printed", { reasons })
+    : say(language, "end.not-printed.at", { printer, reasons });
+}
+
+/** Adds to {@link unprintedOutcome} what happens next, for the job's owner. */
+export function unprintedSentence(language: Language, refusal: Refusal): string | undefined {
+  const { refused, with: facts } = refusal;
+  const outcome = unprintedOutcome(language, refusal);
+  if (outcome === undefined || facts?.printRoom) return outcome;
+  const causes = splitCauses(facts?.causes);
   if (refused === "pool-stopped") return `${outcome} ${say(language, "end.next.retry")}`;
   return `${outcome} ${say(language, isLastingRefusal(causes) ? "end.next.elsewhere" : "end.next.again")}`;
 }

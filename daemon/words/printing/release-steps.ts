@@ -7,7 +7,7 @@ import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { money } from "#domain/money/money.ts";
 import { formatIsoDay, formatMoney } from "../format.ts";
 import { purseLabel } from "../money/purses.ts";
-import { refusalSentence } from "../problems/refusal-sentence.ts";
+import { staffSentence } from "../problems/staff-sentence.ts";
 import { fill, isKey, type Language, type PlaceholderValue } from "../say.ts";
 
 type Facts = NonNullable<ReleaseStep["with"]>;
@@ -19,7 +19,7 @@ export function stepSentence(language: Language, step: ReleaseStep, currency: st
   const key = `step.${step.code}`;
   const [own] = [`${key}.${variantOf(step.code, facts)}`, key].filter(isKey);
   if (step.outcome !== "passed" && (own === undefined || step.with === undefined))
-    return refusalSentence(language, { refused: step.code, with: facts }, currency, zone);
+    return staffSentence(language, { refused: step.code, with: facts }, currency, zone);
   const sentence = fill(language, own ?? "fault.bug", values);
   return facts["over"] === undefined
     ? sentence

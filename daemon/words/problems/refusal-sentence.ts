@@ -3,6 +3,7 @@
 import { type Money, money } from "#domain/money/money.ts";
 import type { AnyFacts, FactName, Refusal } from "#domain/refusal.ts";
 import type { Flag } from "#domain/refusal-facts.ts";
+import type { Key } from "../en.ts";
 import { formatBytes, formatCount, formatDate, formatIsoDay, formatMoney, formatTime } from "../format.ts";
 import { defaultPriceName, priceTitle } from "../money/price-names.ts";
 import { unprintedSentence } from "../printing/print-end.ts";
@@ -31,12 +32,9 @@ export function refusalSentence(
   // A failed connection has the same sentences in every refusal, unless the refusal carries them as its remedy.
   const connection = explainConnectionLine(language, String(facts.told));
   if (connection !== undefined && facts.remedy === undefined) return connection;
-  const message = refusals[refusal.refused].sentences.find(({ needs }) =>
-    needs.every((name) => (facts[name] ?? "") !== ""),
-  );
   const values = formatFacts(language, refusal, currency, zone);
   const counted = facts.afterOthers ? `${fill(language, "way.together", values)} ` : "";
-  const sentence = counted + fill(language, message?.key ?? "fault.bug", values);
+  const sentence = counted + fill(language, chooseMessage(refusal), values);
   if (refusal.refused === "printer-not-calibrated" && facts.reason !== undefined)
     return `${sentence} ${wayRoundSentence(language, facts.reason)}`;
   return refusal.refused === "quota-reached" && facts.renews !== undefined
@@ -44,8 +42,15 @@ export function refusalSentence(
     : sentence;
 }
 
+/** Returns the key of the most detailed message for which a refusal has the facts. */
+export function chooseMessage(refusal: Refusal): Key {
+  const facts = toFacts(refusal);
+  const { sentences } = refusals[refusal.refused];
+  return sentences.find(({ needs }) => needs.every((name) => (facts[name] ?? "") !== ""))?.key ?? "fault.bug";
+}
+
 /** Returns the values of a refusal's placeholders. */
-function formatFacts(language: Language, refusal: Refusal, currency: string, zone?: string) {
+export function formatFacts(language: Language, refusal: Refusal, currency: string, zone?: string) {
   const values: Record<string, PlaceholderValue> = {};
   for (const [name, fact] of Object.entries(toFacts(refusal)))
     values[name] =

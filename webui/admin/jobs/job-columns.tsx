@@ -4,7 +4,6 @@ import { Text } from "@mantine/core";
 import type { JobFieldView } from "#features/jobs/routes/job-fields.ts";
 import type { JobView, SavingFilter } from "#features/jobs/routes/jobs.ts";
 import type { Words } from "#shared/languages/words.tsx";
-import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { type Column, RowLink } from "#shared/tables/table.tsx";
 import { formatPapers } from "#words/printing/papers.ts";
@@ -17,6 +16,7 @@ export type JobColumn =
   | "title"
   | "user"
   | "state"
+  | "why"
   | "queue"
   | "printer"
   | "activity"
@@ -48,7 +48,7 @@ export function buildSavingsColumn({ say }: Words, by: SavingFilter): Column<Job
       : (saved[by] ?? 0);
   return {
     key: "saved",
-    head: say("admin.job.saved"),
+    head: say(by === "declined" ? "admin.job.not-saved" : "admin.job.saved"),
     amount: savingOf,
   };
 }
@@ -102,17 +102,9 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
       key: "state",
       head: say("admin.job.state"),
       text: (job) => jobStateLabelOf(words, job).word,
-      show: (job) => {
-        const { tone, word } = jobStateLabelOf(words, job);
-        const reason = explainJobState(words, job);
-        return (
-          <div>
-            <StatusBadge tone={tone}>{word}</StatusBadge>
-            {reason !== undefined && <Hint maw={320}>{reason}</Hint>}
-          </div>
-        );
-      },
+      tone: (job) => jobStateLabelOf(words, job).tone,
     },
+    why: { key: "why", head: say("admin.job.why"), text: (job) => explainJobState(words, job) ?? "" },
     queue: {
       key: "queue",
       head: say("admin.job.queue"),

@@ -26,12 +26,14 @@ const phaseTones: Readonly<Record<JobPhase, Tone>> = {
   canceled: "unknown",
 };
 
-/** Returns the label and the colour tone of a job's state, as lists show it. */
-export function jobStateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
+/** Returns the label and the colour tone of a job's state, as lists show it: a word or two. */
+export function jobStateLabelOf({ say }: Pick<Words, "say">, job: JobView): JobStateLabel {
   const phase = phaseOfView(job);
   if (phase !== "unowned" && job.endedAt === undefined) {
     if (job.held && job.problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
-    if (job.away) return { tone: "unknown", word: away(job.away) };
+    if (job.away) return { tone: "unknown", word: say("admin.job.away") };
+    if (job.approver) return { tone: "held", word: say("admin.job.approval") };
+    if (job.waitsForPrinter || phase === "queued") return { tone: "held", word: say("admin.job.in-line") };
   }
   if (job.review !== undefined) return { tone: "needs", word: say("admin.job.review") };
   const key =
@@ -41,12 +43,12 @@ export function jobStateLabelOf({ say, away }: Pick<Words, "say" | "away">, job:
 
 /** Explains why a job is waiting or how it ended; undefined if there is no explanation. */
 export function explainJobState(
-  { say, language }: Pick<Words, "say" | "language">,
+  { say, language, away }: Pick<Words, "say" | "language" | "away">,
   job: JobView,
 ): string | undefined {
   if (job.login !== undefined && job.sentence !== undefined) return job.sentence;
   if (job.approver) return say("print-approval.awaited-from", { approver: job.approver });
-  if (job.away) return say("refused.job-not-here.named", { box: job.away.box });
+  if (job.away) return `${say("staff.job-not-here.named", { box: job.away.box })} (${away(job.away)})`;
   if (job.review !== undefined) return explainReview(language, job);
   const releaser = job.releasedBy && say("job.released-by", { name: job.releasedBy });
   return (

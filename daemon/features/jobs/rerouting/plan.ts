@@ -10,7 +10,7 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { listCurrentAlerts } from "#features/printers/index.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { type Language, say } from "#words/index.ts";
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { staffSentence } from "#words/problems/staff-sentence.ts";
 import { buildCommonJobFields } from "../job-view.ts";
 import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";
@@ -141,7 +141,7 @@ export function toReroutedJobView(
       ? { code: judgement, sentence: say(language, `reroute.kept.${judgement}`) }
       : {
           code: judgement.refused,
-          sentence: refusalSentence(language, judgement, context.currency, context.zone),
+          sentence: staffSentence(language, judgement, context.currency, context.zone),
         };
   return { ...view, kept };
 }

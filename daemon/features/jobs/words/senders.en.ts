@@ -40,7 +40,7 @@ export const senders = {
   "admin.job.wait.manual": "Its owner has chosen to see their list before anything prints.",
   "admin.job.wait.named":
     "It has only a user name, so its owner must confirm. To avoid that, add the computer to the queue's “Trusted computers”.",
-  "admin.job.wait.told": "Its owner was told: {sentence}",
+  "admin.job.wait.confirm": "Its owner must confirm.",
   "sender.names": "Recognised computers",
   "sender.names.hint": "Documents sent under these names come to your list.",
   "sender.names.none": "No recognised computers.",

@@ -42,7 +42,7 @@ export const senders: Translation<typeof english> = {
   "admin.job.wait.manual": "Son propriétaire a choisi de voir sa liste avant toute impression.",
   "admin.job.wait.named":
     "Elle ne porte qu'un nom de session : son propriétaire doit confirmer. Pour l'éviter, ajoutez l'ordinateur aux « Ordinateurs de confiance » de la file.",
-  "admin.job.wait.told": "Son propriétaire a lu : {sentence}",
+  "admin.job.wait.confirm": "Son propriétaire doit confirmer.",
   "sender.names": "Ordinateurs reconnus",
   "sender.names.hint": "Les documents envoyés sous ces noms arrivent dans votre liste.",
   "sender.names.none": "Aucun ordinateur reconnu.",

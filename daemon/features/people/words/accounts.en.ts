@@ -113,7 +113,6 @@ export const accounts = {
   "timeline.title": "What happened",
   "timeline.none": "Nothing yet.",
   "timeline.none.found": "Nothing matches these filters.",
-  "timeline.missing": "Not enough credit: {missing} more needed.",
   "timeline.spared": { one: "{n} page saved", other: "{n} pages saved" },
   "timeline.all-waiting": "See all {n} waiting documents",
   "timeline.more": "Show more",

@@ -117,7 +117,6 @@ export const accounts: Translation<typeof english> = {
   "timeline.title": "Ce qui s'est passé",
   "timeline.none": "Rien pour l'instant.",
   "timeline.none.found": "Rien ne correspond à ces filtres.",
-  "timeline.missing": "Crédit insuffisant : il manque {missing}.",
   "timeline.spared": { one: "{n} page économisée", other: "{n} pages économisées" },
   "timeline.all-waiting": "Voir les {n} documents en attente",
   "timeline.more": "Voir plus",

@@ -13,7 +13,7 @@ import {
 import type { Refusal } from "#domain/refusal.ts";
 import type { Language } from "#words/index.ts";
 import { stepSentence, waySentence } from "#words/printing/release-steps.ts";
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { staffSentence } from "#words/problems/staff-sentence.ts";
 
 /** Returns why no printer takes a held job now, with the steps that say so and the ways out. */
 export function explainHeldJob(
@@ -54,4 +54,4 @@ const describeSteps = (
   steps
     .filter(({ outcome }) => outcome !== "refused" || missingCreditOf(refusal) === undefined)
     .map((step) => stepSentence(language, step, currency))
-    .filter((sentence) => sentence !== refusalSentence(language, refusal, currency));
+    .filter((sentence) => sentence !== staffSentence(language, refusal, currency));

@@ -38,7 +38,7 @@ import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
-import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { staffSentence } from "#words/problems/staff-sentence.ts";
 import { stopReasonsSentence } from "#words/reasons.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
 import type { ReportsContext } from "../service.ts";
@@ -148,12 +148,12 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
         ? undefined
         : "release"
       : reasonOfRefusal(code as RefusalCode).remedy;
-  const sentence = problemText ?? (refusal && refusalSentence(language, refusal, context.currency));
+  const sentence = problemText ?? (refusal && staffSentence(language, refusal, context.currency));
   return { ...waiting, ...defined({ remedy, sentence }) };
 }
 
 const describeShortfall = ({ currency }: Core, language: Language, amount: number): string =>
-  say(language, "timeline.missing", { missing: formatMoney(language, amount as Money, currency) });
+  say(language, "staff.account-limit-reached.missing", { missing: formatMoney(language, amount as Money, currency) });
 
 function buildLedgerEntry(
   context: ReportsContext,
@@ -256,7 +256,7 @@ function buildAttemptEntry(
     shortfall > 0
       ? describeShortfall(context, language, shortfall)
       : refusal
-        ? refusalSentence(language, refusal, context.currency)
+        ? staffSentence(language, refusal, context.currency)
         : stopReasonsSentence(language, reason);
   const current = job && isHeld(job) ? buildLiveEntry(context, user, job, language) : undefined;
   const why = refusal ? explainPastRefusal(context, refusal, language) : [];
