@@ -6,6 +6,7 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
+import { toLowerStart } from "#words/format.ts";
 import { nameActor } from "#words/actors.ts";
 import { type Language, say } from "#words/say.ts";
 import { type Problem, refusalProblem } from "./error-responses.ts";
@@ -70,8 +71,10 @@ export function nameAuthor(
   language: Language,
   position?: "within",
 ): string {
-  if (by.kind === "box") return say(language, "audit.by.box");
-  if (!by.name) return say(language, "audit.by.erased");
+  if (by.kind === "box" || !by.name) {
+    const name = say(language, by.kind === "box" ? "audit.by.box" : "audit.by.erased");
+    return position ? toLowerStart(name) : name;
+  }
   const isPerson = by.kind === "user" || by.user !== undefined;
   return (
     byNameOf(core, by, at).byName ?? (isPerson ? by.name : nameActor(language, { by: by.name }, position))

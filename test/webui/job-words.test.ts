@@ -1,11 +1,13 @@
 // Tests how the console words a job's state, title and number.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { phaseRules, stateByPhase } from "#domain/jobs/job-phase.ts";
+import { fill, type Key } from "#words/index.ts";
 import { loadPlainModule } from "./plain-modules.ts";
 
 const keys = { language: "en", say: (key: string): string => key };
 interface JobWords {
-  jobStateLabelOf(words: typeof keys, job: object): object;
+  jobStateLabelOf(words: typeof keys, job: object): { readonly word: string };
   formatJobTitle(words: typeof keys, job: object): string;
   formatJobNumber(job: object): string;
 }
@@ -36,6 +38,33 @@ test("a job's label says what it waits for, or how much of it printed", async ()
     [{ state: "processing" }, "ready", "job.printing"],
   ] as const)
     assert.deepEqual(jobStateLabelOf(keys, { reasons: [], ...job }), { tone, word });
+});
+
+test("in every phase and with every mark, a job's label has at most three words", async () => {
+  const { jobStateLabelOf } = await load();
+  const marks = [
+    {},
+    { impressions: 1 },
+    { problem: "quota-reached" },
+    { away: {} },
+    { approver: "Claire" },
+    { waitsForPrinter: true },
+    { review: "no-count" },
+    { service: "scan" },
+    { login: undefined },
+  ];
+  const jobs = Object.entries(stateByPhase).flatMap(([phase, state]) => {
+    const isHeld = phaseRules[phase as keyof typeof phaseRules].stage === "held";
+    return marks.map((mark) => ({ reasons: [], login: "amelie", state, held: isHeld, ...mark }));
+  });
+  for (const language of ["en", "fr"] as const) {
+    const words = { language, say: (key: string): string => fill(language, key as Key, {}) };
+    const labels = jobs.map((job) => jobStateLabelOf(words, job).word);
+    assert.deepEqual(
+      labels.filter((label) => !/^[\p{L}']+( [\p{L}']+){0,2}$/u.test(label)),
+      [],
+    );
+  }
 });
 
 test("a job without a title says whether it is hidden, erased or was never there", async () => {

@@ -39,7 +39,8 @@ import {
   peoplePages,
   peopleRecords,
   sitePages,
-  unitPages,
+  departmentPages,
+  groupListPages,
   visitorPages,
 } from "./people/pages.tsx";
 import { orderRecords, printRoomPages } from "./print-room/pages.tsx";
@@ -92,7 +93,8 @@ const menu: readonly MenuHead[] = [
     Icon: IconUsers,
     tabs: [
       { key: "admin.page.everybody", segments: peoplePages },
-      { key: "admin.page.groups", topic: "groups", segments: unitPages },
+      { key: "admin.page.groups", topic: "groups", segments: groupListPages },
+      { key: "admin.page.departments", topic: "groups", segments: departmentPages },
       { key: "admin.page.activities", topic: "activities", segments: activityPages },
       { key: "menu.arrivals", topic: "directories", segments: directoryPages, linked: listPages },
       { key: "admin.page.visitors", topic: "visitors", segments: visitorPages },

@@ -3,11 +3,15 @@
 import { firstDayOfPreviousSpan } from "#domain/calendar.ts";
 import { suspenseAccount } from "#domain/ids.ts";
 import { creditOf, type UsableAmount } from "#domain/money/account.ts";
-import { purposeOf } from "#domain/money/credit-origin.ts";
+import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import type { PersonCredit } from "#state/queries/money/credit.ts";
 import { type Language, say } from "#words/index.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
+
+/** The reason that the console proposes for a gift only repeats the label of its line. */
+const isUsualGiftReason = (reason: string | undefined): boolean =>
+  reason === say("en", "gift.reason") || reason === say("fr", "gift.reason");
 
 /**
  * Returns the reason to show for a money movement in the ledger. That is the reason that somebody typed, or
@@ -23,6 +27,7 @@ export function describeMovementReason(language: Language, row: MoneyRow): strin
       : say(language, "entry.written-off", { reason: reason ?? "" });
   if (purposeOf(row) === "card-sale") return `${say(language, "entry.card-sale")} · ${reason ?? ""}`;
   if (movementOfRow(row) === "voucher-pay-out") return `${say(language, "entry.voucher")} · ${reason ?? ""}`;
+  if (unpaidOriginOf(row) === "offered" && isUsualGiftReason(row.reason)) return undefined;
   if (row.reason !== undefined) return describeStoredReason(language, row.reason);
   if (reason !== undefined || kind !== "adjustment" || !grants) return reason;
   return say(language, (own?.amount ?? 0) < 0 ? "entry.grant-ended" : "entry.grant");

@@ -1,5 +1,6 @@
 // The API handlers of the diagnosis feature.
 
+import { givesSlips } from "#domain/people/password-sources.ts";
 import { describeTestResult, testNameOfBoxes, testPublicAddress } from "#features/network/index.ts";
 import { dropDanglingNames } from "#http/dangling-names.ts";
 import type { Handlers } from "#http/handler.ts";
@@ -61,6 +62,7 @@ export const handlers: Handlers<typeof routes, DiagnosisContext> = {
   "GET /api/v1/unused-services": (context) => ({
     names: listUnusedServices(context),
     hiddenTabs: listHiddenTabs(context),
+    givesSlips: givesSlips(context.accounting.query({ name: "sources" })),
     holdsMoney: context.books.hasMoney() || context.accounting.query({ name: "holds-money" }),
   }),
 

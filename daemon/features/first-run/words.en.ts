@@ -1,7 +1,6 @@
 // English texts for a new box's setup assistant.
 
 export const firstRun = {
-  "first-run.title": "First steps",
   "first-run.heading": "First set-up",
   "first-run.of": "Step {step} of {steps}",
   "first-run.steps": "Steps",
@@ -17,7 +16,7 @@ export const firstRun = {
   "first-run.step.person": "People",
   "first-run.step.mail": "Mail",
   "first-run.step.ready": "Test",
-  "first-run.todo.place": "Portal, slips and reports have no name or logo yet.",
+  "first-run.todo.place": "The portal and the reports have no name or logo yet.",
   "first-run.todo.printer": "Nobody can print without a printer.",
   "first-run.todo.prices": "Nobody has said yet who pays.",
   "first-run.todo.person": "Only you have an account.",

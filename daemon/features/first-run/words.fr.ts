@@ -4,7 +4,6 @@ import type { Translation } from "#words/shape.ts";
 import type { firstRun as english } from "./words.en.ts";
 
 export const firstRun: Translation<typeof english> = {
-  "first-run.title": "Premiers pas",
   "first-run.heading": "Première installation",
   "first-run.of": "Étape {step} sur {steps}",
   "first-run.steps": "Étapes",
@@ -20,7 +19,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.step.person": "Personnes",
   "first-run.step.mail": "Messagerie",
   "first-run.step.ready": "Essai",
-  "first-run.todo.place": "Portail, fiches et rapports n'ont encore ni nom ni logo.",
+  "first-run.todo.place": "Le portail et les rapports n'ont encore ni nom ni logo.",
   "first-run.todo.printer": "Sans imprimante, personne ne peut imprimer.",
   "first-run.todo.prices": "Personne n'a encore dit qui paie.",
   "first-run.todo.person": "Vous seul avez un compte.",

@@ -4,6 +4,7 @@
 
 import { isAwaitingApproval } from "#domain/access/approval.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
 import { isMixed } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
 import { describeOpenCharge } from "#features/credit/index.ts";
@@ -159,7 +160,8 @@ const listRefunds = (context: HomeContext): Tasks =>
       const name = person.name || person.login;
       const charge = pages < printed && describeOpenCharge(context, request);
       const color = charge && isMixed(charge) && ({ asksColor: true } as const);
-      return [{ kind: "refund", reservation, name, pages, amount, reason, at, ...color }];
+      const title = defined({ title: context.books.endedJob(request.job)?.title || undefined });
+      return [{ kind: "refund", reservation, name, ...title, pages, amount, reason, at, ...color }];
     });
 
 const toPile = (of: Extract<TaskView, { kind: "pile" }>["of"], times: readonly number[]): Tasks =>

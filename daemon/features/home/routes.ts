@@ -43,6 +43,7 @@ const ownTask = z.discriminatedUnion("kind", [
     kind: z.literal("refund"),
     reservation: z.string(),
     name: z.string(),
+    title: z.string().exactOptional().describe("The title of the document, unless it is hidden or erased."),
     pages: z.int(),
     amount: moneyOut,
     asksColor: optionalFlag.describe("Set if the amount depends on how many of the pages were in colour."),

@@ -60,7 +60,10 @@ export function buildJobView(
     Pick<JobsContext, "unreachableBox" | "isDocumentLost" | "deletions" | "printers" | "progressOf">,
   job: Job,
   language: Language,
-  { printer, reader = "staff" }: { readonly printer?: PrinterName | undefined; readonly reader?: Reader } = {},
+  {
+    printer,
+    reader = "staff",
+  }: { readonly printer?: PrinterName | undefined; readonly reader?: Reader } = {},
 ): JobView {
   const held = isHeld(job);
   const at = defined({ printer });
@@ -94,7 +97,10 @@ export function buildJobView(
         }
       : {}),
     ...(refusal
-      ? { problem: refusal.refused, sentence: refusalSentenceFor[reader](language, refusal, context.currency) }
+      ? {
+          problem: refusal.refused,
+          sentence: refusalSentenceFor[reader](language, refusal, context.currency),
+        }
       : {}),
     ...describeDelay(context, job, language, reader),
     ...(away && isReleased(job) ? { sentence: say(language, "job.away.released", { box: away.box }) } : {}),
@@ -120,7 +126,10 @@ export const describeLoss = (
   reader: Reader,
 ): Pick<JobView, "problem" | "sentence"> | undefined =>
   isDocumentLost?.(job)
-    ? { problem: "document-lost", sentence: refusalSentenceFor[reader](language, refuse("document-lost"), currency) }
+    ? {
+        problem: "document-lost",
+        sentence: refusalSentenceFor[reader](language, refuse("document-lost"), currency),
+      }
     : undefined;
 
 /** Says why a job waits for its owner, unless it merely waits for a card. */
@@ -177,7 +186,8 @@ function describeDelay(
   const progress = phaseOf(job) === "queued" ? undefined : progressOf?.(job.id);
   const isExplained = progress?.state === "stopped" || progress?.reasons?.length;
   const delay = condition.state === "stopped" && !isExplained ? condition : progress;
-  const sentence = delay && delaySentence(language, delay, reader === "staff" ? describePlaceToStaff : undefined);
+  const sentence =
+    delay && delaySentence(language, delay, reader === "staff" ? describePlaceToStaff : undefined);
   if (sentence === undefined) return undefined;
   const isStopped = delay?.state === "stopped" || condition.state === "stopped";
   return {

@@ -5,6 +5,7 @@ import { badInput, type Refusal } from "#domain/refusal.ts";
 import { maxActUsers } from "#http/schemas/bulk-actions.ts";
 import { inTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { Answer, Query } from "#state/queries.ts";
+import { findPasswordSource } from "./password-source.ts";
 import type { MatchedUser } from "./routes/users.ts";
 
 const pageSize = 500;
@@ -23,9 +24,11 @@ export async function listAllMatches(
     const order = { sort: "login", down: false, limit: pageSize, ...defined({ after }) } as const;
     const page: Answer<"people"> = accounting.query<"people">({ ...search, ...order });
     if (page.total > maxActUsers) return badInput("all", "too-many", { n: maxActUsers });
-    for await (const { id, login, name } of inTurns(page.users)) {
+    for await (const user of inTurns(page.users)) {
+      const { id, login, name } = user;
       const debt = accounting.query({ name: "user-credit", user: id })?.debt;
-      matches.push({ id, login, name, ...(debt ? { debt } : {}) });
+      const passwordSource = findPasswordSource({ accounting }, user);
+      matches.push({ id, login, name, ...defined({ debt: debt || undefined, passwordSource }) });
     }
     after = page.next;
   } while (after);

@@ -5,6 +5,7 @@ import { defined } from "#domain/defined.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { subtractGroups } from "#domain/people/group-nesting.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
+import { patronOf } from "#domain/people/patron.ts";
 import { personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
 import { suspensionOf } from "#domain/people/suspension.ts";
@@ -12,6 +13,7 @@ import type { PersonSource, User } from "#domain/people/user.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
 import { isShutOutByRole } from "#features/sign-in/index.ts";
 import { completeView } from "#http/complete-view.ts";
+import { findPasswordSource } from "./password-source.ts";
 import type { UserView } from "./routes/users.ts";
 import type { PeopleContext } from "./service.ts";
 
@@ -70,6 +72,8 @@ export function buildUserView(
     code: hasWorkingCode(stored, accounting.query({ name: "slip-code-cutoff" })),
     pin: user.pin !== undefined,
     password: user.password !== undefined,
+    passwordSource: findPasswordSource(context, user),
+    patron: patronOf(user) !== undefined || undefined,
     secondFactor: context.secondFactors.isOn(id) || undefined,
     balance: userCredit?.balance ?? 0,
     reserved: userCredit?.reserved ?? 0,

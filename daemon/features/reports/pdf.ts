@@ -86,23 +86,34 @@ const layOutSheet = (
   ...table.notes.flatMap((note) => [space(8), paragraph(note, { color: grey })]),
 ];
 
+/** Lists the longest bars. The table's order is no guide: it goes by pages, whatever the chart measures. */
+const listBars = (table: ReportTable): { name: string; length: number }[] =>
+  table.rows
+    .map((row) => ({ name: row.name, length: barLengthOf(table, row) }))
+    .filter(({ length }) => length > 0)
+    .sort((a, b) => b.length - a.length)
+    .slice(0, maxBars);
+
 /** Lays out the bar chart of the report's largest lines. */
 function layOutBars(table: ReportTable, language: Language): Block[] {
-  const { rows, currency } = table;
+  const { currency } = table;
   const [first] = table.bars;
   if (first === undefined) return [];
-  const longest = Math.max(1, ...rows.map((row) => barLengthOf(table, row)));
-  return rows.slice(0, maxBars).flatMap((row) => {
-    const length = barLengthOf(table, row);
+  const bars = listBars(table);
+  const longest = bars[0]?.length;
+  if (longest === undefined) return [];
+  const measure = table.bars.map((at) => table.columns[at + 1]?.head).join(" + ");
+  const lines = bars.flatMap(({ name, length }) => {
     const bar = drawing(11, (paper, { x, y, width }) =>
       paper.fillRectangle(x, y + 1, Math.max(1, (width * length) / longest), 9, accent),
     );
     const figure = formatReportCell(language, length, table.columns[first + 1]?.kind, currency);
     const cells = [
-      { block: paragraph(row.name), width: 180 },
+      { block: paragraph(name), width: 180 },
       { block: bar, width: barWidth },
       { block: paragraph(figure) },
     ];
     return [columns(cells, 8), space(3)];
   });
+  return [paragraph(measure, { color: grey }), space(3), ...lines];
 }

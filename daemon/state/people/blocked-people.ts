@@ -16,7 +16,7 @@ export interface BlockedPeople {
   readonly people: number;
   /** The titles of the departments or groups with the most of these people. */
   readonly units: readonly string[];
-  /** The number of further departments or groups. */
+  /** The number of further departments or groups. The people in none count as one. */
   readonly moreUnits: number;
   /** Set if a rule gives some of their documents another price or payer, so that those might print. */
   readonly hasExceptions?: true;
@@ -62,7 +62,8 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
     const units = [...sizes]
       .sort(([, a], [, b]) => b - a)
       .flatMap(([unit]) => (unit === noUnit ? [] : [unit]));
-    const moreUnits = Math.max(0, units.length - maxNamedUnits);
+    const hasOthers = units.length > 0 && sizes.has(noUnit);
+    const moreUnits = Math.max(0, units.length - maxNamedUnits) + Number(hasOthers);
     const marks = excepted.has(obstacle) ? ({ hasExceptions: true } as const) : {};
     return people === 0
       ? []

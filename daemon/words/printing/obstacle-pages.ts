@@ -2,7 +2,7 @@
 import type { Obstacle } from "#domain/limits/print-terms.ts";
 
 export const pagesOfObstacles: Readonly<Record<Obstacle, string>> = {
-  suspension: "/admin/accounts",
+  suspension: "/admin/accounts?show=cannot-print",
   right: "/admin/who-may-what",
   rule: "/admin/rules",
   quota: "/admin/who-may-what",

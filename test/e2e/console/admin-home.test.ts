@@ -61,16 +61,12 @@ test("an administrator grants a refund request and explains a till's cash shorta
   await waitForAmount(page.getByRole("paragraph").getByText("0,30 €", { exact: true }));
   await tiles.first().getByText("hors ligne").waitFor();
   await waitForAmount(page.getByText("9,50 € comptés, 10,00 € attendus"));
-  const checklist = page.getByRole("region", { name: say("fr", "first-run.title") });
-  await checklist.waitFor();
-  await picture("admin-home-checklist");
-  assert.ok(
-    await page.evaluate("document.documentElement.scrollHeight <= innerHeight"),
-    "with the checklist",
-  );
+  await page.getByText(/^Essay · 3 pages · .*Traits noirs/).waitFor();
   for (const { step, state } of (await client.call("GET /api/v1/first-run/steps", {})).steps)
     if (state === "waiting") await mustRequest(socket, `PUT first-run/steps/${step}`, { declined: true });
-  await checklist.waitFor({ state: "detached" });
+  await page.reload();
+  await tasks.first().waitFor();
+  await tiles.first().waitFor();
   assert.deepEqual([await tasks.count(), await tiles.count()], [5, 9]);
   await picture("admin-home");
   assert.ok(await page.evaluate("document.documentElement.scrollHeight <= innerHeight"), "no scrolling");

@@ -149,7 +149,7 @@ test("the console adds a user, gives credit, a card and a code, and closes the a
 
   await editFact(page, "Cartes");
   await page.getByLabel("Numéro de carte").fill("04A1B2C3D4");
-  await page.getByRole("button", { name: "Ajouter", exact: true }).click();
+  await page.getByRole("button", { name: /^(Ajouter|Remplacer la carte)$/ }).click();
   await page.getByText("Carte qui finit par D4").waitFor();
   await editFact(page, "Code à l'imprimante");
   await page.getByLabel("Code à la place de la carte").fill("48291375");

@@ -387,7 +387,7 @@ test("at a faculty, the payer that is chosen on a card pays, and the card names 
     "Ses groupes",
     "Qui paie",
     "Limite",
-    "Interdit",
+    "Droits",
   ]);
   await picture("who-may-what-faculty");
   await page.setViewportSize({ width: 390, height: 844 });

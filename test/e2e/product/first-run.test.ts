@@ -421,7 +421,10 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   });
   await press(one.page, "Open the console");
 
-  const checklist = one.page.getByRole("region", { name: "First steps" });
+  const checklist = one.page.getByRole("list", { name: say("en", "admin.home.needs") });
+  await checklist.waitFor();
+  for (const more of await one.page.getByRole("button", { name: /^Show the .*other/ }).all())
+    await more.click();
   await checklist.getByRole("button", { name: "No thanks: Mail" }).click();
   await checklist.getByRole("link", { name: "Set up mail" }).waitFor({ state: "detached" });
   await one.picture("first-run-checklist");
@@ -433,11 +436,8 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await press(one.page, "Continue");
   await checklist.waitFor();
   await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
-  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), [
-    "Add name and logo",
-    "Choose where backups go",
-    "Print a test",
-  ]);
+  const stepLinks = await checklist.locator("a[href^='/admin/first-run/']").allInnerTexts();
+  assert.deepEqual(stepLinks.sort(), ["Add name and logo", "Choose where backups go", "Print a test"]);
   assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
     { name: "Pupils", pages: 100, beyond: "credit" },
   ]);

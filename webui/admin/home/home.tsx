@@ -10,7 +10,6 @@ import { dateFormat } from "#words/format.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { newGuestUrl } from "../parts/urls.ts";
-import { UnfinishedSetupNotice } from "./first-steps.tsx";
 import classes from "./home.module.css";
 import { Inbox } from "./inbox.tsx";
 import { PrinterTiles } from "./printer-tiles.tsx";
@@ -53,9 +52,6 @@ export function HomePage() {
         )}
       </PageHead>
       <div className={classes.home}>
-        <Allowed to="settings.change">
-          <UnfinishedSetupNotice />
-        </Allowed>
         {isHead && <BudgetVerdict />}
         {isAuditor && may("ledger.verify") && <Verification />}
         <div className={classes.columns}>

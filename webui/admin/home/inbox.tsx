@@ -24,10 +24,12 @@ import {
 } from "../printers/printer/printer-state.tsx";
 import { ChangeTask } from "./change-task.tsx";
 import { DanglingNamesLine } from "./dangling-names-task.tsx";
+import { StepLine } from "./first-steps.tsx";
 import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
 import { useFindingTasks, useInbox } from "./queries.ts";
+import type { StepTask } from "./step-tasks.ts";
 import { TaskButton, TaskLine, TaskLink, type TaskOf, type TaskView, useRecent } from "./task-line.tsx";
 
 const shownAtFirst = 5;
@@ -63,8 +65,10 @@ export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
   );
 }
 
-function keyOf(task: TaskView): string {
+function keyOf(task: TaskView | StepTask): string {
   switch (task.kind) {
+    case "step":
+      return `step ${task.step}`;
     case "printer":
       return `printer ${task.printer}`;
     case "blocked":
@@ -84,8 +88,10 @@ function keyOf(task: TaskView): string {
   }
 }
 
-function Task({ task }: { readonly task: TaskView }) {
+function Task({ task }: { readonly task: TaskView | StepTask }) {
   switch (task.kind) {
+    case "step":
+      return <StepLine task={task} />;
     case "printer":
       return <PrinterLine task={task} />;
     case "blocked":
@@ -128,16 +134,18 @@ function PrinterLine({ task: { printer, title, alert, waiting } }: TaskOf<"print
 function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions } }: TaskOf<"blocked">) {
   const { say, language } = useWords();
   const names = [...units, ...(moreUnits > 0 ? [say("home.blocked.others", { n: moreUnits })] : [])];
+  // People elsewhere may be unable to print too, so the count says whom it is about.
+  const list = new Intl.ListFormat(language).format(names);
   return (
     <TaskLine
       tone="needs"
       icon={IconBan}
-      what={say("home.blocked", { n: people })}
-      why={[
-        new Intl.ListFormat(language).format(names),
-        say(`home.blocked.${obstacle}`),
-        hasExceptions && say("home.blocked.except"),
-      ]}
+      what={
+        names.length > 0
+          ? say("home.blocked.in", { n: people, units: list })
+          : say("home.blocked", { n: people })
+      }
+      why={[say(`home.blocked.${obstacle}`), hasExceptions && say("home.blocked.except")]}
     >
       <TaskLink href={pagesOfObstacles[obstacle]}>{say(`home.blocked.${obstacle}.fix`)}</TaskLink>
     </TaskLine>

@@ -22,7 +22,7 @@ const ReasonForm = lazySection(
  * A refund is granted with one click, if its amount is certain. To refuse it, the operator types an answer for the person who asked.
  */
 export function RefundLine({ task }: TaskOf<"refund">) {
-  const { reservation, name, pages, amount, asksColor, reason, at } = task;
+  const { reservation, name, title, pages, amount, asksColor, reason, at } = task;
   const words = useWords();
   const { say, money } = words;
   const [isRefusing, refusal] = useDisclosure(false);
@@ -49,7 +49,12 @@ export function RefundLine({ task }: TaskOf<"refund">) {
       tone="held"
       icon={IconArrowBackUp}
       what={say("home.refund", { name })}
-      why={[useRecent(at), reason && say("home.refund.reason", { reason })]}
+      why={[
+        title,
+        say("person.pages", { n: pages }),
+        useRecent(at),
+        reason && say("home.refund.reason", { reason }),
+      ]}
       below={refusalForm || (grant.error && <ProblemNotice error={grant.error} />)}
     >
       <Button

@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "#features/reports/routes/overview.ts";
 import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { Pending } from "#shared/layout/states.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { dateFormat, formatDay } from "#words/format.ts";
 import { describeYearChange, formatShare } from "#words/money/costs.ts";
@@ -46,7 +46,8 @@ export function MonthCost() {
               value={money(cost)}
               change={describeYearChange(language, { now: cost, before, days }, money)}
             />
-            <Curve title={title} points={listPoints(words, data)} unit="money" isCumulative height={168} />
+            <Curve title={title} points={listPoints(words, data)} unit="money" isCumulative height={140} />
+            <Hint>{say("home.month.hint")}</Hint>
           </>
         )}
         <Figures isBare>

@@ -1,11 +1,14 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
+import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "#features/reports/routes/overview.ts";
 import type { Answer } from "#shared/api.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
 import type { Period } from "#words/periods.ts";
+import { firstStepsQuery } from "../diagnosis/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { rarely, slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
+import { addStepTasks } from "./step-tasks.ts";
 
 const inboxPolling = {
   meta: { isCostly: (inbox: Answer<"GET /api/v1/inbox"> | undefined) => inbox?.isCostly },
@@ -17,15 +20,22 @@ export const useFindingTasks = (code: string) =>
   useApi("GET /api/v1/inbox", { query: { finding: code }, ...inboxPolling });
 
 /**
- * Returns the operator's tasks, leaving out problems that are fixed on a page which the operator may not
+ * Returns the operator's tasks and setup steps, leaving out problems that are fixed on a page which the operator may not
  * open.
  */
 export function useInbox(findFix: FindFix) {
   const may = usePermissions();
   const { data, error } = useApi("GET /api/v1/inbox", { query: { fold: true }, ...inboxPolling });
-  const tasks = data?.tasks.filter(
+  const setsUp = may("settings.change");
+  const steps = useQuery({ ...firstStepsQuery, enabled: setsUp });
+  // What a cut-off box has done is not in the ledger yet, and the steps could not be taken.
+  const isCutOff = useApi("GET /api/v1/outage", { enabled: setsUp }).data?.since !== undefined;
+  const allowed = data?.tasks.filter(
     (task) => task.kind !== "finding" || (findFix(task.finding.code)?.permissions.some(may) ?? true),
   );
+  // The list waits for the steps, which would otherwise move its lines.
+  const tasks =
+    allowed && !steps.isLoading ? addStepTasks(allowed, (!isCutOff && steps.data) || []) : undefined;
   const total = data && tasks ? data.total - data.tasks.length + tasks.length : 0;
   return { tasks, total, error };
 }

@@ -37,7 +37,7 @@ export function TaskLine({ tone, icon, what, why, below, children }: Props) {
           {what}
         </Text>
         {details !== "" && (
-          <Text fz={13} lh="20px" c="dimmed" className={classes.why} title={details}>
+          <Text fz={13} lh="20px" c="dimmed" className={classes.why}>
             {details}
           </Text>
         )}

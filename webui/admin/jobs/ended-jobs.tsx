@@ -51,7 +51,9 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
     (key !== "activity" && key !== "price") ||
     (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
   // Every job to review has the same state, so its place goes to the reason.
-  const keys = columnKeys.filter(isColumnShown).map((key) => (key === "state" && which === "review" ? "why" : key));
+  const keys = columnKeys
+    .filter(isColumnShown)
+    .map((key) => (key === "state" && which === "review" ? "why" : key));
   const columns = [
     ...buildJobColumns(words, addressOf, keys),
     ...(saved === undefined ? [] : [buildSavingsColumn(words, saved)]),

@@ -20,7 +20,7 @@ import { ListUpload } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { rarely } from "../parts/queries.ts";
 import { ConsequenceLine } from "../parts/review/consequences.tsx";
-import { SlipsForm } from "../parts/slips-form.tsx";
+import { SlipsForm, useGivesSlips } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { useImportUndo, useToastUndo } from "./import-undo.tsx";
@@ -167,6 +167,7 @@ function ImportSummary({
 }) {
   const { say, money } = useWords();
   const undo = useToastUndo();
+  const givesSlips = useGivesSlips();
   const { added, changed, unchanged, refused, refusedInAll, credit, credited = 0 } = preview;
   const { mutate, error, isPending, variables } = useAction((_withSlips: boolean) => importing.run(), {
     onSuccess: (result, withSlips) =>
@@ -216,14 +217,16 @@ function ImportSummary({
         >
           {isHarmful ? say("consequences.anyway", { act }) : act}
         </Button>
-        <Button
-          variant="default"
-          disabled={!isReady || added + changed + unchanged === 0}
-          loading={isPending && variables}
-          onClick={ifFieldsAreReadable(() => mutate(true))}
-        >
-          {say("slips.after-import")}
-        </Button>
+        {givesSlips && (
+          <Button
+            variant="default"
+            disabled={!isReady || added + changed + unchanged === 0}
+            loading={isPending && variables}
+            onClick={ifFieldsAreReadable(() => mutate(true))}
+          >
+            {say("slips.after-import")}
+          </Button>
+        )}
       </Group>
     </>
   );

@@ -21,7 +21,7 @@ import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { AtMainBox } from "../parts/main-box.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { SlipsButton } from "../parts/slips-form.tsx";
+import { SlipsButton, useGivesSlips } from "../parts/slips-form.tsx";
 import { ChosenList } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { PastImports } from "./import-people.tsx";
@@ -214,6 +214,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   const reread = (next: ReadingQuery): void => change({ ...withoutCredit(next), ...JSON.parse(credit) });
   useDidUpdate(() => reread(query), [credit]);
   const isReady = isCurrent && credit === wanted;
+  const givesSlips = useGivesSlips();
   const begin = useAction(() => uploadList("POST /api/v1/school-year", list, { ...query, ...year }));
   const undo = useImportUndo();
   const { before, after, refused } = begin.data ?? preview;
@@ -265,7 +266,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
         )}
         {begin.data && !undo.isDone && (
           <>
-            <SlipsButton label={say("slips.title")} logins={begin.data.logins} />
+            {givesSlips && <SlipsButton label={say("slips.title")} logins={begin.data.logins} />}
             <Text role="status">{say("year.done")}</Text>
           </>
         )}

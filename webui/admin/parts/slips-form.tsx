@@ -38,6 +38,9 @@ export async function giveOneSlip(login: string): Promise<void> {
   if (skipped) throw new Problem({ code: skipped.why, status: 409, detail: skipped.sentence });
 }
 
+/** Whether new people are offered a slip. Where a directory keeps the passwords, they are not. */
+export const useGivesSlips = (): boolean => useApi("GET /api/v1/unused-services").data?.givesSlips ?? true;
+
 export function SlipsButton({
   label,
   logins,

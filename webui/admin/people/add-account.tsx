@@ -11,7 +11,7 @@ import { Form, FormFoot, ifNoMistakes } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { giveOneSlip } from "../parts/slips-form.tsx";
+import { giveOneSlip, useGivesSlips } from "../parts/slips-form.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { TillStep, usePaymentTill } from "../tills/payment-till.tsx";
 import { addNewcomer, bookFirstCredit, emptyNewcomer } from "./newcomer.ts";
@@ -29,6 +29,7 @@ export function AddAccountForm({ reader, done }: Props) {
   const [, navigate] = useLocation();
   const showToast = useToast();
   const school = useSchoolGroups();
+  const givesSlips = useGivesSlips();
   const form = useFields(emptyNewcomer);
   const payment = usePaymentTill((form.values.credit ?? 0) > 0 && form.values.origin === "taken");
   // Set once the user is created, so that a retry after a later step failed (adding the card, say) does not
@@ -64,7 +65,7 @@ export function AddAccountForm({ reader, done }: Props) {
       <Form
         action={create}
         isReady={school !== undefined && payment.isReady && !create.isPending}
-        onSubmit={() => create.mutate(true)}
+        onSubmit={() => create.mutate(givesSlips)}
       >
         <IdentityFields form={form} isAdded={added !== undefined} />
         {done ? rareFields : <AdvancedSection>{rareFields}</AdvancedSection>}
@@ -73,18 +74,20 @@ export function AddAccountForm({ reader, done }: Props) {
         )}
         {payment.isReady && (
           <FormFoot
-            label={say("admin.accounts.add.with-slip")}
-            loading={create.isPending && create.variables}
+            label={say(givesSlips ? "admin.accounts.add.with-slip" : "admin.accounts.add")}
+            loading={create.isPending && create.variables === givesSlips}
             row={{ gap: "xs" }}
           >
-            <Button
-              variant="default"
-              disabled={!school || create.isPending}
-              loading={create.isPending && !create.variables}
-              onClick={ifNoMistakes(() => create.mutate(false))}
-            >
-              {say("admin.accounts.add.without")}
-            </Button>
+            {givesSlips && (
+              <Button
+                variant="default"
+                disabled={!school || create.isPending}
+                loading={create.isPending && !create.variables}
+                onClick={ifNoMistakes(() => create.mutate(false))}
+              >
+                {say("admin.accounts.add.without")}
+              </Button>
+            )}
           </FormFoot>
         )}
       </Form>

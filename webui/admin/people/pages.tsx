@@ -59,7 +59,8 @@ const unitListPage = (kind: "group" | "department" | "site"): ConsolePage => ({
   Page: () => <UnitsPage key={kind} kind={kind} />,
 });
 
-export const unitPages: readonly ConsolePage[] = [unitListPage("group"), unitListPage("department")];
+export const groupListPages: readonly ConsolePage[] = [unitListPage("group")];
+export const departmentPages: readonly ConsolePage[] = [unitListPage("department")];
 export const activityPages: readonly ConsolePage[] = [
   {
     at: unitListUrl("activity"),

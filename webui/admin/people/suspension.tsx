@@ -9,9 +9,10 @@ import { callApi } from "#shared/api.ts";
 import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { addDays, dateAt } from "#words/calendar.ts";
 import { formatIsoDay } from "#words/format.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -26,6 +27,7 @@ interface Binding {
 
 export function SuspensionFields({ reason, lastDay }: Readonly<Record<"reason" | "lastDay", Binding>>) {
   const { say } = useWords();
+  const zone = useZone();
   return (
     <>
       <Text>{say("suspension.hint")}</Text>
@@ -42,6 +44,14 @@ export function SuspensionFields({ reason, lastDay }: Readonly<Record<"reason" |
         description={say("suspension.last-day.hint")}
         {...lastDay}
       />
+      <Button
+        variant="default"
+        size="xs"
+        mr="auto"
+        onClick={() => lastDay.change(addDays(dateAt(Date.now(), zone), 6))}
+      >
+        {say("suspension.week")}
+      </Button>
     </>
   );
 }

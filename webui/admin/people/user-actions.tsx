@@ -85,7 +85,9 @@ export function UserActions({ chosen, done, children }: Props) {
           <Button variant="default" onClick={() => setForm("groups")}>
             {say("acts.users.add-to-group")}
           </Button>
-          <SlipsButton label={say("slips.title")} logins={chosen.map(({ login }) => login)} />
+          {chosen.some(({ passwordSource }) => passwordSource === undefined) && (
+            <SlipsButton label={say("slips.title")} logins={chosen.map(({ login }) => login)} />
+          )}
         </>
       )}
       {children}

@@ -77,6 +77,11 @@ export const serviceRoutes = defineRoutes("settings", {
       hiddenTabs: z
         .array(z.enum(tabTopics))
         .describe("The console's tabs that are hidden for this kind of establishment."),
+      givesSlips: z
+        .boolean()
+        .describe(
+          "False where every source of people keeps their passwords, so that the console proposes no slips.",
+        ),
       holdsMoney: z
         .boolean()
         .describe(

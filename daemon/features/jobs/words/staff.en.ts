@@ -64,7 +64,10 @@ export const staff = {
   "staff.watermark-options": "This document needs a watermark, which its settings prevent here.",
   "staff.watermark-raw-queue": "This document needs a watermark, and its queue can't add one.",
   "staff.watermark-unavailable": "This document needs a watermark, and this box can't add one.",
-  "admin.job.ahead": { one: "It waits behind {n} other document.", other: "It waits behind {n} other documents." },
+  "admin.job.ahead": {
+    one: "It waits behind {n} other document.",
+    other: "It waits behind {n} other documents.",
+  },
   "admin.job.busy": "The printer is busy.",
   "admin.job.in-line": "queued",
   "admin.job.approval": "awaits approval",

@@ -44,7 +44,8 @@ export const staff: Translation<typeof english> = {
   "staff.printer-not-compatible.any": "Cette imprimante ne peut pas imprimer ce document.",
   "staff.printer-not-compatible.no-queue": "Cette imprimante n'est dans aucune file.",
   "staff.printer-not-compatible.option": "Cette imprimante ne propose pas cette option : {option}.",
-  "staff.printer-not-compatible.option-other": "Cette imprimante ne propose pas cette option : {option}. {other} le peut.",
+  "staff.printer-not-compatible.option-other":
+    "Cette imprimante ne propose pas cette option : {option}. {other} le peut.",
   "staff.purse-not-allowed.any": "Le payeur choisi ne peut pas payer ce document.",
   "staff.purse-not-allowed.unknown": "Le compte « {account} » est inconnu, ou réservé à d'autres.",
   "staff.queue-closed.any": "La file est fermée.",
@@ -66,7 +67,10 @@ export const staff: Translation<typeof english> = {
   "staff.watermark-options": "Ce document exige un filigrane, impossible ici avec ses options.",
   "staff.watermark-raw-queue": "Ce document exige un filigrane, que sa file ne sait pas ajouter.",
   "staff.watermark-unavailable": "Ce document exige un filigrane, que ce boîtier ne sait pas ajouter.",
-  "admin.job.ahead": { one: "Elle attend derrière {n} autre document.", other: "Elle attend derrière {n} autres documents." },
+  "admin.job.ahead": {
+    one: "Elle attend derrière {n} autre document.",
+    other: "Elle attend derrière {n} autres documents.",
+  },
   "admin.job.busy": "L'imprimante est occupée.",
   "admin.job.in-line": "en file",
   "admin.job.approval": "accord attendu",

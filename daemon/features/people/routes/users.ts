@@ -98,6 +98,11 @@ export const userView = z
     code: z.boolean(),
     pin: z.boolean(),
     password: z.boolean(),
+    passwordSource: z
+      .string()
+      .exactOptional()
+      .describe("The title of the directory or service that keeps their password."),
+    patron: optionalFlag.describe("Set if they sign in with their library card's PIN."),
     slipEndsAt: time
       .exactOptional()
       .describe("Set while the password is that of an unused slip or link: when that ends, or has ended."),
@@ -144,6 +149,7 @@ const matchedUser = z.object({
   login: z.string(),
   name: z.string(),
   debt: moneyOut.exactOptional(),
+  passwordSource: userView.shape.passwordSource,
 });
 export type MatchedUser = z.output<typeof matchedUser>;
 

@@ -5,10 +5,10 @@ import { patronOf } from "#domain/people/patron.ts";
 import { splitName } from "#domain/people/person-names.ts";
 import { findSlipObstacle, type SlipReplaces } from "#domain/people/slip.ts";
 import type { User } from "#domain/people/user.ts";
-import { keepsPasswords } from "#domain/people/user-source.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { type Language, say } from "#words/index.ts";
+import { findPasswordSource } from "../password-source.ts";
 import type { SkippedSlip, SlipOrder, SlipPreview } from "../routes/slips.ts";
 
 /** Keeps a request within the time that clients wait. The same request again serves the rest. */
@@ -51,11 +51,7 @@ export async function planSlips(
       continue;
     }
     const replaces = reset.has(login) ? "password" : order.again ? "slip" : "nothing";
-    const hasDirectory =
-      patronOf(user) !== undefined ||
-      (user.sources ?? []).some(({ name }) =>
-        keepsPasswords(accounting.query({ name: "source", source: name })),
-      );
+    const hasDirectory = patronOf(user) !== undefined || findPasswordSource(core, user) !== undefined;
     const codeCutoff = accounting.query({ name: "slip-code-cutoff" });
     const why = findSlipObstacle(user, { hasDirectory, byMail, replaces, now: clock.now(), codeCutoff });
     if (why) skip(user, why);

@@ -133,6 +133,12 @@ export const units = {
   "admin.card.end": "Valid until (optional)",
   "admin.card.end.hint": "For a card you lend.",
   "admin.card.removed": "This card no longer works for {name}.",
+  "admin.card.added": "The new card works.",
+  "admin.card.replace": { one: "Replace the card", other: "Replace the cards" },
+  "admin.card.replaced": {
+    one: "The new card works. The old one is blocked.",
+    other: "The new card works. The old ones are blocked.",
+  },
   "admin.card.remove": "Remove the card ending in {ends}",
   "admin.card.remove.unnamed": "Remove this card",
 

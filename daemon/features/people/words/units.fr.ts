@@ -142,6 +142,12 @@ export const units: Translation<typeof english> = {
   "admin.card.end": "Valable jusqu'au (facultatif)",
   "admin.card.end.hint": "Pour une carte que vous prêtez.",
   "admin.card.removed": "Cette carte ne marche plus pour {name}.",
+  "admin.card.added": "La nouvelle carte fonctionne.",
+  "admin.card.replace": { one: "Remplacer la carte", other: "Remplacer les cartes" },
+  "admin.card.replaced": {
+    one: "La nouvelle carte fonctionne. L'ancienne est bloquée.",
+    other: "La nouvelle carte fonctionne. Les anciennes sont bloquées.",
+  },
   "admin.card.remove": "Retirer la carte qui finit par {ends}",
   "admin.card.remove.unnamed": "Retirer cette carte",
 

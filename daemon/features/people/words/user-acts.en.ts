@@ -55,6 +55,7 @@ export const userActs = {
   "suspension.grounds.hint": "Shown on their page, and on the screen at the printer.",
   "suspension.last-day": "Last day of the suspension",
   "suspension.last-day.hint": "Leave empty to suspend until you lift it.",
+  "suspension.week": "One week",
   "suspension.since": "Start of the suspension",
   "suspension.until": "Suspended up to and including {day}",
   "suspension.open": "Suspended until further notice",

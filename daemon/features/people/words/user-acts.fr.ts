@@ -66,6 +66,7 @@ export const userActs: Translation<typeof english> = {
   "suspension.grounds.hint": "Affiché sur sa page, et à l'écran de l'imprimante.",
   "suspension.last-day": "Dernier jour de la suspension",
   "suspension.last-day.hint": "Vide : jusqu'à ce que vous la leviez.",
+  "suspension.week": "Une semaine",
   "suspension.since": "Début de la suspension",
   "suspension.until": "Compte suspendu jusqu'au {day} inclus",
   "suspension.open": "Compte suspendu jusqu'à nouvel ordre",

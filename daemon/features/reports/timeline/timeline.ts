@@ -153,7 +153,9 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
 }
 
 const describeShortfall = ({ currency }: Core, language: Language, amount: number): string =>
-  say(language, "staff.account-limit-reached.missing", { missing: formatMoney(language, amount as Money, currency) });
+  say(language, "staff.account-limit-reached.missing", {
+    missing: formatMoney(language, amount as Money, currency),
+  });
 
 function buildLedgerEntry(
   context: ReportsContext,

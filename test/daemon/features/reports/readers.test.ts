@@ -127,3 +127,24 @@ test("poppler reads the title, the columns and the names of each PDF report", {
       assert.ok(stdout.includes(text), `${table.title}: ${text} in ${stdout.slice(0, 400)}`);
   }
 });
+
+test("the chart of savings ranks the lines by what they saved, and leaves out those that saved nothing", {
+  skip: needs("pdftoppm"),
+}, async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-pdf-"));
+  t.after(() => rm(directory, { recursive: true, force: true }));
+  const table = tables[jobReports.indexOf("savings")] ?? assert.fail();
+  const rows = Object.entries({ busy: 0, modest: 10_000, thrifty: 90_000 }).map(([name, saved]) => ({
+    key: name,
+    name,
+    values: table.total.values.map((_, at) => (table.bars.includes(at) ? saved : 0)),
+  }));
+  const file = join(directory, "savings.pdf");
+  await writeFile(file, await fileOf({ ...table, rows }, "pdf"));
+  const { stdout } = await run("pdftotext", ["-layout", file, "-"]);
+  const [chart, sheet] = [
+    ["thrifty", "modest"],
+    ["busy", "modest", "thrifty"],
+  ];
+  assert.deepEqual(stdout.match(/busy|modest|thrifty/g), [...chart, ...sheet]);
+});

@@ -98,19 +98,19 @@ test("the overview of groups' printing limits details only the groups searched f
   const read = async (query: string) =>
     (await must(it.socket, `GET /limits/overview?${query}`)) as unknown as OverviewView;
   const listNames = async (query: string) => (await read(query)).cards.map(({ name }) => name);
-  assert.deepEqual(await listNames("limit=1&include=Choir"), ["art", "choir", "*"]);
+  assert.deepEqual(await listNames("limit=1&include=Choir"), ["band", "choir", "*"]);
   assert.deepEqual(await listNames("search=AND"), ["band", "*"]);
   assert.deepEqual(await listNames("warned=true&limit=1"), ["band", "*"]);
   const whole = await read("");
   assert.equal(whole.outline, undefined);
   const { cards, outline } = await read("limit=0&include=choir");
-  assert.deepEqual(cards, whole.cards.slice(2));
+  assert.deepEqual(cards, [whole.cards[1], whole.cards[3]]);
   assert.deepEqual([outline?.groups.length, outline?.found, outline?.warned], [4, 3, 2]);
   assert.deepEqual(
     outline?.groups.map(({ payer, prepays }) => [payer, prepays]),
     whole.cards.map(({ payer, prepays }) => [payer, prepays]),
   );
-  assert.deepEqual([outline?.groups[0]?.payer?.pays, outline?.groups[0]?.prepays], ["credit", true]);
+  assert.deepEqual([outline?.groups[2]?.payer?.pays, outline?.groups[2]?.prepays], ["credit", true]);
   assert.deepEqual(outline?.disputes, [{ group: "choir", function: "print" }]);
 });
 

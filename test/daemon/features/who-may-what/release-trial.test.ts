@@ -38,7 +38,7 @@ test("a dry run of printing a job explains a refusal, suggests alternatives and 
     "passed Ses groupes: 6e et club.",
     "passed L'imprimante: « hall » est toujours ouverte.",
     "passed Les règles: Aucune règle ne s'applique.",
-    "refused Interdit: Impression couleur : jamais pour « 6e ». Cela l'emporte sur « club ».",
+    "refused Droits: Impression couleur : jamais pour « 6e ». Cela l'emporte sur « club ».",
   ]);
   assert.deepEqual(
     color.ways[0]?.steps.map(({ code }) => code),

@@ -75,11 +75,11 @@ test("the group overview shows each group once under its first parent, and the a
       people,
     ]),
     [
-      ["constructor", 0, 0],
       ["Élèves", 0, 67],
       ["6e", 1, 54],
-      ["10e", 1, 0],
       ["Club", 1, 18],
+      ["10e", 1, 0],
+      ["constructor", 0, 0],
       ["*", 0, 70],
     ],
   );

@@ -79,17 +79,21 @@ function AddCardForm({ login, cards, close }: AddCardProps) {
   const [choice, setChoice] = useState<boolean>();
   // A card on loan stands in for one that was only left at home.
   const keepsOld = choice ?? endsAt !== 0;
+  const replaces = cards > 0 && !keepsOld;
   const add = useApiAction(
     "POST /api/v1/users/{login}/cards",
     {
       params: { login },
       body: {
         number,
-        replace: cards > 0 && !keepsOld,
+        replace: replaces,
         ...(endsAt === 0 ? {} : { endsAt }),
       },
     },
-    close,
+    {
+      onSuccess: close,
+      toast: () => (replaces ? say("admin.card.replaced", { n: cards }) : say("admin.card.added")),
+    },
   );
   const isReady = number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
@@ -111,7 +115,11 @@ function AddCardForm({ login, cards, close }: AddCardProps) {
           change={setChoice}
         />
       )}
-      <FormFoot label={say("admin.secrets.card.give")} size="xs" row={{ gap: "xs" }}>
+      <FormFoot
+        label={replaces ? say("admin.card.replace", { n: cards }) : say("admin.secrets.card.give")}
+        size="xs"
+        row={{ gap: "xs" }}
+      >
         <Button variant="subtle" size="xs" onClick={close}>
           {say("page.close")}
         </Button>

@@ -24,6 +24,7 @@ import { Hint } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { releaseModes } from "#words/choices.ts";
 import { fieldOf, freeTextFields, personFields, settingFields } from "#words/person-fields.ts";
+import { BudgetsFact } from "./account-budgets.tsx";
 import { AccountDelegations } from "./account-delegations.tsx";
 import { RolesFact } from "./account-roles.tsx";
 import { AccountTaughtNames } from "./account-taught-names.tsx";
@@ -106,6 +107,7 @@ export function AccountProfile({ user }: Props) {
         <ExpiryFact user={user} />
         <RolesFact user={user} />
         <EditableFact name={say("admin.account.kind")} value={kind} />
+        <BudgetsFact user={user} />
       </Facts>
     </Section>
   );

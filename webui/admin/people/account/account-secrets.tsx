@@ -12,7 +12,7 @@ import { useAction, useToast } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { PasswordField, TextField } from "#shared/forms/form.tsx";
-import { useWords, useZone } from "#shared/languages/words.tsx";
+import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf, minLengthOf, newPasswordProps } from "#shared/limits.ts";
 import { formatLastWholeDay } from "#words/format.ts";
@@ -24,7 +24,9 @@ interface Props {
 
 export function AccountSecrets({ user }: Props) {
   const { say } = useWords();
-  const getsSlip = usePermissions()("people.change") && user.roles.length === 0 && !user.guest;
+  const hasOwnPassword = user.passwordSource === undefined && !user.patron;
+  const getsSlip =
+    usePermissions()("people.change") && hasOwnPassword && user.roles.length === 0 && !user.guest;
   return (
     <Section
       isBare
@@ -33,7 +35,7 @@ export function AccountSecrets({ user }: Props) {
     >
       <Allowed to="people.change">
         <UserLocks login={user.login} />
-        {user.roles.length > 0 && <Hint>{say("slips.none-with-role")}</Hint>}
+        {hasOwnPassword && user.roles.length > 0 && <Hint>{say("slips.none-with-role")}</Hint>}
       </Allowed>
       <Facts>
         <CardsFact user={user} />
@@ -74,11 +76,23 @@ function saveSecret(login: string, kind: SecretKind, secret: string): Promise<un
   return callApi("PUT /api/v1/users/{login}/password", { params, body: { password: secret } });
 }
 
+/** Says who keeps a password, if the box has none. */
+function describeKeptPassword(
+  say: Words["say"],
+  { password, passwordSource: source, patron }: UserView,
+): string | undefined {
+  if (password) return undefined;
+  if (patron) return say("person.secret.patron");
+  return source && say("person.secret.source", { source });
+}
+
 function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
   const { say } = useWords();
   const showToast = useToast();
   const slipEnd = kind === "password" ? user.slipEndsAt : undefined;
-  const state = say(user[kind] ? "person.secret.set" : "person.secret.unset");
+  const state =
+    (kind === "password" && describeKeptPassword(say, user)) ||
+    say(user[kind] ? "person.secret.set" : "person.secret.unset");
   return (
     <ValueFact<string>
       label={say(`person.secret.${kind}`)}
