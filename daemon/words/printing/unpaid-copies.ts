@@ -1,6 +1,6 @@
 // Tells an operator why a job awaits review and, for copies that are nobody's, in whose session they came out.
 import { reviewSentence } from "../reasons.ts";
-import { fill, type Language } from "../say.ts";
+import { fill, isKey, type Language } from "../say.ts";
 
 interface ReviewedJob {
   readonly review?: string;
@@ -10,7 +10,8 @@ interface ReviewedJob {
 /** An unknown reason is shown as it is. */
 export function explainReview(language: Language, { review, signedIn }: ReviewedJob): string | undefined {
   if (review === undefined) return undefined;
-  const reason = reviewSentence(language, review) ?? review;
+  const own = `staff.review.${review}`;
+  const reason = isKey(own) ? fill(language, own, {}) : (reviewSentence(language, review) ?? review);
   if (!signedIn) return reason;
   const { name } = signedIn;
   return review === "copied-unconfirmed" || review === "copied-after-session" || review === "copied-denied"

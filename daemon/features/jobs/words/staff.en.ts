@@ -17,6 +17,8 @@ export const staff = {
   "staff.box-cut-off.any": "This box is cut off from the others.",
   "staff.budget-reached": "The budget is used up.",
   "staff.budget-reached.any": "The budget of “{name}” can't pay for this.",
+  "staff.budget-reached.share-payer": "Over the member's share of “{payer}”: {left} left of {share}.",
+  "staff.budget-reached.payer": "The budget of “{payer}” can't pay for this.",
   "staff.budget-reached.share": "Over the member's share of “{name}”: {left} left of {share}.",
   "staff.budget-reached.share-credit": "Over the member's share of “{name}”: {left} left of {share}.",
   "staff.budget-stopped.term-credit": "{term}",
@@ -64,6 +66,9 @@ export const staff = {
   "staff.watermark-options": "This document needs a watermark, which its settings prevent here.",
   "staff.watermark-raw-queue": "This document needs a watermark, and its queue can't add one.",
   "staff.watermark-unavailable": "This document needs a watermark, and this box can't add one.",
+  "staff.review.never-confirmed": "The printer didn't confirm the end.[[ Only the pages it counted were charged.]]",
+  "staff.review.printer-lost": "Contact with the printer was lost.[[ Nothing was charged.]]",
+  "staff.review.stopped-without-count": "The printer stopped without counting.[[ Nothing was charged.]]",
   "admin.job.ahead": {
     one: "It waits behind {n} other document.",
     other: "It waits behind {n} other documents.",

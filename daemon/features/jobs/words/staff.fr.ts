@@ -19,6 +19,8 @@ export const staff: Translation<typeof english> = {
   "staff.box-cut-off.any": "Ce boîtier est coupé des autres.",
   "staff.budget-reached": "Le budget est épuisé.",
   "staff.budget-reached.any": "Le budget de « {name} » ne suffit pas.",
+  "staff.budget-reached.share-payer": "Sa part de « {payer} » ne suffit pas : il reste {left} sur {share}.",
+  "staff.budget-reached.payer": "Le budget de « {payer} » ne suffit pas.",
   "staff.budget-reached.share": "Sa part de « {name} » ne suffit pas : il reste {left} sur {share}.",
   "staff.budget-reached.share-credit": "Sa part de « {name} » ne suffit pas : il reste {left} sur {share}.",
   "staff.budget-stopped.term-credit": "{term}",
@@ -67,6 +69,9 @@ export const staff: Translation<typeof english> = {
   "staff.watermark-options": "Ce document exige un filigrane, impossible ici avec ses options.",
   "staff.watermark-raw-queue": "Ce document exige un filigrane, que sa file ne sait pas ajouter.",
   "staff.watermark-unavailable": "Ce document exige un filigrane, que ce boîtier ne sait pas ajouter.",
+  "staff.review.never-confirmed": "L'imprimante n'a pas confirmé la fin.[[ Seules les pages comptées ont été débitées.]]",
+  "staff.review.printer-lost": "Contact perdu avec l'imprimante.[[ Rien n'a été débité.]]",
+  "staff.review.stopped-without-count": "L'imprimante s'est arrêtée sans compter.[[ Rien n'a été débité.]]",
   "admin.job.ahead": {
     one: "Elle attend derrière {n} autre document.",
     other: "Elle attend derrière {n} autres documents.",

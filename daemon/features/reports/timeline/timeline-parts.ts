@@ -12,7 +12,8 @@ import { describeDoubt } from "#features/jobs/index.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
-import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
+import { explainReview } from "#words/printing/unpaid-copies.ts";
+import { stopReasonsSentence } from "#words/reasons.ts";
 
 type Part = NonNullable<TimelineEntry["parts"]>[number];
 
@@ -69,7 +70,7 @@ export function describePart(
 
 /** Says what was in doubt about a print's pages, unless its printer has reported more since. */
 export const explainDoubt = (core: Core, row: JobRow, language: Language): string | undefined =>
-  row.review && (describeDoubt(core, row, language).sentence ?? reviewSentence(language, row.review));
+  row.review && (describeDoubt(core, row, language).sentence ?? explainReview(language, { review: row.review }));
 
 /** Says what was refunded of a job: its money, or else the pages that went back to a quota. */
 export function describeRefund(
