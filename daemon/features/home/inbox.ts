@@ -5,6 +5,7 @@
 import { isAwaitingApproval } from "#domain/access/approval.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
+import type { JobId } from "#domain/ids.ts";
 import { isMixed } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
 import { describeOpenCharge } from "#features/credit/index.ts";
@@ -160,7 +161,7 @@ const listRefunds = (context: HomeContext): Tasks =>
       const name = person.name || person.login;
       const charge = pages < printed && describeOpenCharge(context, request);
       const color = charge && isMixed(charge) && ({ asksColor: true } as const);
-      const title = defined({ title: context.books.endedJob(request.job)?.title || undefined });
+      const title = defined({ title: context.books.endedJob(request.job as JobId)?.title || undefined });
       return [{ kind: "refund", reservation, name, ...title, pages, amount, reason, at, ...color }];
     });
 

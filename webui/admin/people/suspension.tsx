@@ -12,7 +12,8 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { addDays, dateAt } from "#words/calendar.ts";
+import { formatLocalTime } from "#shared/time-zone.ts";
+import { addDays } from "#words/calendar.ts";
 import { formatIsoDay } from "#words/format.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -48,7 +49,7 @@ export function SuspensionFields({ reason, lastDay }: Readonly<Record<"reason" |
         variant="default"
         size="xs"
         mr="auto"
-        onClick={() => lastDay.change(addDays(dateAt(Date.now(), zone), 6))}
+        onClick={() => lastDay.change(addDays(formatLocalTime(zone, Date.now()).slice(0, 10), 6))}
       >
         {say("suspension.week")}
       </Button>
