@@ -36,11 +36,11 @@ import { findSettingLink } from "./parts/settings/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
 import {
   activityPages,
+  departmentPages,
+  groupListPages,
   peoplePages,
   peopleRecords,
   sitePages,
-  departmentPages,
-  groupListPages,
   visitorPages,
 } from "./people/pages.tsx";
 import { orderRecords, printRoomPages } from "./print-room/pages.tsx";

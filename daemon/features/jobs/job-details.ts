@@ -26,7 +26,7 @@ export async function describeJob(
   if (job && !("number" in ref && job.id !== resolveJobId(context, ref))) {
     const places =
       isHeld(job) && job.document?.facts
-        ? printersForJob(context, job, language, context.printers.conditions())
+        ? printersForJob(context, job, language, context.printers.conditions(), undefined, "staff")
         : undefined;
     return { ...buildJobView(context, job, language, { printer }), ...defined({ places, order: job.order }) };
   }

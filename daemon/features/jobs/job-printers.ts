@@ -24,6 +24,7 @@ import { formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { differenceSentences, reflowSentences } from "#words/printing/size-change.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { type Reader, refusalSentenceFor, staffObstacleSentences } from "#words/problems/staff-sentence.ts";
 import { describeColorElsewhere, lacksColorRight } from "./color-elsewhere.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 
@@ -38,6 +39,7 @@ export function printersForJob(
   language: Language,
   conditions: readonly PrinterCondition[],
   printers = core.accounting.query({ name: "job-printers", job: job.id }),
+  reader: Reader = "owner",
 ): JobPlace[] {
   const [explanations = []] = core.accounting.query({
     name: "explain-releases",
@@ -67,16 +69,20 @@ export function printersForJob(
       const explanation = explanations[n] as Explanation;
       const quote = quotes[n] as Quote | Refusal;
       const state = states.get(printer) ?? "unknown";
-      const obstacles = toObstaclesField(core, explanation.obstacles, language).obstacles?.map((each) =>
-        each.isColor && colorAdvice ? { ...each, sentence: colorAdvice } : each,
-      );
+      const obstacles = toObstaclesField(
+        core,
+        explanation.obstacles,
+        language,
+        reader === "staff" ? staffObstacleSentences : undefined,
+      ).obstacles?.map((each) => (each.isColor && colorAdvice ? { ...each, sentence: colorAdvice } : each));
       const named = { printer, ...printerTitleOf(core, printer), ...defined({ obstacles }) };
       return isRefusal(quote)
         ? {
             ...named,
             state,
             sentence:
-              (lacksColorRight(quote) && colorAdvice) || refusalSentence(language, quote, core.currency),
+              (lacksColorRight(quote) && colorAdvice) ||
+              refusalSentenceFor[reader](language, quote, core.currency),
             ...monochromePriceOf(core, job, printer, quote),
             ...(lacksPrintRight(quote) ? { forbidden: true as const } : {}),
           }
@@ -88,7 +94,7 @@ export function printersForJob(
             ...toEffectField(quote),
             ...defined({ asksSize: quote.asksSize }),
             ...defined({ purse: quote.purse, missing: computeMissingCredit([quote], explanation) }),
-            ...describeShortage(core, certainRefusalOf(explanation), language),
+            ...describeShortage(core, certainRefusalOf(explanation), language, reader),
             ...describeOmissions(core, job, printer, quote, language),
             ...describeRuleEffects(core, job, printer, quote, findAllowedQuote),
             ...(quote.ruled?.approvers ? describeApproval(core, job, printer, language) : {}),
@@ -201,12 +207,13 @@ function describeShortage(
   { currency, zone }: Core,
   refusal: Refusal | undefined,
   language: Language,
+  reader: Reader,
 ): Pick<JobPlace, "lacks"> {
   if (!refusal) return {};
   const missing = missingCreditOf(refusal);
   const sentence =
-    missing !== undefined && refusal.with?.here === undefined
+    reader === "owner" && missing !== undefined && refusal.with?.here === undefined
       ? say(language, "portal.missing", { missing: formatMoney(language, missing, currency) })
-      : refusalSentence(language, refusal, currency, zone);
+      : refusalSentenceFor[reader](language, refusal, currency, zone);
   return { lacks: { code: refusal.refused, sentence } };
 }

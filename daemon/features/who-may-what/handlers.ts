@@ -13,6 +13,7 @@ import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
 import { toObstaclesField } from "#http/schemas/obstacle-views.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { staffObstacleSentences } from "#words/problems/staff-sentence.ts";
 import { listBudgets, readOutlooks } from "./budget-list.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";
 import { allocate, convertQuota, listUnbudgeted, saveBudget, showBudget } from "./budget-setup.ts";
@@ -203,6 +204,7 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
           core,
           core.accounting.query({ name: "page-obstacles", user: member.id }),
           language,
+          staffObstacleSentences,
         ),
         rules: listRulesOfPerson(core, member, language),
       };

@@ -26,9 +26,10 @@ export function toObstaclesField(
   { currency, zone }: { readonly currency: string; readonly zone: string },
   obstacles: readonly Refusal[] | undefined,
   language: Language,
+  write = obstacleSentences,
 ): { obstacles?: ObstacleView[] } {
   if (!obstacles?.length) return {};
-  const sentences = obstacleSentences(language, obstacles, currency, zone);
+  const sentences = write(language, obstacles, currency, zone);
   return {
     obstacles: obstacles.map((each, n) => ({
       code: each.refused,

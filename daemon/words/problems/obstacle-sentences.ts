@@ -5,6 +5,9 @@ import { formatMoney } from "../format.ts";
 import { type Language, say } from "../say.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 
+export const isPayingEnough = (obstacles: readonly Refusal[]): boolean =>
+  obstacles.every((each) => isQuestion(each) || missingCreditOf(each) !== undefined);
+
 /** Takes the `obstacles` of an explanation. Missing credit that is not the only refusal is told as a later step. */
 export function obstacleSentences(
   language: Language,
@@ -12,10 +15,10 @@ export function obstacleSentences(
   currency: string,
   zone?: string,
 ): string[] {
-  const isPayingEnough = obstacles.every((each) => isQuestion(each) || missingCreditOf(each) !== undefined);
   return obstacles.map((obstacle) => {
     const missing = missingCreditOf(obstacle);
-    if (missing === undefined || isPayingEnough) return refusalSentence(language, obstacle, currency, zone);
+    if (missing === undefined || isPayingEnough(obstacles))
+      return refusalSentence(language, obstacle, currency, zone);
     const key = obstacle.with?.ifBlack ? "way.credit-later.black" : "way.credit-later";
     return say(language, key, { missing: formatMoney(language, missing, currency) });
   });

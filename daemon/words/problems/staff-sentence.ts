@@ -1,7 +1,9 @@
 // Tells staff why somebody else's print is refused. A refusal's own sentence speaks to the owner, and advises them.
+import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { unprintedOutcome } from "../printing/print-end.ts";
 import { fill, isKey, type Language } from "../say.ts";
+import { isPayingEnough, type obstacleSentences } from "./obstacle-sentences.ts";
 import { chooseMessage, formatFacts, refusalSentence } from "./refusal-sentence.ts";
 
 /** Who reads about a job: its owner, or somebody in the console. */
@@ -26,3 +28,12 @@ export const refusalSentenceFor: Readonly<Record<Reader, typeof refusalSentence>
   owner: refusalSentence,
   staff: staffSentence,
 };
+
+/** Missing credit that is not the only obstacle is told as a later step. */
+export const staffObstacleSentences: typeof obstacleSentences = (language, obstacles, currency, zone) =>
+  obstacles.map((obstacle) => {
+    if (missingCreditOf(obstacle) === undefined || isPayingEnough(obstacles))
+      return staffSentence(language, obstacle, currency, zone);
+    const key = obstacle.with?.ifBlack ? "staff.credit-later.black" : "staff.credit-later";
+    return fill(language, key, formatFacts(language, obstacle, currency, zone));
+  });

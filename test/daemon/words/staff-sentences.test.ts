@@ -1,8 +1,8 @@
 // Tests that nothing which the console says of a job speaks to the job's owner.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { releaseRefusalCodes } from "#domain/jobs/release-refusals.ts";
 import { toUnprintedQuestion } from "#domain/jobs/job-question.ts";
+import { releaseRefusalCodes } from "#domain/jobs/release-refusals.ts";
 import type { Refusal, RefusalCode } from "#domain/refusal.ts";
 import { describePlaceToStaff } from "#features/jobs/job-view.ts";
 import { delaySentence } from "#words/printing/progress.ts";

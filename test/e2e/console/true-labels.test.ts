@@ -84,15 +84,15 @@ test(
   async () => {
     const { box } = await hall();
     await call("PUT sources/entra", { scim: {} });
-  const { token } = await box.quoin("sources", "scim", "entra", "--new-token");
-  await requestApi({ url: mainBoxOf(box).ready.http, token: String(token) }, "POST", "/scim/v2/Users", {
-    body: { userName: "dora", displayName: "Dora Blanc" },
-  });
-  await until("the account", async () => {
-    await box.quoin("sources", "run", "entra").catch(() => undefined);
-    return fetchUser(box, "dora").catch(() => undefined);
-  });
-  const { page } = await consoleOn("/admin/accounts/dora");
+    const { token } = await box.quoin("sources", "scim", "entra", "--new-token");
+    await requestApi({ url: mainBoxOf(box).ready.http, token: String(token) }, "POST", "/scim/v2/Users", {
+      body: { userName: "dora", displayName: "Dora Blanc" },
+    });
+    await until("the account", async () => {
+      await box.quoin("sources", "run", "entra").catch(() => undefined);
+      return fetchUser(box, "dora").catch(() => undefined);
+    });
+    const { page } = await consoleOn("/admin/accounts/dora");
     const slips = page.getByRole("button", { name: /fiche/i });
     await page.getByText("Celui de « entra »").waitFor();
     assert.equal(await slips.count(), 0);

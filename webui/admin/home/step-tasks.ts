@@ -27,15 +27,13 @@ export function addStepTasks(
   steps: readonly FirstStepView[],
 ): (TaskView | StepTask)[] {
   const pressing = tasks.filter((task) => !isAdvice(task));
-  const left = steps
-    .filter(isLeftToDo)
-    .map(
-      (each): StepTask => ({
-        ...each,
-        kind: "step",
-        isUrgent: pressing.some((task) => saysTheSame(task, each.step)),
-      }),
-    );
+  const left = steps.filter(isLeftToDo).map(
+    (each): StepTask => ({
+      ...each,
+      kind: "step",
+      isUrgent: pressing.some((task) => saysTheSame(task, each.step)),
+    }),
+  );
   const replace = (task: TaskView) => left.find(({ step }) => saysTheSame(task, step)) ?? task;
   return [...new Set([...pressing.map(replace), ...left, ...tasks.filter(isAdvice).map(replace)])];
 }

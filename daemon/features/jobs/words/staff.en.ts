@@ -66,7 +66,10 @@ export const staff = {
   "staff.watermark-options": "This document needs a watermark, which its settings prevent here.",
   "staff.watermark-raw-queue": "This document needs a watermark, and its queue can't add one.",
   "staff.watermark-unavailable": "This document needs a watermark, and this box can't add one.",
-  "staff.review.never-confirmed": "The printer didn't confirm the end.[[ Only the pages it counted were charged.]]",
+  "staff.credit-later": "{missing} of credit is also missing. Paying is not enough.",
+  "staff.credit-later.black": "In black, {missing} of credit is also missing. Paying is not enough.",
+  "staff.review.never-confirmed":
+    "The printer didn't confirm the end.[[ Only the pages it counted were charged.]]",
   "staff.review.printer-lost": "Contact with the printer was lost.[[ Nothing was charged.]]",
   "staff.review.stopped-without-count": "The printer stopped without counting.[[ Nothing was charged.]]",
   "admin.job.ahead": {

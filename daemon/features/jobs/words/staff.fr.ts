@@ -69,7 +69,10 @@ export const staff: Translation<typeof english> = {
   "staff.watermark-options": "Ce document exige un filigrane, impossible ici avec ses options.",
   "staff.watermark-raw-queue": "Ce document exige un filigrane, que sa file ne sait pas ajouter.",
   "staff.watermark-unavailable": "Ce document exige un filigrane, que ce boîtier ne sait pas ajouter.",
-  "staff.review.never-confirmed": "L'imprimante n'a pas confirmé la fin.[[ Seules les pages comptées ont été débitées.]]",
+  "staff.credit-later": "Il manque aussi {missing} de crédit. Payer ne suffira pas.",
+  "staff.credit-later.black": "En noir, il manque aussi {missing} de crédit. Payer ne suffira pas.",
+  "staff.review.never-confirmed":
+    "L'imprimante n'a pas confirmé la fin.[[ Seules les pages comptées ont été débitées.]]",
   "staff.review.printer-lost": "Contact perdu avec l'imprimante.[[ Rien n'a été débité.]]",
   "staff.review.stopped-without-count": "L'imprimante s'est arrêtée sans compter.[[ Rien n'a été débité.]]",
   "admin.job.ahead": {

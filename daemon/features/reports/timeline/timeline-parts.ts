@@ -70,7 +70,8 @@ export function describePart(
 
 /** Says what was in doubt about a print's pages, unless its printer has reported more since. */
 export const explainDoubt = (core: Core, row: JobRow, language: Language): string | undefined =>
-  row.review && (describeDoubt(core, row, language).sentence ?? explainReview(language, { review: row.review }));
+  row.review &&
+  (describeDoubt(core, row, language).sentence ?? explainReview(language, { review: row.review }));
 
 /** Says what was refunded of a job: its money, or else the pages that went back to a quota. */
 export function describeRefund(

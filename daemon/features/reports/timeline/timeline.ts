@@ -38,7 +38,7 @@ import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
-import { staffSentence } from "#words/problems/staff-sentence.ts";
+import { staffObstacleSentences, staffSentence } from "#words/problems/staff-sentence.ts";
 import { stopReasonsSentence } from "#words/reasons.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
 import type { ReportsContext } from "../service.ts";
@@ -137,7 +137,7 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
     ...entry,
     state,
     ...(why.length > 0 ? { why } : {}),
-    ...toObstaclesField(context, obstacles, language),
+    ...toObstaclesField(context, obstacles, language, staffObstacleSentences),
   };
   if (missing !== undefined)
     return { ...waiting, missing, sentence: describeShortfall(context, language, missing), remedy: "credit" };
