@@ -81,8 +81,6 @@ const reasons = {
   "watermark-unavailable": ofPrint,
 } satisfies { [Code in RefusalCode]?: Entry<RefusalFacts[Code]> };
 
-export const releaseRefusalCodes = Object.keys(reasons) as (keyof typeof reasons)[];
-
 export type ReleaseRefusal = Refusal<keyof typeof reasons | DocumentCode>;
 
 export const releaseRefusalCodes = Object.keys(reasons) as readonly (keyof typeof reasons)[];

@@ -33,6 +33,7 @@ const alsoPublic =
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
+  /^staff\.|^gift\.reason$/,
   /^(connection|step|trial|rule\.do)\.(?!black$)/,
   /^reason\.(calibration-|snmp-|test-page-|printer-needs-driver)/,
   /^approval\.(?!approve$)/,
