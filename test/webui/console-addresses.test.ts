@@ -22,14 +22,14 @@ interface Search {
   findPlaces(text: string, language: string, reachable: object): { readonly at: string }[];
 }
 
-test("the console has 25 tabs, of which a new place shows 16 to 18", async () => {
+test("the console has 26 tabs, of which a new place shows 16 to 19", async () => {
   const { tabs } = await loadConsolePages();
-  assert.equal(tabs.length, 25);
+  assert.equal(tabs.length, 26);
   const countShown = (topics: readonly TabTopic[]): number =>
     tabs.filter(({ topic, segments }) => (topic ? topics.includes(topic) : !segments[0]?.service)).length;
   assert.deepEqual(
     Object.fromEntries(placeKinds.map((kind) => [kind, countShown(placePresets[kind].tabs)])),
-    { school: 17, university: 18, library: 16, office: 16, shop: 16 },
+    { school: 18, university: 19, library: 16, office: 17, shop: 16 },
   );
 });
 
