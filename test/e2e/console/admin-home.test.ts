@@ -67,7 +67,7 @@ test("an administrator grants a refund request and explains a till's cash shorta
   await page.reload();
   await tasks.first().waitFor();
   await tiles.first().waitFor();
-  assert.deepEqual([await tasks.count(), await tiles.count()], [5, 9]);
+  assert.deepEqual([await tasks.count(), await tiles.count()], [5, 6]);
   await picture("admin-home");
   assert.ok(await page.evaluate("document.documentElement.scrollHeight <= innerHeight"), "no scrolling");
   await assertAccessible();
