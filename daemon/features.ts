@@ -1,7 +1,7 @@
 // The list of all features. Starts each feature with its dependencies, and combines their handlers into the
 // API. A feature may use only the features that are started before it here.
 
-import { RepeatedRequests } from "#http/repeated-requests.ts";
+import { RepeatedRequests } from "#http/admission/repeated-requests.ts";
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import { type Contract, contract } from "./contract.ts";
 import type { Core, StartupCore } from "./core.ts";

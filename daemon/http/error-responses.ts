@@ -15,7 +15,7 @@ import { faultHttpStatus, faultSentence } from "#words/problems/faults.ts";
 import { describeInvalidValue, refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import { fill, isKey } from "#words/say.ts";
-import { adviseOnFormat } from "./format-advice.ts";
+import { adviseOnFormat } from "./schemas/format-advice.ts";
 import { toObstaclesField } from "./schemas/obstacle-views.ts";
 import type { ObstacleView } from "./schemas/obstacles.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";

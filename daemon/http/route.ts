@@ -57,7 +57,7 @@ interface RouteSafeguards {
   /**
    * What happens if a request is sent twice. With `by-key`, the request needs an Idempotency-Key header and
    * is carried out only once per header value. Every route that moves money uses `by-key`. With `runs-again`,
-   * the header is optional, and only the box that got it remembers it, for some minutes (`repeated-requests.ts`).
+   * the header is optional, and only the box that got it remembers it, for some minutes (`admission/repeated-requests.ts`).
    */
   readonly repeat: "by-key" | "runs-again";
 }

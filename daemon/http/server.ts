@@ -41,7 +41,7 @@ import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
 import { toNamedProblem } from "./person-names.ts";
 import { noteRequest, recordRefusedRequests, watchRequest } from "./refused-requests.ts";
-import type { Success } from "./repeated-requests.ts";
+import type { Success } from "./admission/repeated-requests.ts";
 import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
 import { handleWithSafeguards } from "./safeguards.ts";

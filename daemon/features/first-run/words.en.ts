@@ -306,7 +306,7 @@ export const firstRun = {
   "first-run.how.queue": "On the establishment's own computers, add this printer.",
   "first-run.how.outside": "Can't be opened from outside? Set a public address.",
   "first-run.code": "Code to scan: {uri}",
-  "first-run.test.hint": "Three pages come out at {printer}.[[ They are charged, then refunded.]]",
+  "first-run.test.hint": "Three pages, one in colour, come out at {printer}.[[ You are charged, then refunded.]]",
   "first-run.test.charged":
     "Three pages come out at {printer}.[[ This box can't arrange their refund with a main box now, so you pay for them.]]",
   "first-run.test.needs": "The test needs a printer[[ and a price]].",

@@ -327,7 +327,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.how.queue": "Sur les ordinateurs de l'établissement, ajoutez cette imprimante.",
   "first-run.how.outside": "Elle ne s'ouvre pas depuis l'extérieur ? Donnez une adresse publique.",
   "first-run.code": "Code à scanner : {uri}",
-  "first-run.test.hint": "Trois pages sortent sur {printer}.[[ Elles sont débitées, puis remboursées.]]",
+  "first-run.test.hint": "Trois pages, dont une en couleur, sortent sur {printer}.[[ Elles vous sont débitées, puis remboursées.]]",
   "first-run.test.charged":
     "Trois pages sortent sur {printer}.[[ Ce boîtier ne peut pas convenir de leur remboursement avec un boîtier principal pour l'instant : vous les payez.]]",
   "first-run.test.needs": "Pour l'essai, il faut une imprimante[[ et un prix]].",

@@ -11,7 +11,7 @@ const daemonSources = [
   "daemon/terminals/**/*.ts",
   "daemon/features/terminals/panel/*.ts",
   "daemon/ipp/server/**/*.ts",
-  "daemon/http/{error-responses,format-advice}.ts",
+  "daemon/http/{error-responses,schemas/format-advice}.ts",
   "daemon/features/credit/{credit-breakdown-view,statement-view}.ts",
   "daemon/features/jobs/{color-elsewhere,job-printers,mail-answer,mail-print}.ts",
   "daemon/features/notifications/{mail-queue-sender,user-messages}.ts",

@@ -160,7 +160,7 @@ test("the form that adds a printer asks for the password of one that tells nothi
   await page.getByLabel("Mot de passe", { exact: true }).fill("secret");
   await picture("admin-printer-login");
   await add.click();
-  await page.getByText("Vérifiez que cette imprimante imprime").waitFor();
+  await page.getByText("Vérifiez comment cette imprimante compte").waitFor();
   const vault = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "vault" } });
   assert.deepEqual(vault.login, { user: "office" });
 });

@@ -76,7 +76,7 @@ async function setUpPrinting({ page, act, fill, press, see, show }: Hand, printe
   await fill("Nom ou adresse de l'imprimante", printer);
   await press("Chercher");
   await press("Ajouter cette imprimante");
-  await page.getByRole("group", { name: "Vérifiez que cette imprimante imprime" }).waitFor();
+  await page.getByRole("group", { name: "Quoin Fake Printer" }).waitFor();
   await press("Continuer");
   await see("Vos prix");
   await press("Continuer");

@@ -1,6 +1,6 @@
 // English texts for calibrating a printer, and for the habits that the box has learnt of it.
 export const calibration = {
-  "calibration.invite": "Check that this printer prints",
+  "calibration.invite": "Check how this printer counts",
   "calibration.invite.hint": "Stay beside it. A few test sheets come out, sixteen at most.",
   "calibration.running": "Printing the test pages. Three minutes at most.",
   "calibration.again": "Calibrate again",

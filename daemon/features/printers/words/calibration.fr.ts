@@ -3,7 +3,7 @@ import type { Translation } from "#words/shape.ts";
 import type { calibration as english } from "./calibration.en.ts";
 
 export const calibration: Translation<typeof english> = {
-  "calibration.invite": "Vérifiez que cette imprimante imprime",
+  "calibration.invite": "Vérifiez comment cette imprimante compte",
   "calibration.invite.hint": "Restez à côté. Quelques feuilles d'essai vont sortir, seize au plus.",
   "calibration.running": "Impression des pages d'essai. Trois minutes au plus.",
   "calibration.again": "Étalonner de nouveau",

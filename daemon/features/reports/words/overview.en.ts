@@ -74,7 +74,7 @@ export const overview = {
   "home.why.printer-certificate": "Accept it if the printer was replaced or reset.",
   "home.why.printer-never-asked": "Its paper sizes and options are unknown.",
   "home.why.printer-copies-unproven": "The box now makes its copies.",
-  "home.why.printer-uncalibrated": "Calibrating checks that it prints, and how it counts pages.",
+  "home.why.printer-uncalibrated": "Pages are counted already. Calibrating helps after a jam.",
   "home.why.reviews": "For these prints or copies, the count or the payer is in doubt.",
   "home.why.spool-full": "At 100%, new documents are refused.",
   "home.why.no-tls": "Secure the connection to protect them.",

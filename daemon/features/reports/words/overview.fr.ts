@@ -87,7 +87,7 @@ export const overview: Translation<typeof english> = {
   "home.why.printer-certificate": "Acceptez-le si l'imprimante a été remplacée ou réinitialisée.",
   "home.why.printer-never-asked": "Ses formats et ses options sont inconnus.",
   "home.why.printer-copies-unproven": "Le boîtier produit désormais ses exemplaires.",
-  "home.why.printer-uncalibrated": "L'étalonnage vérifie qu'elle imprime, et comment elle compte.",
+  "home.why.printer-uncalibrated": "Les pages sont déjà comptées. L'étalonnage sert après un bourrage.",
   "home.why.reviews": "Pour ces impressions ou copies, le compte ou le payeur est incertain.",
   "home.why.spool-full": "À 100 %, les nouveaux documents sont refusés.",
   "home.why.no-tls": "Sécurisez la connexion pour les protéger.",
