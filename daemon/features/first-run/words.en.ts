@@ -60,7 +60,7 @@ export const firstRun = {
     "Optional: a card reader or a tablet, where people collect their documents at the printer.",
   "first-run.terminal.ready": "Your terminal is ready",
   "first-run.terminal.place": "It stands beside the printer {printer}.",
-  "first-run.terminal.without": "Without a terminal, people print from their own page.",
+  "first-run.terminal.without": "Without a terminal, people print from the portal, in their browser.",
   "first-run.terminal.others": "Add other terminals under Devices.",
   "first-run.terminal.untried": "Without this test, copies aren't [[charged|counted]].",
   "first-run.part.ready": "Ready",
@@ -69,7 +69,7 @@ export const firstRun = {
   "first-run.reader.none": "None",
   "first-run.reader.plug": "Plug it into the box",
   "first-run.reader.plug.hint":
-    "It will appear here. Without a reader, people type a code, which they get on their own page.",
+    "It will appear here. Without a reader, people type a code, which they get in the portal.",
   "first-run.reader.unknown": "Already plugged in? Try it",
   "first-run.reader.plugged": "Connected",
   "first-run.reader.show": "Show a card",
@@ -103,8 +103,8 @@ export const firstRun = {
   "first-run.test.show": "The test is waiting. Show your card at the reader beside {printer}.",
   "first-run.test.type": "The test is waiting. Type your code on the screen beside {printer}.",
   "first-run.test.code": "Your code is {code}. Write it down: you won't see it again.",
-  "first-run.ready.code": "People print from their own page, or at the screen with their code.",
-  "first-run.ready.page": "After that, people send and print their documents from their own page.",
+  "first-run.ready.code": "People print from the portal, or at the screen with their code.",
+  "first-run.ready.page": "After that, people send and print their documents from the portal.",
   "first-run.line.printers": "They may use {printers}.",
   "first-run.printers.all": "every printer",
   "first-run.printers.but": "every printer except {printers}",
@@ -154,7 +154,7 @@ export const firstRun = {
   "first-run.color-ban.classes": "forbidden to some groups",
   "first-run.nobody": "Nobody yet.",
   "first-run.nobody.add": "Go back to people",
-  "first-run.empty": "Add its members later, under People, to the group “{group}”.",
+  "first-run.empty": "Add its members later to the group “{group}”.",
   "first-run.budgets.pupils": "Shared budgets for the year",
   "first-run.budgets.staff": "What staff may spend on printing. Nothing to pay.",
   "first-run.pay-first":
@@ -306,7 +306,8 @@ export const firstRun = {
   "first-run.how.queue": "On the establishment's own computers, add this printer.",
   "first-run.how.outside": "Can't be opened from outside? Set a public address.",
   "first-run.code": "Code to scan: {uri}",
-  "first-run.test.hint": "Three pages, one in colour, come out at {printer}.[[ You are charged, then refunded.]]",
+  "first-run.test.hint":
+    "Three pages, one in colour, come out at {printer}.[[ You are charged, then refunded.]]",
   "first-run.test.charged":
     "Three pages come out at {printer}.[[ This box can't arrange their refund with a main box now, so you pay for them.]]",
   "first-run.test.needs": "The test needs a printer[[ and a price]].",

@@ -62,7 +62,7 @@ export const firstRun: Translation<typeof english> = {
     "Facultatif : un lecteur de cartes ou une tablette, pour retirer ses documents à l'imprimante.",
   "first-run.terminal.ready": "Votre terminal est prêt",
   "first-run.terminal.place": "Il est placé à côté de l'imprimante {printer}.",
-  "first-run.terminal.without": "Sans terminal, chacun lance l'impression depuis sa page.",
+  "first-run.terminal.without": "Sans terminal, chacun imprime depuis le portail, dans son navigateur.",
   "first-run.terminal.others": "Les autres terminaux s'ajoutent dans Appareils.",
   "first-run.terminal.untried": "Sans cet essai, les copies ne sont pas [[débitées|comptées]].",
   "first-run.part.ready": "Prêt",
@@ -71,7 +71,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.reader.none": "Aucun",
   "first-run.reader.plug": "Branchez-le sur le boîtier",
   "first-run.reader.plug.hint":
-    "Il apparaîtra ici. Sans lecteur, chacun tape à l'écran le code qu'il trouve sur sa page.",
+    "Il apparaîtra ici. Sans lecteur, chacun tape à l'écran le code qu'il trouve sur le portail.",
   "first-run.reader.unknown": "Déjà branché ? L'essayer",
   "first-run.reader.plugged": "Connecté",
   "first-run.reader.show": "Présentez une carte",
@@ -107,8 +107,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.test.show": "L'essai vous attend. Présentez votre carte au lecteur de l'imprimante {printer}.",
   "first-run.test.type": "L'essai vous attend. Tapez votre code à l'écran de l'imprimante {printer}.",
   "first-run.test.code": "Votre code est {code}. Notez-le, il ne s'affichera plus.",
-  "first-run.ready.code": "Chacun lance l'impression depuis sa page, ou à l'écran avec son code.",
-  "first-run.ready.page": "Ensuite, chacun envoie et imprime ses documents depuis sa page.",
+  "first-run.ready.code": "Chacun imprime depuis le portail, ou à l'écran avec son code.",
+  "first-run.ready.page": "Ensuite, chacun envoie et imprime ses documents depuis le portail.",
   "first-run.line.printers": "Ils ont accès {printers}.",
   "first-run.printers.all": "à toutes les imprimantes",
   "first-run.printers.but": "à toutes les imprimantes sauf {printers}",
@@ -159,7 +159,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.color-ban.classes": "interdite à certains groupes",
   "first-run.nobody": "Personne pour l'instant.",
   "first-run.nobody.add": "Revenir aux personnes",
-  "first-run.empty": "Vous ajouterez ses membres plus tard, sous Personnes, au groupe « {group} ».",
+  "first-run.empty": "Vous ajouterez ses membres plus tard au groupe « {group} ».",
   "first-run.budgets.pupils": "Budgets communs de l'année",
   "first-run.budgets.staff": "Ce que le personnel peut imprimer. Rien à payer.",
   "first-run.pay-first":
@@ -327,7 +327,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.how.queue": "Sur les ordinateurs de l'établissement, ajoutez cette imprimante.",
   "first-run.how.outside": "Elle ne s'ouvre pas depuis l'extérieur ? Donnez une adresse publique.",
   "first-run.code": "Code à scanner : {uri}",
-  "first-run.test.hint": "Trois pages, dont une en couleur, sortent sur {printer}.[[ Elles vous sont débitées, puis remboursées.]]",
+  "first-run.test.hint":
+    "Trois pages, dont une en couleur, sortent sur {printer}.[[ Elles vous sont débitées, puis remboursées.]]",
   "first-run.test.charged":
     "Trois pages sortent sur {printer}.[[ Ce boîtier ne peut pas convenir de leur remboursement avec un boîtier principal pour l'instant : vous les payez.]]",
   "first-run.test.needs": "Pour l'essai, il faut une imprimante[[ et un prix]].",

@@ -23,8 +23,7 @@ export const library = {
   "cli.library.removed": "Library cards no longer sign in. Accounts and credit stay.",
   "service.test.library": "The library system accepts the box. No patron's card was tried.",
   "patrons.barcode": "Card number",
-  "patrons.barcode.hint":
-    "Optional: a real card, to test signing in. A name with an accent tests accents too.",
+  "patrons.barcode.hint": "Optional: a real card, to test signing in.",
   "patrons.test": "Run the test",
   "patrons.pin": "Card's PIN",
   "patrons.card.unchecked":

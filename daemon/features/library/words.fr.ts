@@ -27,8 +27,7 @@ export const library: Translation<typeof english> = {
   "cli.library.removed": "La connexion par carte de bibliothèque est arrêtée. Comptes et crédits restent.",
   "service.test.library": "Le système accepte le boîtier. Aucune carte de lecteur n'a été essayée.",
   "patrons.barcode": "Numéro de carte",
-  "patrons.barcode.hint":
-    "Facultatif : une vraie carte, pour essayer la connexion. Un nom accentué vérifie aussi les accents.",
+  "patrons.barcode.hint": "Facultatif : une vraie carte, pour essayer la connexion.",
   "patrons.test": "Lancer le test",
   "patrons.pin": "PIN de la carte",
   "patrons.card.unchecked":

@@ -113,8 +113,8 @@ const payers = {
   },
 };
 
+// Outside the sweeps, the providers take turns between the two payers.
 for (const [p, provider] of Object.keys(paymentProviders).entries())
-  // Outside the sweeps, the providers take turns between the two payers.
   for (const [n, [payer, { arrive, finish }]] of Object.entries(payers).entries())
     if (isSweep || p % 2 === n)
       test(`${payer} reads the truth after each way back from ${provider}, and pays in the end`, {

@@ -33,7 +33,7 @@ test(
     const { box } = await startHall(t);
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
     await waitForPricedJobs(box, 1);
-  await box.client.call("PUT /api/v1/transfers", { body: { open: true } });
+    await box.client.call("PUT /api/v1/transfers", { body: { open: true } });
     const { page, picture } = await openPortalAsAmelie(t, box, phone);
     await page
       .getByRole("button", { name: /options/i })

@@ -4,6 +4,7 @@ import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { StatusView } from "#features/diagnosis/routes/status.ts";
+import type { FirstStepView } from "#features/first-run/routes/first-run.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { establishmentQuery } from "#shared/establishment-query.ts";
@@ -99,29 +100,42 @@ export function ReadyStep({ card, setCard, isDone, next, back }: StepProps) {
             <Text>{way ? way.outcome : say("first-run.ready.page")}</Text>
           </Section>
           {!status.clock.trusted && <ClockQuestion now={status.now} />}
-          {waiting.length > 0 && (
-            <Section isBare title={say("first-run.ready.waiting")}>
-              {waiting.map(({ step }) => (
-                <PageLink key={step} href={stepUrl(step)} size="sm">
-                  {say(`first-run.do.${step}`)}
-                </PageLink>
-              ))}
-            </Section>
-          )}
+          <LaterSteps steps={waiting} />
         </Stack>
         <Stack gap="xl">
           {queue && <Poster status={status} />}
-          <AdvancedSection>
-            {queue && (
-              <Text size="sm" className="wraps">
-                {say("first-run.how.queue")} <b>{queue.secureUri ?? queue.uri}</b>
-              </Text>
-            )}
-            <SenderNetworks />
-          </AdvancedSection>
+          <ForTechnicians queueUri={queue?.secureUri ?? queue?.uri} />
         </Stack>
       </div>
     </WizardStep>
+  );
+}
+
+function LaterSteps({ steps }: { readonly steps: readonly FirstStepView[] }) {
+  const { say } = useWords();
+  if (steps.length === 0) return null;
+  return (
+    <Section isBare title={say("first-run.ready.waiting")}>
+      {steps.map(({ step }) => (
+        <PageLink key={step} href={stepUrl(step)} size="sm">
+          {say(`first-run.do.${step}`)}
+        </PageLink>
+      ))}
+    </Section>
+  );
+}
+
+function ForTechnicians({ queueUri }: { readonly queueUri: string | undefined }) {
+  const { say } = useWords();
+  return (
+    <AdvancedSection>
+      {queueUri && (
+        <Text size="sm" className="wraps">
+          {say("first-run.how.queue")} <b>{queueUri}</b>
+        </Text>
+      )}
+      <SenderNetworks />
+    </AdvancedSection>
   );
 }
 

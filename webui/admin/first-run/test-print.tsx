@@ -3,7 +3,7 @@
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Answer, callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -33,7 +33,7 @@ interface Props {
 }
 
 export function TestPrint({ person, printer, title, way, isFirst }: Props) {
-  const { say, money } = useWords();
+  const { say } = useWords();
   const print = useAction(async (isAtTerminal: boolean) => {
     if (isAtTerminal) await way?.prepare?.();
     const body = { login: person, ...(!isAtTerminal && { printer }) };
@@ -91,27 +91,26 @@ export function TestPrint({ person, printer, title, way, isFirst }: Props) {
         </Text>
       )}
       {awaited && reason && <Text>{reason}</Text>}
-      {currentJob?.endedAt !== undefined && (
-        <Alert
-          role="status"
-          color={(currentJob.impressions ?? 0) > 0 && currentJob.review === undefined ? "green" : "red"}
-          icon={
-            currentJob.review === undefined ? (
-              <IconCircleCheck aria-hidden />
-            ) : (
-              <IconAlertTriangle aria-hidden />
-            )
-          }
-        >
-          {currentJob.sentence ?? say("first-run.test.printed", { amount: money(costToPayer(currentJob)) })}
-          {currentJob.givenBack !== undefined && ` ${say("first-run.test.refunded")}`}
-        </Alert>
-      )}
+      {currentJob?.endedAt !== undefined && <Outcome job={currentJob} />}
       {problem !== undefined && (
         <ErrorAlert role="status">{say("first-run.test.not", { why: problem })}</ErrorAlert>
       )}
       <ProblemNotice error={print.error ?? jobError} />
     </Stack>
+  );
+}
+
+function Outcome({ job }: { readonly job: Answer<"GET /api/v1/jobs/{job}"> }) {
+  const { say, money } = useWords();
+  return (
+    <Alert
+      role="status"
+      color={(job.impressions ?? 0) > 0 && job.review === undefined ? "green" : "red"}
+      icon={job.review === undefined ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}
+    >
+      {job.sentence ?? say("first-run.test.printed", { amount: money(costToPayer(job)) })}
+      {job.givenBack !== undefined && ` ${say("first-run.test.refunded")}`}
+    </Alert>
   );
 }
 

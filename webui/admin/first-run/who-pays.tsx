@@ -196,11 +196,7 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
         gap="lg"
       >
         <PayingLines form={form} school={school} choice={choice} stopCharging={stopCharging} />
-        {mustPayFirst && (
-          <Alert color="yellow" role="note">
-            {say("first-run.pay-first")}
-          </Alert>
-        )}
+        {mustPayFirst && <PayFirstWarning />}
         {mistake && <ErrorAlert role="alert">{mistake}</ErrorAlert>}
         {colorBan === "classes" && <NoColorClasses form={form} classes={school.pupils.departments} />}
         {ofClasses.rows.length > 0 && (
@@ -219,6 +215,14 @@ function WhoPaysForm({ school, answer, stopCharging, choice, next, back }: FormP
         <ProblemNotice error={save.error ?? ofClasses.error ?? ofStaff.error} />
       </Form>
     </WizardStep>
+  );
+}
+
+function PayFirstWarning() {
+  return (
+    <Alert color="yellow" role="note">
+      {useWords().say("first-run.pay-first")}
+    </Alert>
   );
 }
 

@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { JobMoney } from "#features/credit/routes/refunds.ts";
 import type { JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
-import type { Body } from "#shared/api.ts";
+import type { Answer, Body } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -15,6 +15,16 @@ import { purseLabel } from "#words/money/purses.ts";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 
 type Move = Body<"PUT /api/v1/jobs/{job}/payer">;
+
+/** Lists the owner's credit first, and leaves out the payer that has the charge. */
+const listOtherPayers = (
+  purses: Answer<"GET /api/v1/users/{login}/purses">["purses"],
+  current: string | undefined,
+) =>
+  [
+    { purse: "credit" as const, title: undefined },
+    ...purses.filter(({ purse }) => purse !== "credit"),
+  ].filter(({ purse }) => purse !== current);
 
 /** Renders nothing unless the job has a charge to move, and its owner another payer. */
 export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
@@ -34,10 +44,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     onSuccess: () => setOpen(false),
     retries: true,
   });
-  const others = (data?.purses ?? []).filter(({ purse }) => purse !== "credit");
-  const payers = [{ purse: "credit" as const, title: undefined }, ...others].filter(
-    ({ purse }) => purse !== movable?.purse,
-  );
+  const payers = listOtherPayers(data?.purses ?? [], movable?.purse);
   const wanted = chosen ?? (isOwnerless && data?.purses[0]?.purse);
   const purse = (payers.find((each) => each.purse === wanted) ?? payers[0])?.purse;
   const { data: trial, error } = useApi("GET /api/v1/jobs/{job}", {

@@ -199,15 +199,13 @@ function Payment(props: Pick<ActionFormProps, "chosen" | "run">) {
   );
 }
 
+const emptyFields = { amount: undefined, typed: "", limited: true, move: "join", lastDay: "" } as const;
+
 function ActionForm({ form, chosen, run, payment }: ActionFormProps) {
   const { say, money } = useWords();
   const fields = useFields<ActionFields>({
-    amount: undefined,
+    ...emptyFields,
     text: form === "top-up" ? say("people.credit.reason") : "",
-    typed: "",
-    limited: true,
-    move: "join",
-    lastDay: "",
   });
   const { amount, text, typed, limited, move, lastDay } = fields.values;
   const n = chosen.length;

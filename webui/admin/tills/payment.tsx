@@ -337,16 +337,20 @@ interface AmountFormProps extends Pick<CustomerPanelProps, "till" | "done"> {
   readonly asked?: number | undefined;
 }
 
+/** Returns the amount to propose. A closed account takes no more than it owes. */
+function findDue(
+  person: AmountFormProps["person"],
+  asked: number | undefined,
+  currency: string,
+): number | undefined {
+  if (person.closedId) return roundToCoin(person.debt ?? 0, currency, Math.floor);
+  const lacking = asked || (person.visit ?? person.waiting)?.due || (person.visit && person.debt) || 0;
+  return roundToCoin(lacking, currency, Math.ceil) || undefined;
+}
+
 export function AmountForm({ till, person, asked, done }: AmountFormProps) {
   const { say, money, optionsOf, currency } = useWords();
-  // A closed account takes no more than it owes.
-  const due: number | undefined = person.closedId
-    ? roundToCoin(person.debt ?? 0, currency, Math.floor)
-    : roundToCoin(
-        asked || (person.visit ?? person.waiting)?.due || (person.visit && person.debt) || 0,
-        currency,
-        Math.ceil,
-      ) || undefined;
+  const due = findDue(person, asked, currency);
   const form = useFields({ amount: due, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.

@@ -5,7 +5,7 @@ import { type FieldElement, labelOf, listFields } from "./field-elements.ts";
 
 interface Choice {
   readonly value: unknown;
-  readonly change: (value: never) => void;
+  readonly restore: (json: string) => void;
 }
 
 /** The lists whose value is not the text in their input, by the id in `data-choice`. */
@@ -15,7 +15,7 @@ const choices = new Map<string, Choice>();
 export function useKeptChoice<Value>(value: Value, change: (value: Value) => void) {
   const id = useId();
   useLayoutEffect(() => {
-    choices.set(id, { value, change });
+    choices.set(id, { value, restore: (json) => change(JSON.parse(json)) });
     return () => void choices.delete(id);
   });
   return { "data-choice": id };
@@ -61,7 +61,7 @@ export function readField(field: FieldElement): string {
 /** Returns false if the field does not offer the value, or not yet. */
 export function writeField(field: FieldElement, value: string): boolean {
   const choice = choiceOf(field);
-  if (choice) choice.change(JSON.parse(value) as never);
+  if (choice) choice.restore(value);
   else if (field.type === "checkbox") field.click();
   else if (field.type === "radio") {
     const radio = radiosOf(field).find((each) => nameOption(each) === value);

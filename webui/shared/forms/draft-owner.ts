@@ -13,6 +13,9 @@ export function keepOnlyDraftsOf(owner: string | undefined): void {
       sessionStorage.removeItem(key);
 }
 
-/** Counts the steps through the browser's history. This listener runs before the router's, which removes the form. */
 export let historySteps = 0;
-addEventListener("popstate", () => historySteps++);
+
+/** Counts the steps through the browser's history. Call it before the router listens, which removes the form. */
+export function countHistorySteps(): void {
+  addEventListener("popstate", () => historySteps++);
+}

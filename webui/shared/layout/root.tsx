@@ -9,6 +9,7 @@ import { createRoot } from "react-dom/client";
 import { Problem, setRequestLanguage, UnreachableError } from "../api.ts";
 import { ignoreSecondClicks } from "../double-clicks.ts";
 import { establishmentQuery } from "../establishment-query.ts";
+import { countHistorySteps } from "../forms/draft-owner.ts";
 import { trackCatalogueLoading } from "../languages/catalogues.ts";
 import type { App } from "../languages/page-language.ts";
 import { findLanguage, loadCataloguePart, WordsProvider } from "../languages/words.tsx";
@@ -77,6 +78,7 @@ export async function renderApp(
 ): Promise<void> {
   // Most keys of the screen beside a printer are meant to be pressed in quick succession.
   if (app !== "kiosk") ignoreSecondClicks();
+  countHistorySteps();
   const language = findLanguage(app, undefined);
   setRequestLanguage(language);
   // The page asks again for what failed here, and shows the error.

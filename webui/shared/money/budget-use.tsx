@@ -9,7 +9,7 @@ import { formatPeriod } from "#words/periods.ts";
 import { formatRecent } from "#words/recent.ts";
 import { useAction } from "../actions.ts";
 import { callApi } from "../api.ts";
-import { Form, SubmitButton, TextField } from "../forms/form.tsx";
+import { type Bound, Form, SubmitButton, TextField } from "../forms/form.tsx";
 import { useWords, useZone } from "../languages/words.tsx";
 import { Hint, ProblemNotice } from "../layout/states.tsx";
 import { SteadyRows } from "../layout/steady-rows.tsx";
@@ -149,6 +149,35 @@ interface MembersProps extends Props {
   }>;
 }
 
+function NewMemberField({
+  PersonPicker,
+  value,
+  change,
+}: { readonly PersonPicker: MembersProps["PersonPicker"] } & Bound<string>) {
+  const { say } = useWords();
+  return (
+    <Box flex={1}>
+      {PersonPicker ? (
+        <PersonPicker
+          label={say("budget.member.new")}
+          aria-required
+          chosen={value || undefined}
+          choose={(login = "") => change(login)}
+        />
+      ) : (
+        <TextField
+          label={say("budget.member.login")}
+          aria-required
+          data-path="login"
+          value={value}
+          change={change}
+          isVerbatim
+        />
+      )}
+    </Box>
+  );
+}
+
 export function BudgetMembers({
   budget,
   routes,
@@ -243,25 +272,7 @@ export function BudgetMembers({
           onSubmit={() => add.mutate(typed.trim())}
         >
           <Group align="flex-end" wrap="nowrap" gap="xs">
-            <Box flex={1}>
-              {PersonPicker ? (
-                <PersonPicker
-                  label={say("budget.member.new")}
-                  aria-required
-                  chosen={typed || undefined}
-                  choose={(login = "") => setTyped(login)}
-                />
-              ) : (
-                <TextField
-                  label={say("budget.member.login")}
-                  aria-required
-                  data-path="login"
-                  value={typed}
-                  change={setTyped}
-                  isVerbatim
-                />
-              )}
-            </Box>
+            <NewMemberField PersonPicker={PersonPicker} value={typed} change={setTyped} />
             <SubmitButton variant="default">{say("budget.member.add")}</SubmitButton>
           </Group>
         </Form>

@@ -290,7 +290,7 @@ export function priceRelease(
 }
 
 interface Planner {
-  readonly waysTo: ReturnType<typeof createPrintPlanner>;
+  readonly waysTo: (ticket: Ticket) => ReturnType<ReturnType<typeof createPrintPlanner>>;
   readonly canPrint: (other: Printer) => boolean;
 }
 

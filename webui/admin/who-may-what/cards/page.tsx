@@ -52,9 +52,28 @@ interface Filter {
   readonly limit: number;
 }
 
-export function CardsPage() {
+function TableLinks() {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
+  return (
+    <>
+      {mayChange && (
+        <Menu.Item component={Link} href="/admin/rights">
+          {say("admin.page.rights")}
+        </Menu.Item>
+      )}
+      <Menu.Item component={Link} href="/admin/quotas">
+        {say("admin.page.quotas")}
+      </Menu.Item>
+      <Menu.Item component={Link} href="/admin/rules">
+        {say("menu.rules")}
+      </Menu.Item>
+    </>
+  );
+}
+
+export function CardsPage() {
+  const { say } = useWords();
   const [call, setCall] = useState<Call>();
   const [filter, setFilter] = useState<Filter>({
     search: "",
@@ -101,17 +120,7 @@ export function CardsPage() {
               <Menu.Item onClick={() => put({ edit: "exceptions" })}>
                 {say("admin.page.exceptions")}
               </Menu.Item>
-              {mayChange && (
-                <Menu.Item component={Link} href="/admin/rights">
-                  {say("admin.page.rights")}
-                </Menu.Item>
-              )}
-              <Menu.Item component={Link} href="/admin/quotas">
-                {say("admin.page.quotas")}
-              </Menu.Item>
-              <Menu.Item component={Link} href="/admin/rules">
-                {say("menu.rules")}
-              </Menu.Item>
+              <TableLinks />
             </MoreMenu>
           </Allowed>
         )}
