@@ -264,7 +264,13 @@ function listTooWide(when) {
     boxOf(each).right > screen.width + 1 &&
     listAncestors(each).every((parent) => getComputedStyle(parent).overflowX === "visible");
   const found = listShown("#root *").filter((each) => sticksOut(each) && !sticksOut(each.parentElement));
-  const widest = found.sort((a, b) => boxOf(b).right - boxOf(a).right)[0];
+  // If no box sticks out, a text overflows its box.
+  const overflows = (each) =>
+    each.scrollWidth > each.clientWidth + 1 &&
+    boxOf(each).left + each.scrollWidth > screen.width &&
+    [each, ...listAncestors(each)].every((box) => getComputedStyle(box).overflowX === "visible");
+  const widest =
+    found.sort((a, b) => boxOf(b).right - boxOf(a).right)[0] ?? listShown("#root *").findLast(overflows);
   return [
     `${widest ? `“${nameOf(widest)}” (${widest.getAttribute("class")})` : "something"} widens the page${when}`,
   ];

@@ -3,42 +3,24 @@ import { Stack } from "@mantine/core";
 import { EditableFact, FactForm } from "#admin/parts/facts.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { rarely } from "#admin/parts/queries.ts";
-import { budgetUrl } from "#admin/parts/urls.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { callApi } from "#shared/api.ts";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
-import { purseAmount } from "#words/money/purses.ts";
+import { OwnBudgets, useOwnBudgets } from "./own-budgets.tsx";
 
 export function BudgetsFact({ user: { login } }: { readonly user: UserView }) {
-  const { say, language, money, charges } = useWords();
+  const { say, charges } = useWords();
   const may = usePermissions();
-  const purses = useApi("GET /api/v1/users/{login}/purses", { params: { login }, enabled: charges }).data
-    ?.purses;
+  const found = useOwnBudgets(login);
   const enabled = charges && may("local.change") && may("reports.see");
   const all = useApi("GET /api/v1/budgets", { enabled, ...rarely }).data?.budgets ?? [];
-  const own = purses?.filter(({ title }) => title !== undefined) ?? [];
+  const own = found?.own ?? [];
   const others = all.filter(({ pays, purse }) => pays && !own.some((each) => each.purse === purse));
   const [first] = others;
-  if (!purses || (own.length === 0 && !first)) return null;
-  const list = (
-    <Stack gap={2}>
-      {own.map((each) => (
-        <span key={each.purse}>
-          {may("reports.see") ? (
-            <PageLink href={budgetUrl(each.purse)} inherit>
-              {each.title}
-            </PageLink>
-          ) : (
-            each.title
-          )}
-          {` · ${purseAmount(language, each, money) ?? say("portal.unlimited")}`}
-        </span>
-      ))}
-    </Stack>
-  );
+  if (!found || (own.length === 0 && !first)) return null;
+  const list = <OwnBudgets {...found} />;
   const join = async ({ purse }: { readonly purse: string }): Promise<void> => {
     const budget = others.find((each) => each.purse === purse);
     if (!budget) return;
