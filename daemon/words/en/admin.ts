@@ -195,7 +195,7 @@ export const admin = {
   "admin.waiting.kept.days": "Kept for {count} days",
   "admin.waiting.hint": "People print them with their card or from their page.",
   "admin.waiting.none": "No waiting jobs.",
-  "admin.waiting.none.hint": "Jobs will appear here once sent. Those without an owner are under “To check”.",
+  "admin.waiting.none.hint": "Jobs will appear here once sent.",
   "admin.jobs.delete": { one: "Delete {n} job", other: "Delete {n} jobs" },
   "admin.unclaimed.hint": "Open a job to assign it. Titles are hidden.",
   "admin.unclaimed.none": "No jobs without an owner.",

@@ -200,8 +200,7 @@ export const admin: Translation<typeof english> = {
   "admin.waiting.kept.days": "Gardés {count} jours",
   "admin.waiting.hint": "Chacun les imprime avec sa carte ou depuis sa page.",
   "admin.waiting.none": "Aucune impression en attente.",
-  "admin.waiting.none.hint":
-    "Les impressions envoyées s'afficheront ici. Celles sans propriétaire sont sous « À vérifier ».",
+  "admin.waiting.none.hint": "Les impressions envoyées s'afficheront ici.",
   "admin.jobs.delete": { one: "Supprimer {n} impression", other: "Supprimer {n} impressions" },
   "admin.unclaimed.hint": "Ouvrez une impression pour l'attribuer. Les titres sont masqués.",
   "admin.unclaimed.none": "Aucune impression sans propriétaire.",
