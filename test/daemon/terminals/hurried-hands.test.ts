@@ -152,7 +152,7 @@ test("every face names an approval and the missing credit together, and the key 
     answerWith({ answer: approval, obstacles: [approval, shortage] }),
   );
   await keys("#");
-  for (const text of drawFaces(terminal.screen())) assert.match(text, /Mme Martin.*also need €0\.05 more/);
+  for (const text of drawFaces(terminal.screen())) assert.match(text, /Mme Martin.*also €0\.05 short/);
   await keys("#");
   assert.deepEqual(service.refusals, [approval]);
 });

@@ -89,6 +89,8 @@ async function assertShowsSides({ ready, ...rest }: TestBox, apiKey: string): Pr
   const twoUp = await fetchPreview();
   assert.deepEqual([plain.sides, twoUp.sides], [3, 2]);
   assert.notEqual(twoUp.png, plain.png, "the box that has the document draws it with the terminal's options");
+  // The terminal keeps the options of somebody who leaves.
+  await touch({ on: "layout", value: "1" });
   await touch({ on: "leave" });
 }
 

@@ -151,7 +151,7 @@ for (const [name, openFace] of Object.entries(faces)) {
     await face.openDocument();
     const text = await untilMatch("the document", face.read, /credit\./);
     await face.picture("obstacles");
-    assert.match(text, /Mme Martin.*You'll also need €0\.10 more credit/s);
+    assert.match(text, /Mme Martin.*Credit is also €0\.10 short/s);
     assert.doesNotMatch(text, /Not enough credit|Insert/);
   });
 }
@@ -207,7 +207,7 @@ test("no credit is asked for while a budget may still pay, or while the printer 
   assert.match(await openDocument(), /Not enough credit/);
   await setPin(true);
   const withoutPin = await openDocument();
-  assert.match(withoutPin, /PIN.*You'll also need €0\.10 more credit/);
+  assert.match(withoutPin, /PIN.*Credit is also €0\.10 short/);
   assert.doesNotMatch(withoutPin, /Not enough credit/);
 
   await setPin(false);

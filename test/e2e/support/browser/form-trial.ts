@@ -40,6 +40,7 @@ const wrongValues: readonly { kinds: RegExp; value: string; allowedIn?: RegExp; 
 
 /** The labels of secrets, and of what a person types to confirm that something is destroyed. */
 const privateLabels = /pass|secret|token|\bpin\b|code|key|card|communit|confirm/i;
+const maxReads = 10;
 const refusal = { code: "conflict", status: 409, detail: "Refused for this test." };
 
 /** Whether the box would refuse a request for its form alone, before any handler runs. */
@@ -161,7 +162,18 @@ export class FormTrial {
     this.#sent = [];
     if (!(await this.#call("send", form))) return undefined;
     await this.settle();
-    return this.#call("read", form);
+    return this.#readOnceRight(form, checkMessages);
+  }
+
+  /** A draft and the focus come a moment after the page's last request, so a fault counts only if it lasts. */
+  async #readOnceRight(form: string, check: typeof checkMessages): Promise<FormState | undefined> {
+    for (let tries = 1; ; tries++) {
+      const state = await this.#call("read", form);
+      const faults: string[] = [];
+      if (state) check(state, (fault) => faults.push(fault));
+      if (faults.length === 0 || tries === maxReads) return state;
+      await this.settle();
+    }
   }
 
   async #tryForm(way: Way, form: string, report: (fault: string) => void): Promise<void> {
@@ -214,7 +226,8 @@ export class FormTrial {
     ] as const) {
       await happen();
       await this.settle();
-      const state = await this.#read(way, form);
+      await this.#read(way, form);
+      const state = await this.#readOnceRight(form, (now, note) => compare(filled, now, event, note));
       if (state) compare(filled, state, event, report);
       else report(`the form is gone after ${event}`);
     }
@@ -238,7 +251,8 @@ function checkMessages({ mistakes, alerts }: FormState, report: (fault: string) 
     if (validatorPhrases.test(text)) report(`a validator speaks: ${text}`);
   for (const { label, message } of mistakes)
     if (message === "") report(`${label} is marked without a message`);
-  const [first] = mistakes;
+  // A field that asks the box as it is typed in may show its mistake later, and must not take the focus then.
+  const first = mistakes.find(({ hasFocus }) => hasFocus) ?? mistakes[0];
   if (first?.message && !(first.isInSight && first.hasFocus))
     report(`the mistake in ${first.label} is ${first.hasFocus ? "out of sight" : "without the focus"}`);
 }
