@@ -141,7 +141,7 @@ test("after the first run, no page has a second form for a setting", () => {
     "./cluster-management/record.tsx", // A box of a cluster is named where its site is chosen.
     "./library/library-setup.tsx", // A step of the first run.
     "./network/encryption-offer.tsx", // One button that fixes a finding.
-    "./network/network-authority.tsx", // This setting's only form, which takes files. // A question of the first run.
+    "./network/network-authority.tsx", // This setting's only form, which takes files.
   ]);
 });
 

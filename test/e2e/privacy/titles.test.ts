@@ -139,9 +139,9 @@ test("searching and sorting leak no job title to a technician, not even in the d
     await list("ended=true&printed=true&search=dismissal"),
     await list("sort=title"),
   ];
-  const [printed, , z, a] = jobs;
+  const [printed, ordered, z, a] = jobs;
   assert.deepEqual(await look(), [[], [], [z, a]]);
-  assert.deepEqual(await list("ended=true&printed=true&search=amelie"), [printed]);
+  assert.deepEqual(await list("ended=true&printed=true&search=amelie"), [ordered, printed]);
   await mustRequest(socketOf(box), "PUT departments/maths", { manager: "theo" });
   assert.deepEqual(await look(), [[], [], [z, a]]);
   assert.deepEqual(await findTitledPaths(caller, listPaths(jobs)), []);

@@ -149,7 +149,7 @@ for (const [name, openFace] of Object.entries(faces)) {
     });
     const face = await openFace(t, box);
     await face.openDocument();
-    const text = await untilMatch("the document", face.read, /credit\./);
+    const text = await untilMatch("the document", face.read, /Paying alone/);
     await face.picture("obstacles");
     assert.match(text, /Mme Martin.*Credit is also €0\.10 short/s);
     assert.doesNotMatch(text, /Not enough credit|Insert/);

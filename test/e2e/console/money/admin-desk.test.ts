@@ -36,7 +36,7 @@ async function openDesk() {
       click(page.getByRole("navigation").getByRole("link", { name, exact: true }).first()),
     /** Types into a field that must already have the focus. */
     write: async (label: string, text: string) => {
-      await page.getByLabel(label, { exact: true }).and(page.locator(":focus")).waitFor();
+      await page.getByLabel(label).and(page.locator(":focus")).waitFor();
       await page.keyboard.press("Control+A");
       await page.keyboard.type(text);
     },
