@@ -56,7 +56,7 @@ test("the console says that people cannot sign in, without a service and with on
   };
   await show("1 person can't sign in", "ready");
   await page.goto(`${box.ready.http}/admin`);
-  await page.getByRole("button", { name: /\d+ (more|other)/ }).click();
+  await page.getByRole("button", { name: /^Show the .*other/ }).click();
   await show("1 person has no way to sign in.", "home");
 
   const oidc = await startOidcProvider({ odile: {} });
