@@ -16,6 +16,7 @@ import { withCallerProof } from "#runtime/caller-proof.ts";
 import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
 import { type Language, say } from "#words/say.ts";
+import type { Success } from "./admission/repeated-requests.ts";
 import { discardUnreadBodies } from "./admission/unread-body.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
 import {
@@ -41,7 +42,6 @@ import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
 import { toNamedProblem } from "./person-names.ts";
 import { noteRequest, recordRefusedRequests, watchRequest } from "./refused-requests.ts";
-import type { Success } from "./admission/repeated-requests.ts";
 import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
 import { handleWithSafeguards } from "./safeguards.ts";

@@ -2,10 +2,10 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { UserId } from "#domain/ids.ts";
 import type { Language } from "#words/index.ts";
+import type { RepeatedRequests } from "./admission/repeated-requests.ts";
 import type { UploadAdmission } from "./admission/upload-admission.ts";
 import type { SessionChecks } from "./cookies-and-csrf.ts";
 import type { HandlerTable } from "./handler.ts";
-import type { RepeatedRequests } from "./admission/repeated-requests.ts";
 import type { Route } from "./route.ts";
 
 export type LanguageOfRequest = (request: FastifyRequest) => Language;

@@ -89,6 +89,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/portal/small-window.test.ts",
   "test/e2e/printing/print-ends.test.ts",
   "test/e2e/product/languages.test.ts",
+  "test/e2e/product/by-touch.test.ts",
   "test/e2e/terminals/display.test.ts",
   "test/e2e/terminals/kiosk-dearer.test.ts",
   "test/e2e/terminals/kiosk-messages.test.ts",

@@ -34,6 +34,13 @@ import type { StepProps } from "./step-props.ts";
 import { useTerminalWay } from "./terminal-way.ts";
 import { TestPrint } from "./test-print.tsx";
 
+const useReadiness = () =>
+  useApi("GET /api/v1/first-run/school", {
+    query: { readiness: true },
+    meta: { isCostly: () => true },
+    gcTime: 0,
+  });
+
 export function ReadyStep({ card, setCard, isDone, next, back }: StepProps) {
   const { terminal } = useFirstTerminal();
   const way = useTerminalWay(terminal, { card, setCard });
@@ -44,11 +51,7 @@ export function ReadyStep({ card, setCard, isDone, next, back }: StepProps) {
   const { data: printers, error: printersError } = useQuery(printersQuery);
   const { data: steps = [] } = useQuery(firstStepsQuery);
   const { data: school, error: schoolError } = useQuery(schoolQuery);
-  const { data: counted, error: countError } = useApi("GET /api/v1/first-run/school", {
-    query: { readiness: true },
-    meta: { isCostly: () => true },
-    gcTime: 0,
-  });
+  const { data: counted, error: countError } = useReadiness();
   const openPortal = useApiAction(
     "PUT /api/v1/first-run",
     { body: { step: "done" } },

@@ -107,6 +107,8 @@ export class Thumb {
     await this.#call("waitForRest");
     await this.#waitAfterTap();
     await this.#call("waitForRest");
+    // A refusal's message is drawn a moment after its answer.
+    if (this.#refusals > refusals) await this.settle();
     const sample = await this.#call("findSample");
     if (sample !== undefined) {
       await page.keyboard.insertText(sample);
