@@ -16,8 +16,9 @@ export function revealRefusal(form: HTMLElement): void {
     // The observer calls again as the section opens.
     if (unfold(refusal)) return;
     field?.focus({ preventScroll: true });
-    // A list opens as its field gets the focus, and would cover the message.
-    if (field?.matches("[aria-haspopup]")) field.dispatchEvent(new Event("focusout", { bubbles: true }));
+    // A list opens as its field gets the focus, and would cover the message. It can be closed once it is drawn.
+    if (field?.matches("[aria-haspopup]"))
+      setTimeout(() => field.dispatchEvent(new Event("focusout", { bubbles: true })));
     refusal.scrollIntoView({ block: "center" });
     if (!refusal.closest("[inert]") && !field?.matches(":disabled")) stop();
   };
