@@ -1,4 +1,4 @@
-// Puts the setup steps that remain among the tasks of the home page, so that each matter is listed once.
+// Merges the unfinished setup steps into the home page's tasks. A step replaces a finding that says the same.
 import type { FirstStepView } from "#features/first-run/routes/first-run.ts";
 import { isLeftToDo, type StepName } from "../parts/first-steps.ts";
 import type { TaskView } from "./task-line.tsx";

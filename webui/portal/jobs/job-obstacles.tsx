@@ -1,4 +1,4 @@
-// Stands in the place of the print button: says all that keeps a job from a printer, each with its remedy.
+// Replaces the print button with every reason why the job cannot print, each with its remedy.
 import { Alert, Stack, Text } from "@mantine/core";
 import { Fragment, type ReactNode } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";

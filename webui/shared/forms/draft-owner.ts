@@ -1,4 +1,4 @@
-// What drafts need from the first screen on: whose they are, and when the person goes back.
+// The part of form drafts that loads with the first screen: it tracks the signed-in user and the Back button.
 import { createContext } from "react";
 
 /** The login of the person who is signed in. Without one, as at a terminal, nothing is kept. */

@@ -30,7 +30,7 @@ class Draft {
   #waiting: Changes;
   #steps = historySteps;
   #isRestoring = false;
-  /** Nothing is stored from when the form is sent until it is refused, so that a reload cannot repeat its act. */
+  /** A submitted form keeps no draft unless the box refuses it, or a reload would invite a second submission. */
   isSent = false;
 
   constructor(form: HTMLElement, key: string) {

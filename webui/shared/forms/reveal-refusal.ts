@@ -16,7 +16,7 @@ export function revealRefusal(form: HTMLElement): void {
     // The observer calls again as the section opens.
     if (unfold(refusal)) return;
     field?.focus({ preventScroll: true });
-    // A list opens as its field gets the focus, and would cover the message. It can be closed once it is drawn.
+    // Focusing a drop-down opens its list over the error message, so close the list after React has rendered it.
     if (field?.matches("[aria-haspopup]"))
       setTimeout(() => field.dispatchEvent(new Event("focusout", { bubbles: true })));
     refusal.scrollIntoView({ block: "center" });

@@ -8,7 +8,7 @@ export interface Hold {
   readonly heights: readonly number[];
 }
 
-/** A pointer that was left on a list must not keep it out of order for ever. A finger is gone after its tap. */
+/** How long rows stay frozen after the mouse last moved, or after a tap. Then the list returns to its true order. */
 const mouseRestMs = 30_000;
 const touchRestMs = 1_000;
 
