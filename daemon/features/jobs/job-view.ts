@@ -280,7 +280,7 @@ function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobV
   const { by, at } = row;
   const hasRelease = row.reservation !== undefined && row.service === undefined;
   return hasRelease && by.kind !== "box" && !isByOwner(row)
-    ? { releasedBy: nameAuthor(core, by, at, language, "within") }
+    ? { releasedBy: nameAuthor(core, by, at, language) }
     : {};
 }
 

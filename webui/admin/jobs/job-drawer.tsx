@@ -187,7 +187,7 @@ function OtherFacts({ job }: { readonly job: JobDetailsView }) {
         [say("admin.job.price"), price === undefined || job.places ? undefined : priceText(price)],
         [say("offer.column"), describeOffer(words, job)],
         [say("move.paid-by"), words.charges ? describePayer(words, job) : undefined],
-        [say("admin.job.by"), nameActor(language, job, "within") === job.releasedBy ? undefined : actor],
+        [say("admin.job.by"), nameActor(language, job) === job.releasedBy ? undefined : actor],
         [
           say("acts.job.places"),
           job.login === undefined || job.away || job.problem === "document-lost"
