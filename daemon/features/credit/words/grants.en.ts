@@ -38,6 +38,6 @@ export const grants = {
   "admin.credit.overdraft.act": "Allow {amount} of debt",
   "entry.card-sale": "Card sale",
   "entry.voucher": "As a voucher",
-  "entry.grant": "Added automatically",
+  "entry.grant": "Free credit",
   "entry.grant-ended": "Free credit ended",
 } as const;

@@ -143,7 +143,7 @@ export const reports = {
   "report.column.unpaid": "Unpaid",
   "report.suspense": "Suspense account, without payments taken",
   "report.column.paid-by-budgets": "Paid by budgets",
-  "report.column.paid-by-establishment": "Given by the establishment",
+  "report.column.paid-by-establishment": "Offered by the establishment",
   "report.column.of-budgets": "Of which budgets",
   "report.note.payers":
     "What the establishment gave free, within quotas or without limit, is valued at list price.",
