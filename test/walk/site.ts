@@ -22,6 +22,7 @@ const deadlineMs = 60_000;
 /** A simulated printer takes this long for a side. */
 const sideMs = 400;
 const maxSidesAwaited = 12;
+const maxFolderPrintMs = 5_000;
 /** Within this time a box carries out an act that a second administrator has approved. */
 const approvalDelayMs = 2_000;
 const dayFormat = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Paris" });
@@ -181,6 +182,15 @@ export class Site {
       this.#clock.advance(sideMs);
       await this.#rest();
     }
+  }
+
+  /** A folder printer needs no time on the box's clock, but a busy machine may not have written its files yet. */
+  async outwaitFolderPrint(job: Json, printer: Json): Promise<void> {
+    const { uri } = (await this.read("GET /printers/{printer}", { params: { printer } })) ?? {};
+    if (!uri?.startsWith("folder:")) return;
+    const hasEnded = async () =>
+      (await this.read("GET /jobs/{job}", { params: { job } }))?.state !== "processing";
+    await this.#poll(hasEnded, maxFolderPrintMs);
   }
 
   async #rest(): Promise<void> {

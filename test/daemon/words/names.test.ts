@@ -12,7 +12,8 @@ const names = {
     "price list": /price profile/i,
     "standard prices": /(general|default) prices/i,
     head: /(?<!-)\bmanagers?\b/i,
-    "free pages": /offered (colour )?(pages?|sheets|amount)|pages? (was |were )?offered|^offered\b(?! by the establishment)/i,
+    "free pages":
+      /offered (colour )?(pages?|sheets|amount)|pages? (was |were )?offered|^offered\b(?! by the establishment)/i,
     "e-mail": /(?<!Manage )\bemails?\b|\bby mail\b|(?<!-)\bmail(s| address)\b/i,
     "two-step sign-in": /two-factor|\b(a|the|People's) second factor/i,
     "secure connection": /(encrypt the|encrypted) pages|pages? (is|are) not encrypted/i,

@@ -13,6 +13,7 @@ export const quotes: Demand = {
       const { reserved, impressions } = answer.json;
       if (body.shown !== undefined && reserved > body.shown)
         complain("more is reserved than was shown", { reserved, shown: body.shown });
+      if (body.printer) await site.outwaitFolderPrint(params?.["job"], body.printer);
       const job = await site.read("GET /jobs/{job}", { params });
       if (
         job?.state === "completed" &&
