@@ -28,10 +28,7 @@ async function prepare(t: TestContext) {
     await call(`PUT users/${login}/password`, { password });
     const window = await openWindow(t, browser, { language: "en", size });
     const { request } = window.page;
-    // An earlier release knows no own device, whose session outlasts a long run.
-    await signInDirectly(window, box, login).catch(() =>
-      request.post(`${box.ready.http}/api/v1/session`, { data: { login, password } }),
-    );
+    await signInDirectly(window, box, login);
     const { csrf } = await (await request.get(`${box.ready.http}/api/v1/session`)).json();
     const headers = { "quoin-csrf": csrf, origin: box.ready.http };
     await request.patch(`${box.ready.http}/api/v1/me`, { data: { language: "en" }, headers });

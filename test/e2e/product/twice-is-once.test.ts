@@ -11,7 +11,7 @@ import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { say } from "#words/index.ts";
-import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
+import { browserTestMs, openBrowser, openWindow, signInDirectly, sizes } from "../support/browser/browser.ts";
 import { HurriedHand } from "../support/browser/hurried-hand.ts";
 import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
@@ -25,12 +25,6 @@ const skipped = (["table.columns", "table.csv", "page.cancel"] as const).map((ke
 interface Visit {
   readonly browser: Browser;
   readonly box: School["box"];
-}
-
-async function signIn(page: Page, { box }: Visit, login: string): Promise<void> {
-  const data = { login, password, ownDevice: true };
-  const answer = await page.request.post(`${box.ready.http}/api/v1/session`, { data });
-  assert.ok(answer.ok(), await answer.text());
 }
 
 /** Starts a visit with two documents. */
@@ -103,7 +97,7 @@ test("twice is once", { skip, timeout }, async (t) => {
   const visit = { browser, box };
   const open = async (part: TestContext, login?: string): Promise<Page> => {
     const { page } = await openWindow(part, browser, { language: "en" });
-    await (login ? signIn(page, visit, login) : startVisit(page, visit));
+    await (login ? signInDirectly({ page }, box, login, password) : startVisit(page, visit));
     return page;
   };
 

@@ -171,16 +171,16 @@ export async function openWindow(
  * The device counts as their own, so that the session outlasts the hours that a test skips.
  */
 export async function signInDirectly(
-  { page }: Window,
+  { page }: Pick<Window, "page">,
   { ready }: Pick<TestBox, "ready">,
   login: string,
+  secret = password,
 ): Promise<void> {
   // Send the browser's user agent, because the box records it with each sign-in.
   const headers = { "user-agent": await page.evaluate<string>("navigator.userAgent") };
-  const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, {
-    data: { login, password, ownDevice: true },
-    headers,
-  });
+  // The release that QUOIN_CHECKOUT names may not know of own devices.
+  const data = { login, password: secret, ...(!process.env["QUOIN_CHECKOUT"] && { ownDevice: true }) };
+  const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, { data, headers });
   assert.ok(answer.ok(), await answer.text());
 }
 
