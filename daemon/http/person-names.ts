@@ -1,13 +1,12 @@
 // Looks up the names by which people are shown.
 
 import type { Core } from "#core.ts";
-import { type Actor, bareLoginOf } from "#domain/access/actor.ts";
+import { type Actor, bareLoginOf, isPerson } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { nameActor } from "#words/actors.ts";
-import { toLowerStart } from "#words/format.ts";
 import { type Language, say } from "#words/say.ts";
 import { type Problem, refusalProblem } from "./error-responses.ts";
 import { refuseNamingMainBoxes } from "./main-box-acts.ts";
@@ -69,16 +68,10 @@ export function nameAuthor(
   by: Actor,
   at: number,
   language: Language,
-  position?: "within",
 ): string {
-  if (by.kind === "box" || !by.name) {
-    const name = say(language, by.kind === "box" ? "audit.by.box" : "audit.by.erased");
-    return position ? toLowerStart(name) : name;
-  }
-  const isPerson = by.kind === "user" || by.user !== undefined;
-  return (
-    byNameOf(core, by, at).byName ?? (isPerson ? by.name : nameActor(language, { by: by.name }, position))
-  );
+  if (by.kind === "box" || !by.name)
+    return say(language, by.kind === "box" ? "audit.by.box" : "audit.by.erased");
+  return byNameOf(core, by, at).byName ?? (isPerson(by) ? by.name : nameActor(language, { by: by.name }));
 }
 
 /**

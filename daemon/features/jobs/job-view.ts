@@ -1,7 +1,7 @@
 // Jobs, live and ended, as the API shows them.
 
 import type { Core } from "#core.ts";
-import { isProgram } from "#domain/access/actor.ts";
+import { isPerson, isProgram } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { copiesOf, passThroughFormats, type Tally, tallyOfCopy } from "#domain/jobs/document.ts";
@@ -276,11 +276,15 @@ const isByOwner = ({ by, user, login }: Pick<JobRow, "by" | "user" | "login">): 
   by.user === undefined ? by.name === login && !isProgram(by) : by.user === user;
 
 /** Names who printed a job, unless its owner or the box did. Copies and logged prints have no release. */
-function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobView, "releasedBy"> {
+function toReleaserField(
+  core: Core,
+  row: JobRow,
+  language: Language,
+): Pick<JobView, "releasedBy" | "releasedByProgram"> {
   const { by, at } = row;
   const hasRelease = row.reservation !== undefined && row.service === undefined;
   return hasRelease && by.kind !== "box" && !isByOwner(row)
-    ? { releasedBy: nameAuthor(core, by, at, language) }
+    ? { releasedBy: nameAuthor(core, by, at, language), ...(!isPerson(by) && { releasedByProgram: true }) }
     : {};
 }
 

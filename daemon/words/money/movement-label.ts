@@ -25,3 +25,7 @@ export function movementLabelOf({ kind, amount, means, origin, purpose }: Statem
   if (purpose === "pay-out" && amount > 0) return "money.pay-out-undone";
   return `money.${purpose ?? means ?? kinds.find((each) => each === kind) ?? "adjustment"}`;
 }
+
+/** Returns a line's reason, unless it only repeats the line's label. */
+export const reasonBeside = (label: string, reason: string | undefined): string | undefined =>
+  reason?.toLowerCase() === label.toLowerCase() ? undefined : reason;

@@ -9,7 +9,7 @@ import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { nameActor } from "#words/actors.ts";
-import { movementLabelOf } from "#words/money/movement-label.ts";
+import { movementLabelOf, reasonBeside } from "#words/money/movement-label.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { ReasonForm } from "../parts/inputs/reason-form.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -113,7 +113,7 @@ function buildColumns(words: Words): Column<StatementRow>[] {
                 .join(" · ")}
             </PageLink>
           )}
-          {reason !== undefined && (
+          {reasonBeside(say(movementLabelOf(row)), reason) !== undefined && (
             <Hint lineClamp={2} dir="auto">
               {transferNames}
             </Hint>

@@ -3,6 +3,7 @@
 import type { JobView } from "#features/jobs/routes/jobs.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
+import { toLowerStart } from "#words/format.ts";
 import { type JobPhase, phaseKeyOf, phaseOfView } from "#words/printing/job-phase.ts";
 import { explainReview } from "#words/printing/unpaid-copies.ts";
 import { stopReasonsSentence } from "#words/reasons.ts";
@@ -50,7 +51,8 @@ export function explainJobState(
   if (job.approver) return say("print-approval.awaited-from", { approver: job.approver });
   if (job.away) return `${say("staff.job-not-here.named", { box: job.away.box })} (${away(job.away)})`;
   if (job.review !== undefined) return explainReview(language, job);
-  const releaser = job.releasedBy && say("job.released-by", { name: job.releasedBy });
+  const { releasedBy: name, releasedByProgram } = job;
+  const releaser = name && say("job.released-by", { name: releasedByProgram ? toLowerStart(name) : name });
   return (
     job.waitReason ??
     ([stopReasonsSentence(language, job.reason), releaser].filter(Boolean).join(" · ") || undefined)

@@ -28,6 +28,7 @@ import { derivedKey } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
 import { defined } from "#words/defined.ts";
 import { toUpperStart } from "#words/format.ts";
+import { reasonBeside } from "#words/money/movement-label.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { UndoAside, useStatement } from "../credit/statement.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
@@ -185,12 +186,13 @@ interface EntryProps extends Pick<Props, "changeCredit"> {
 function Entry({ entry, login, isOpen, row, undo, changeCredit }: EntryProps) {
   const words = useWords();
   const { say, printerName } = words;
-  const { at, state, service, title, printer, sentence, by, impressions, why, parts } = entry;
+  const { at, state, service, title, printer, by, impressions, why, parts } = entry;
   const address = jobUrlOf(entry);
   const label = entry.origin ?? entry.purpose;
   const what = entry.asked
     ? say("timeline.asked")
     : say(service ? `copier.made.${service}` : label ? `money.${label}` : `timeline.state.${state}`);
+  const sentence = reasonBeside(what, entry.sentence);
   const mark = entry.asked ? { Icon: IconQuestionMark } : entry.origin ? { Icon: IconGift } : marks[state];
   const hasDocument = address !== undefined && title !== undefined;
   const heading = isOpen ? sentence : undefined;

@@ -22,13 +22,14 @@ import { maxLengthOf } from "#shared/limits.ts";
 import { PriceLines } from "#shared/money/price-lines.tsx";
 import { derivedKey, useApi } from "#shared/queries.ts";
 import { firstPartOf } from "#words/index.ts";
-import { movementLabelOf } from "#words/money/movement-label.ts";
+import { movementLabelOf, reasonBeside } from "#words/money/movement-label.ts";
 import { costToPayer, purseLabel } from "#words/money/purses.ts";
 import { colorSidesSentence } from "#words/printing/color-sides.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
 import {
+  describeReleaser,
   describeStopReason,
   fetchWholeHistory,
   fetchWholeStatement,
@@ -205,7 +206,7 @@ function formatJobFacts({ say, when, printerName }: Words, job: MyEndedJobView):
       : expected
         ? say("portal.pages-of", { n: impressions, of: expected })
         : say("portal.pages", { n: impressions }),
-    job.releasedBy && say("job.released-by", { name: job.releasedBy }),
+    describeReleaser(say, job),
     // Values of the custom job fields.
     ...Object.values(job.fields ?? {}),
   ];
@@ -344,15 +345,16 @@ function CsvDownloadButton({ name, file }: CsvDownloadButtonProps) {
 function StatementEntry({ row }: { readonly row: MyStatementRow }) {
   const { say, money, when, printerName } = useWords();
   const { at, kind, amount, balance, reason, transferNames = reason, title, printer } = row;
+  const label = say(movementLabelOf(row));
   const facts = [
     when(at),
     title === undefined ? undefined : title || say("portal.untitled"),
     printer && printerName(printer),
-    transferNames === title ? undefined : transferNames,
+    transferNames === title ? undefined : reasonBeside(label, transferNames),
   ];
   return (
     <HistoryCard
-      head={say(movementLabelOf(row))}
+      head={label}
       facts={facts.filter((fact) => fact !== undefined).join(" · ")}
       amount={amount > 0 ? `+${money(amount)}` : money(amount)}
       after={say("portal.history.balance", { amount: money(balance) })}

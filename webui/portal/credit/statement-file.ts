@@ -144,10 +144,18 @@ export const describeStopReason = (
   { reason, impressions = 0 }: MyEndedJobView,
 ): string => (impressions === 0 ? "" : stopReasonsSentence(language, reason));
 
+/** Says who printed a job for its owner, to whom every program is the front desk. */
+export function describeReleaser(
+  say: Words["say"],
+  { releasedBy: name, releasedByProgram }: MyEndedJobView,
+): string | undefined {
+  return releasedByProgram ? say("job.released-by-desk") : name && say("job.released-by", { name });
+}
+
 function describeEnding({ say, language }: Words, job: MyEndedJobView): string {
   if (!job.impressions && !job.ordered) return say(unprintedTextKeyOf(job));
   return [
-    job.releasedBy ? say("job.released-by", { name: job.releasedBy }) : "",
+    describeReleaser(say, job) ?? "",
     describeStopReason(language, job),
     job.review === undefined ? "" : (reviewSentence(language, job.review) ?? ""),
   ]
