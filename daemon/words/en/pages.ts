@@ -57,6 +57,7 @@ export const pages = {
   "portal.history": "History",
   "portal.printers": "Printers",
   "portal.leave": "Sign out",
+  "portal.leave.failed": "You are still signed in. Try again.",
 
   "portal.credit": "Your credit",
   "portal.unlimited": "no limit",

@@ -59,6 +59,7 @@ export const pages: Translation<typeof english> = {
   "portal.history": "Historique",
   "portal.printers": "Imprimantes",
   "portal.leave": "Déconnexion",
+  "portal.leave.failed": "Votre session est encore ouverte. Réessayez.",
 
   "portal.credit": "Votre crédit",
   "portal.unlimited": "sans limite",

@@ -9,6 +9,7 @@ import { PageTitleContext } from "#shared/layout/page-title.ts";
 import { RefusalLinkContext } from "#shared/layout/states.tsx";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { signOut, useSession } from "#shared/sign-in/session.tsx";
+import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
 import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
@@ -65,6 +66,7 @@ function ConsoleLayout() {
 function NoAccessNotice() {
   const { say } = useWords();
   const { name, needsNewPassword } = useSession();
+  const { leave, failure } = useSignOut(signOut);
   return (
     <LonePage title={say("admin.not-yours", { name })}>
       <Text>{say(needsNewPassword ? "roles.needs-new-password" : "admin.not-yours.hint")}</Text>
@@ -73,11 +75,12 @@ function NoAccessNotice() {
         <Button component="a" href="/">
           {say("admin.not-yours.portal")}
         </Button>
-        <Anchor component="button" onClick={() => void signOut()}>
+        <Anchor component="button" onClick={leave}>
           {say("admin.not-yours.other")}
         </Anchor>
         <HelpLink place="roles#administrators" />
       </Group>
+      {failure}
     </LonePage>
   );
 }

@@ -7,6 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { signOut, useSession } from "#shared/sign-in/session.tsx";
+import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 import { CreditSummary } from "../credit/credit.tsx";
 import { MyBudgetStatements } from "../credit/my-budget-statements.tsx";
@@ -44,6 +45,7 @@ const hasNoUseForCredit = ({ balance, payer, offered }: MeView): boolean =>
 
 export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
   const { say, charges } = useWords();
+  const { leave, failure } = useSignOut(signOut);
   const { name, needsSecondFactor } = useSession();
   return (
     <Stack component="section" gap="sm">
@@ -84,14 +86,10 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
       <MyTaughtNames />
       <SignedInBrowsers />
       <MyData />
-      <Button
-        variant="default"
-        size="md"
-        leftSection={<IconLogout size={20} aria-hidden />}
-        onClick={() => void signOut()}
-      >
+      <Button variant="default" size="md" leftSection={<IconLogout size={20} aria-hidden />} onClick={leave}>
         {say("portal.leave")}
       </Button>
+      {failure}
       <InsecureContextHint />
       <ProofDialog />
     </Stack>

@@ -9,6 +9,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { refreshMs, useApi } from "#shared/queries.ts";
 import { signOut, useSession } from "#shared/sign-in/session.tsx";
+import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
 import classes from "../portal.module.css";
 
 const lastVisit = "quoin-visit-receipt";
@@ -53,19 +54,20 @@ export function IdleHint() {
 export function LeaveDevice({ code }: { readonly code?: string | undefined }) {
   const { say } = useWords();
   const [, , forget] = useKeptKey();
-  const leave = (): void => {
+  const { leave, failure } = useSignOut(async () => {
     forget();
     localStorage.removeItem(unconfirmedVisit);
     // The address may hold the key of the receipt, or a mailed link.
     history.replaceState(null, "", "/guest");
-    void signOut();
-  };
+    await signOut();
+  });
   return (
     <Stack gap={4} mt="auto" className={classes.unprinted}>
       <Hint ta="center">{code ? say("visit.leave.code", { code }) : say("visit.leave.hint")}</Hint>
       <Button variant="subtle" size="md" onClick={leave}>
         {say("visit.leave")}
       </Button>
+      {failure}
     </Stack>
   );
 }

@@ -7,6 +7,7 @@ import { Form, FormFoot, PasswordField } from "../forms/form.tsx";
 import { useWords } from "../languages/words.tsx";
 import { newPasswordProps } from "../limits.ts";
 import { EntryCard } from "./entry-card.tsx";
+import { useSignOut } from "./sign-out-action.tsx";
 
 interface Props {
   readonly session: SessionView;
@@ -14,6 +15,7 @@ interface Props {
 }
 
 export function ChoosePasswordPage({ session: { name, login }, signOut }: Props) {
+  const { leave, failure } = useSignOut(signOut);
   const { say } = useWords();
   const [password, setPassword] = useState("");
   const [repeated, setRepeated] = useState("");
@@ -64,9 +66,10 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
           loading={save.isPending || save.isSuccess}
           row={false}
         />
-        <Anchor component="button" type="button" size="sm" onClick={() => void signOut()}>
+        <Anchor component="button" type="button" size="sm" onClick={leave}>
           {say("welcome.leave")}
         </Anchor>
+        {failure}
       </Form>
     </EntryCard>
   );

@@ -222,12 +222,10 @@ export const signOut = (): Promise<void> =>
   (signingOut ??= endSession().finally(() => (signingOut = undefined)));
 
 async function endSession(): Promise<void> {
-  // If the box did not get the request, the user is still signed in, and the page must show that.
   const result = await callApi("DELETE /api/v1/session").catch((error: unknown) => {
     if (error instanceof Problem && error.status === 401) return { next: undefined };
-    return undefined;
+    throw error;
   });
-  if (!result) return;
   forgetPerson();
   await endNotifications();
   if (result.next === undefined) reloadPage();

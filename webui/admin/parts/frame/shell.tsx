@@ -13,6 +13,7 @@ import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { Logo } from "#shared/layout/logo.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { signOut } from "#shared/sign-in/session.tsx";
+import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
 import { Allowed } from "../permissions.tsx";
 import { SettingsDrawer } from "../settings/settings-drawer.tsx";
 import { Aside } from "./drawer.tsx";
@@ -69,8 +70,10 @@ export function Shell({ menu, search, help, children }: Props) {
 
 function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => void }) {
   const { say } = useWords();
+  const { leave, failure } = useSignOut(signOut);
   return (
     <div className={classes.foot}>
+      {failure}
       {/* The portal is a separate app, which the router does not know. */}
       <Anchor href="/" size="sm" className={classes.portal}>
         {say("admin.portal")}
@@ -83,7 +86,7 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
             variant="subtle"
             color="gray"
             size={32}
-            onClick={() => void signOut()}
+            onClick={leave}
             aria-label={say("portal.leave")}
           >
             <IconLogout size={16} aria-hidden />
