@@ -14,6 +14,7 @@ export {
   onlyIfSet,
   onOrOff,
   parseAmount,
+  parsePairs,
   reasonOption,
   text,
   textFile,

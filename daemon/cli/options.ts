@@ -73,6 +73,9 @@ export const text = (help?: Help): Option<string> =>
 /** Takes several values, and may be repeated. */
 export const texts = (help: Help): Option<string[]> =>
   createOption(help, { type: "string", array: true, requiresArg: true });
+/** Reads values that are typed as `name=value`. */
+export const parsePairs = (pairs: readonly string[]): Record<string, string> =>
+  Object.fromEntries(pairs.map((pair) => [pair.split("=")[0], pair.split("=").slice(1).join("=")]));
 export const numeric = (help: Help): Option<number> =>
   createOption(help, { type: "number", requiresArg: true });
 export const choice = <const Word extends string>(choices: readonly Word[], help?: Help): Option<Word> =>

@@ -42,6 +42,8 @@ export const limits = {
   "cli.option.printer-groups": 'Groups that it is in, like "Copiers, First floor"; empty: none',
   "cli.option.when": "Conditions, like pages>50 group=staff source=mail label=confidential left<20",
   "cli.option.job-activity": "What it is for, like P-12",
+  "cli.option.job-field": "A field that the job lacks, like case=2041",
+  "cli.option.agree": "Answer yes to a print rule's question",
   "cli.option.then":
     "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, watermark[=…], watermark-diagonal[=…], or approve=user:…|group:…|class-head|department-head",
   "cli.usage.who": "“{text}” isn't like user:amelie or department:Physics",

@@ -44,6 +44,8 @@ export const limits: Translation<typeof english> = {
   "cli.option.printer-groups": "Ses groupes, comme « Copieurs, Premier étage » ; vide : aucun",
   "cli.option.when": "Conditions, comme pages>50 group=personnel source=mail label=confidential left<20",
   "cli.option.job-activity": "L'activité à imputer, comme P-12",
+  "cli.option.job-field": "Un champ qui manque, comme dossier=2041",
+  "cli.option.agree": "Répondre oui à la question d'une règle",
   "cli.option.then":
     "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, watermark[=…], watermark-diagonal[=…], ou approve=user:…|group:…|class-head|department-head",
   "cli.usage.who": "« {text} » ne ressemble pas à user:amelie ou department:Physique",

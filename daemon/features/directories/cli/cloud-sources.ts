@@ -1,5 +1,14 @@
 // Commands `sources entra` and `sources google`: add a cloud as a source of people, or change its settings.
-import { type Arguments, type Context, command, type Output, text, texts, usageError } from "#cli/declare.ts";
+import {
+  type Arguments,
+  type Context,
+  command,
+  type Output,
+  parsePairs,
+  text,
+  texts,
+  usageError,
+} from "#cli/declare.ts";
 import { readFileArgument } from "#cli/list-files.ts";
 import { defined } from "#domain/defined.ts";
 import type { SourceView } from "../routes/sources.ts";
@@ -8,10 +17,7 @@ import type { CloudOptions } from "../sources/clouds/cloud-settings.ts";
 /** `--field` takes pairs like `cards=employeeId`. */
 export const mappingOptions = {
   groups: text("cli.option.source-groups"),
-  field: texts("cli.option.source-field").parse(
-    (pairs): Record<string, string> =>
-      Object.fromEntries(pairs.map((pair) => [pair.split("=")[0], pair.split("=").slice(1).join("=")])),
-  ),
+  field: texts("cli.option.source-field").parse(parsePairs),
 };
 export const scheduleOptions = {
   at: text("cli.option.at"),

@@ -1,7 +1,17 @@
 // Releases a job from the command line, and waits for its end.
 
 import { BoxUnreachable, ProblemAnswer } from "#cli/client.ts";
-import { type Answer, type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
+import {
+  type Answer,
+  type Arguments,
+  type Context,
+  flag,
+  type Output,
+  onlyIfSet,
+  parsePairs,
+  text,
+  texts,
+} from "#cli/declare.ts";
 import { parsePurse } from "#cli/purses.ts";
 import { phaseOfView } from "#domain/jobs/job-phase.ts";
 import { purseLabel } from "#words/money/purses.ts";
@@ -20,6 +30,8 @@ export const releaseOptions = {
   printer: text("cli.option.printer").required(),
   activity: text("cli.option.job-activity"),
   purse: text("cli.option.purse").parse(parsePurse),
+  field: texts("cli.option.job-field").with({ nargs: 1 }).parse(parsePairs),
+  agree: onlyIfSet("cli.option.agree"),
   pay: flag("cli.option.pay").default(false),
   wait: flag("cli.option.wait").default(true),
 };
@@ -44,11 +56,11 @@ export async function findJobToRelease(
  * pages depend on the activity and the purse, so the price is not known before they are set.
  */
 async function requestRelease(context: Context, { id, price, offer }: JobView, order: ReleaseOrder) {
-  const { printer, activity, purse, pay } = order;
+  const { printer, activity, purse, pay, field: fields, agree: agreed } = order;
   const request = (shown: number | undefined) =>
     context.client.call("POST /api/v1/jobs/{job}/release", {
       params: { job: id },
-      body: { printer, shown, activity, purse },
+      body: { printer, shown, activity, purse, fields, agreed },
       once: context.newKey(),
     });
   try {
