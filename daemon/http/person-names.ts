@@ -5,11 +5,14 @@ import { type Actor, bareLoginOf, isPerson } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
-import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs } from "#domain/refusal.ts";
 import { nameActor } from "#words/actors.ts";
+import { type Reader, staffObstacleSentences, staffSentence } from "#words/problems/staff-sentence.ts";
 import { type Language, say } from "#words/say.ts";
-import { type Problem, refusalProblem } from "./error-responses.ts";
+import { type Problem, refusalProblem, type WholeRefusal } from "./error-responses.ts";
 import { refuseNamingMainBoxes } from "./main-box-acts.ts";
+import type { Route } from "./route.ts";
+import { toObstaclesField } from "./schemas/obstacle-views.ts";
 
 /**
  * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or
@@ -74,14 +77,40 @@ export function nameAuthor(
   return byNameOf(core, by, at).byName ?? (isPerson(by) ? by.name : nameActor(language, { by: by.name }));
 }
 
+/** On these routes, staff print somebody else's document. */
+export const readerOf = (route: Route): Reader =>
+  "permission" in route && (route.permission === "jobs.release" || route.permission === "orders.handle")
+    ? "staff"
+    : "owner";
+
+/** Their sentences advise the person who pays. */
+const ownersRefusals = [
+  "account-closed",
+  "account-suspended",
+  "account-limit-reached",
+  "budget-reached",
+  "quota-reached",
+] as const;
+
 /**
  * Builds the problem document of a refusal. If it tells of an actor, such as a till's cashier, pages get their name.
- * If it sends the caller to a main box, it names them.
+ * If it sends the caller to a main box, it names them. Staff read about the owner of a print in the third person.
  */
-export function toNamedProblem(core: Core, refusal: Refusal, language: Language): Problem {
+export function toNamedProblem(
+  core: Core,
+  refusal: WholeRefusal,
+  language: Language,
+  reader: Reader,
+): Problem {
   if (isRefusedAs(refusal, "box-observes"))
     return refusalProblem(language, refuseNamingMainBoxes(core), core);
   const problem = refusalProblem(language, refusal, core);
+  if (reader === "staff" && (refusal.obstacles || isRefusedAs(refusal, ...ownersRefusals)))
+    return {
+      ...problem,
+      sentence: staffSentence(language, refusal, core.currency, core.zone),
+      ...toObstaclesField(core, refusal.obstacles, language, staffObstacleSentences),
+    };
   if (!isRefusedAs(refusal, "till-open", "settings-changed") || !refusal.with.by) return problem;
   const by = nameAuthor(core, { kind: "operator", name: refusal.with.by }, core.clock.now(), language);
   return {

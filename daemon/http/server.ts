@@ -40,7 +40,7 @@ import { encodeAnswer } from "./json-answer.ts";
 import { restrictToScope } from "./operator-scope.ts";
 import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
-import { toNamedProblem } from "./person-names.ts";
+import { readerOf, toNamedProblem } from "./person-names.ts";
 import { noteRequest, recordRefusedRequests, watchRequest } from "./refused-requests.ts";
 import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
@@ -256,7 +256,7 @@ function mountRoute(
       };
       const file = route.document && streamDocument(context, request);
       const sendRefusal = (refusal: Refusal) =>
-        sendProblem(reply, toNamedProblem(scopedContext, refusal, language));
+        sendProblem(reply, toNamedProblem(scopedContext, refusal, language, readerOf(route)));
       if (route.file || route.lines) {
         const answer = await admitAndRespond(file);
         if (isRefusal(answer)) return sendRefusal(answer);

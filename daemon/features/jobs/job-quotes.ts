@@ -14,6 +14,7 @@ import { afterOtherJobs, computeMissingCredit, type Explanation } from "#domain/
 import { toEffectField } from "#domain/limits/rule-effect.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { Language } from "#words/index.ts";
+import { otherObstaclesText } from "#words/problems/obstacle-sentences.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
 import { findLiveJob, type JobRef } from "./job-refs.ts";
@@ -82,7 +83,9 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
   const refused = priced.flatMap((each, n) => {
     if (!each.refusal || isPayable(each)) return [];
     const refusal = priced.slice(0, n).some(isPayable) ? afterOtherJobs(each.refusal) : each.refusal;
-    return { id: each.job.id, sentence: refusalSentence(language, refusal, core.currency, core.zone) };
+    const { currency, zone } = core;
+    const others = otherObstaclesText(language, refusal.refused, each.obstacles, currency, zone);
+    return { id: each.job.id, sentence: refusalSentence(language, refusal, currency, zone) + others };
   });
   const quotes = priced.map(({ quote }) => quote);
   const payable = priced.filter(isPayable);

@@ -305,7 +305,7 @@ export function buildJobGroup(
       const refusal = isOwnersJob && refuseIfSuspended(owner, context.clock.now());
       const found = refusal ? { refusal } : context.service.query({ name: "job-question", job: view.job.id });
       if (!found) return undefined;
-      const obstacles = context.service.query({ name: "job-obstacles", job: view.job.id });
+      const obstacles = context.service.query({ name: "job-obstacles", job: view.job.id, forSender: true });
       return (
         questionSentence(call.language, found.refusal, context.currency) +
         otherObstaclesText(call.language, found.refusal?.refused, obstacles, context.currency)

@@ -13,6 +13,7 @@ interface PricedJob {
   readonly job: Job;
   readonly quote: Quote;
   readonly refusal: Refusal | undefined;
+  readonly obstacles: readonly Refusal[];
   readonly credit: Money | undefined;
 }
 
@@ -45,6 +46,6 @@ export const listPricedJobs = (
 ): PricedJob[] =>
   explanations.flatMap(([explanation], n) => {
     if (!explanation?.quote) return [];
-    const { quote, credit } = explanation;
-    return [{ job: jobs[n] as Job, quote, credit, refusal: certainRefusalOf(explanation) }];
+    const { quote, credit, obstacles = [] } = explanation;
+    return [{ job: jobs[n] as Job, quote, credit, obstacles, refusal: certainRefusalOf(explanation) }];
   });

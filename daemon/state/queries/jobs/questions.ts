@@ -24,7 +24,7 @@ export interface QuestionQueries {
    */
   "job-question": { input: { job: JobId }; answer: { readonly refusal?: Refusal } | undefined };
   /** Everything that keeps a held job from the printer of its queue at which the least does. */
-  "job-obstacles": { input: { job: JobId }; answer: readonly Refusal[] };
+  "job-obstacles": { input: { job: JobId; forSender?: true }; answer: readonly Refusal[] };
   /**
    * What to ask before a job prints by itself, if its owner can answer at once: the activity on a tracked queue,
    * or whether to use a cheaper printer.
@@ -45,7 +45,10 @@ export const questionQueries: QueryTable<QuestionQueries> = {
     scope: { filter: (printers, { includesPrinter }) => printers.filter(includesPrinter) },
   },
   "job-question": { answer: (state, { job }) => findQuestion(state, state.jobs.job(job)), scope },
-  "job-obstacles": { answer: (state, { job }) => listFewestObstacles(state, state.jobs.job(job)), scope },
+  "job-obstacles": {
+    answer: (state, { job, forSender }) => listFewestObstacles(state, state.jobs.job(job), forSender),
+    scope,
+  },
   "optional-activity": {
     answer: (state, { job, printer }) => findOptionalActivity(state, state.jobs.job(job), printer),
     scope,
@@ -89,9 +92,14 @@ function findObstacle(state: StateReader, job: Job): Refusal | undefined {
   return first;
 }
 
-/** A mere name must not learn its owner's credit. */
-function listFewestObstacles(state: StateReader, job: Job | undefined): readonly Refusal[] {
-  if (!job?.document?.facts || !isHeld(job) || !hasStrength(job.sender.strength, "bound")) return [];
+/** A sender who gave a mere name must not learn its owner's credit. */
+function listFewestObstacles(
+  state: StateReader,
+  job: Job | undefined,
+  forSender = false,
+): readonly Refusal[] {
+  if (!job?.document?.facts || !isHeld(job)) return [];
+  if (forSender && !hasStrength(job.sender.strength, "bound")) return [];
   const printers = state.get(keys.queue(job.queue))?.printers ?? [];
   const lists = new Rehearsal(state, "verdict")
     .explain(job, job.ticket, printers)
