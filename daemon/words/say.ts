@@ -49,7 +49,8 @@ export function fill(
   key: Key,
   values: Readonly<Record<string, PlaceholderValue>>,
 ): string {
-  const typesetSentence = typeset(language, findSentence(language, key, Number(values["n"] ?? 0)));
+  const sentence = findSentence(language, key, Number(values["n"] ?? 0));
+  const typesetSentence = typeset(language, language === "fr" ? elide(sentence, values) : sentence);
   return typesetSentence.replace(/\{(\w+)\}/g, (placeholder, name: string, at: number) => {
     const value = Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) return placeholder;
@@ -58,6 +59,12 @@ export function fill(
     return typeof value === "number" ? value.toLocaleString(localeOf(language)) : value;
   });
 }
+
+/** French writes "d'Amélie". A login or an abbreviation keeps "de", and so does an H, which may be sounded. */
+const elide = (sentence: string, values: Readonly<Record<string, PlaceholderValue>>): string =>
+  sentence.replace(/ de (?=\{(\w+))/g, (de, name: string) =>
+    /^[AEIOUÉ][a-zé]/.test(`${values[name]}`) ? " d'" : de,
+  );
 
 /** Says whether a text breaks off inside a command that it quotes, such as `quoin sources run `. */
 function endsInCommand(text: string): boolean {

@@ -108,7 +108,7 @@ test("the console's search releases and deletes jobs by number, and finds other 
   await type(page, `liberer ${report?.number} hall`);
   await waitForAmount(page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }));
   await page.keyboard.press("Enter");
-  await waitForStatus(page, /de Amélie, «.Rapport.», sort sur hall \(prête\)\. Amélie paie 0,30/);
+  await waitForStatus(page, /d'Amélie, «.Rapport.», sort sur hall \(prête\)\. Amélie paie 0,30/);
   await picture("find-release");
   if (isSweep) await accessible();
   await page.keyboard.press("Enter");
@@ -119,7 +119,7 @@ test("the console's search releases and deletes jobs by number, and finds other 
   await type(page, `supprimer ${talk?.number} en double`);
   await page.getByRole("option", { name: `Supprimer l'impression ${talk?.number}` }).waitFor();
   await page.keyboard.press("Enter");
-  await waitForStatus(page, /«.Exposé.», de Amélie est supprimée\. Motif.: en double/);
+  await waitForStatus(page, /«.Exposé.», d'Amélie est supprimée\. Motif.: en double/);
   await page.keyboard.press("Enter");
   await waitForStatus(page, "1 impression est supprimée.");
   assert.deepEqual(

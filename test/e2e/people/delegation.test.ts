@@ -214,7 +214,7 @@ test("the touch screen and the portal list delegated jobs under their owner's na
   });
   await page.goto(box.ready.http);
   await submitSignIn(page, "odile");
-  await page.getByRole("heading", { name: /^Documents de Amélie/ }).waitFor();
+  await page.getByRole("heading", { name: /^Documents d'Amélie/ }).waitFor();
   await picture("portal-delegation");
   await accessible();
   await page
@@ -228,7 +228,7 @@ test("the touch screen and the portal list delegated jobs under their owner's na
     .getByRole("link", { name: words("portal.account") })
     .click();
   await page.getByRole("heading", { name: words("delegation.title") }).click();
-  await page.getByText(/Vous pouvez imprimer les documents de Amélie/).waitFor();
+  await page.getByText(/Vous pouvez imprimer les documents d'Amélie/).waitFor();
   await picture("portal-delegation-account", true);
   const owner = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(owner.page, "portal.history").click();
