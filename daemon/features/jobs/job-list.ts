@@ -7,11 +7,12 @@ import { defined } from "#domain/defined.ts";
 import type { RowId } from "#domain/ids.ts";
 import { isUnowned, type Job } from "#domain/jobs/job.ts";
 import { phaseOf } from "#domain/jobs/job-phase.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
-import { withCurrentPayer } from "#features/credit/index.ts";
+import { chargesOfJob, withCurrentPayer } from "#features/credit/index.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { encodeCursor, type ListSource, paginateRows, parseListQuery } from "#http/lists.ts";
@@ -20,7 +21,7 @@ import { finishInTurns, flatMapInTurns, mapInTurns } from "#runtime/event-loop.t
 import type { Language } from "#words/index.ts";
 import { isToBeDeleted } from "./job-stop.ts";
 import { buildEndedJobView, buildJobView, countImpressions } from "./job-view.ts";
-import type { jobRoutes } from "./routes/jobs.ts";
+import type { JobView, jobRoutes } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
 
 /** Lists live jobs, or ended ones where the query asks for them. */
@@ -121,11 +122,24 @@ async function listEndedJobs(
   const next =
     jobs.length > limit && last ? { next: encodeCursor("-ended", { at: last.at, id: last.id }) } : {};
   return {
-    jobs: await mapInTurns(jobs.slice(0, limit), (row) => buildEndedJobView(core, row, language)),
+    jobs: await mapInTurns(jobs.slice(0, limit), (row) => ({
+      ...buildEndedJobView(core, row, language),
+      ...toRefundField(core, row),
+    })),
     total,
     ...next,
     ...(sums && { totals: await addCurrentCharges(core, sums) }),
   };
+}
+
+function toRefundField(core: Core, row: JobRow): Pick<JobView, "refund"> {
+  const charges = chargesOfJob(core, row);
+  if (!charges.some(({ refund }) => refund)) return {};
+  const isWhole = charges.every(
+    ({ whole, refund }) =>
+      (refund?.legs[0]?.amount ?? 0) >= whole.paid && (refund?.pages ?? whole.pages) >= whole.pages,
+  );
+  return { refund: isWhole ? "whole" : "part" };
 }
 
 /** Counts each job with the charge that its row in the list shows. */

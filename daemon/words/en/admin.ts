@@ -242,6 +242,8 @@ export const admin = {
     other: "The printer confirmed {n} pages afterwards. They are listed[[ and charged]] separately.",
   },
   "admin.job.review": "to check",
+  "admin.job.refunded.whole": "refunded",
+  "admin.job.refunded.part": "part refunded",
   "admin.job.unproven": "not confirmed by the printer",
   "admin.job.choose": "Choose {title}",
   "admin.job.release": "Release",

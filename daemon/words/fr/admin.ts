@@ -247,6 +247,8 @@ export const admin: Translation<typeof english> = {
     other: "L'imprimante a confirmé {n} pages après coup. Elles sont comptées[[ et débitées]] à part.",
   },
   "admin.job.review": "à vérifier",
+  "admin.job.refunded.whole": "remboursée",
+  "admin.job.refunded.part": "remboursée en partie",
   "admin.job.unproven": "non confirmée par l'imprimante",
   "admin.job.choose": "Choisir {title}",
   "admin.job.release": "Libérer",

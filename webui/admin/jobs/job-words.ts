@@ -37,6 +37,7 @@ export function jobStateLabelOf({ say }: Pick<Words, "say">, job: JobView): JobS
     if (job.waitsForPrinter || phase === "queued") return { tone: "held", word: say("admin.job.in-line") };
   }
   if (job.review !== undefined) return { tone: "needs", word: say("admin.job.review") };
+  if (job.refund) return { tone: "unknown", word: say(`admin.job.refunded.${job.refund}`) };
   const key =
     phase === "completed" && job.service ? (`copier.made.${job.service}` as const) : phaseKeyOf(job);
   return { tone: key === "job.checking" ? "unknown" : phaseTones[phase], word: say(key) };

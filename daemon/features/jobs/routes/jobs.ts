@@ -167,6 +167,10 @@ export const jobView = z
       .describe("Who deleted or stopped the job, or who released it on the owner's behalf."),
     byName,
     releasedBy: z.string().exactOptional().describe("The name of whoever printed the job for its owner."),
+    refund: z
+      .enum(["whole", "part"])
+      .exactOptional()
+      .describe("In a list of ended jobs: how much was refunded."),
     releasedByProgram: z.literal(true).exactOptional().describe("That name is a program's or an API key's."),
     deleting: optionalFlag.describe(
       "True if the job will be deleted in a few seconds, unless that is undone.",
