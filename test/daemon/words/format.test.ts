@@ -18,6 +18,7 @@ import {
   readAmount,
   roundToCoin,
 } from "#words/format.ts";
+import { say } from "#words/index.ts";
 import { formatDueDay } from "#words/printing/order-ticket.ts";
 import { formatRecent } from "#words/recent.ts";
 
@@ -138,4 +139,12 @@ test("a date that could be taken for another year's is shown with its year", () 
 test("a receipt shows its VAT in the currency's smallest coin, and a refund's is the opposite", () => {
   const inEuros = [833, -833, 50, -50, -49].map((vat) => roundToCoin(vat, "EUR"));
   assert.deepEqual([...inEuros, roundToCoin(90_909, "JPY")], [800, -800, 100, -100, 0, 90_000]);
+});
+
+test("French drops the e of “de” before a name that begins with a vowel", () => {
+  const names = ["Amélie", "Émile", "Hugo", "amelie"];
+  assert.deepEqual(
+    names.map((name) => say("fr", "delegation.jobs", { name })),
+    ["Documents d'Amélie", "Documents d'Émile", "Documents de Hugo", "Documents de amelie"],
+  );
 });

@@ -40,6 +40,8 @@ test("the home page names a missing program's package, and turns on encryption w
     await route.fulfill({ response: answer, json: { ...inbox, tasks, total: tasks.length } });
   });
   await page.goto(new URL("/admin", box.ready.http).href);
+  // Advice comes after the steps of the setup.
+  await page.getByRole("button", { name: /^Voir l.*autre/ }).click();
   await page.getByRole("listitem").filter({ hasText: "Poppler manque" }).getByRole("button").click();
   const commands = page.getByLabel("Sur la machine, en administrateur");
   const typed = await commands.evaluateAll((fields) =>

@@ -31,11 +31,11 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   });
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
-  await page.getByText("Aucun prix").waitFor();
+  await page.getByText("Personne n'a encore dit qui paie.").waitFor();
   await picture("admin-home-empty");
   await accessible();
 
-  await page.getByRole("link", { name: "Fixer un prix" }).click();
+  await page.goto(new URL("/admin/prices?add=1", box.ready.http).href);
   await page.getByLabel("La page en noir, A4").fill("0,05");
   await page.getByLabel("La page en couleur, A4").fill("0,2");
   await page.getByLabel("A3", { exact: true }).fill("2");

@@ -127,3 +127,20 @@ test("at a shared computer reading keeps a session, and a pause leaves only a sm
     "the page has stopped asking",
   );
 });
+
+test("a sign-out that fails says that the session is still open", { skip, timeout }, async (t) => {
+  const { box } = await startHall(t);
+  const { page, picture } = await openPortalAsAmelie(t, box, { size: "phone" });
+  await tab(page, "portal.account").click();
+  await page.route(
+    "**/api/v1/session",
+    (route) => route.fulfill({ status: 409, json: { code: "busy", detail: "" } }),
+    { times: 1 },
+  );
+  const leave = page.getByRole("button", { name: say("fr", "portal.leave") });
+  await leave.click();
+  await page.getByRole("alert").getByText(say("fr", "portal.leave.failed")).waitFor();
+  await picture("portal-sign-out-failed");
+  await leave.click();
+  await page.getByRole("heading", { name: "Connexion" }).waitFor();
+});

@@ -302,6 +302,10 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   await strip.getByRole("button", { name: /(profs|professeurs) : Bourrage/, pressed: true }).waitFor();
   await page.getByText(/(profs|professeurs).: bourrage de papier/).waitFor();
   await picture("strip-idle-1280");
+  // On some days, the school's past has left messages to read first.
+  await page.addLocatorHandler(page.getByRole("button", { name: "Continuer" }), (next) => next.click(), {
+    noWaitAfter: true,
+  });
   await strip.getByRole("button", { name: "Amélie", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
   await waitForAmount(page.getByText("0,45 €"));
@@ -344,10 +348,6 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   // print room is not offered.
   await strip.getByRole("button", { name: "Mme Martin" }).click();
   const document = page.getByRole("button", { name: /^Annales de français.*120 pages/ });
-  // On some days, the school's past has left her messages to read first.
-  await page.addLocatorHandler(page.getByRole("button", { name: "Continuer" }), (next) => next.click(), {
-    noWaitAfter: true,
-  });
   await document.click();
   assert.equal(await page.getByText("Textes du bac blanc").count(), 0);
   // Her card has ended Hugo's run of copies.

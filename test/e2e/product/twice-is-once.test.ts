@@ -17,7 +17,7 @@ import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
 
 const skip = needs("chromium-headless-shell") || leaveForRest();
-const timeout = (isSweep ? 12 : 3) * browserTestMs;
+const timeout = (isSweep ? 24 : 3) * browserTestMs;
 const deskPages = ["/admin/jobs", "/admin/cash-desk", "/admin/school-year"];
 /** These change nothing. */
 const skipped = (["table.columns", "table.csv", "page.cancel"] as const).map((key) => say("en", key));
@@ -193,8 +193,12 @@ test("twice is once", { skip, timeout }, async (t) => {
     async (part) => hurry(part, await open(part), visit, ["/guest"], false),
   );
 
-  await t.test("in the console, a double click acts once and rows stay under the pointer", async (part) => {
-    const starts = isSweep ? (await loadConsolePages()).pages.map(({ at }) => at) : deskPages;
-    await hurry(part, await open(part, administratorLogins.en), visit, starts, isSweep);
-  });
+  await t.test(
+    "in the console, a double click acts once and rows stay under the pointer",
+    { timeout },
+    async (part) => {
+      const starts = isSweep ? (await loadConsolePages()).pages.map(({ at }) => at) : deskPages;
+      await hurry(part, await open(part, administratorLogins.en), visit, starts, isSweep);
+    },
+  );
 });

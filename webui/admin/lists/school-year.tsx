@@ -7,7 +7,7 @@ import { useState } from "react";
 import type { SchoolYearPreview } from "#features/lists/routes/school-year.ts";
 import { useAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { Form, ifNoMistakes, TextField } from "#shared/forms/form.tsx";
 import { ifFieldsAreReadable } from "#shared/forms/mistakes.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
@@ -135,26 +135,32 @@ export function SchoolYearPage() {
     setReading({});
     updateChoices({});
   };
+  const isReady =
+    list !== undefined &&
+    choices.group.trim() !== "" &&
+    !lacksExpiry(choices) &&
+    !leavesTooSoon(choices, zone);
   return (
     <>
       <PageHead hint={say("year.hint")} />
       <Stack>
         <Section title={say("year.list")}>
           <ListChoice list={list} change={changeList} />
-          <ChoiceFields choices={choices} updateChoices={updateChoices} />
-          <Group>
-            <Button
-              disabled={
-                !list || choices.group.trim() === "" || lacksExpiry(choices) || leavesTooSoon(choices, zone)
-              }
-              loading={preview.isPending}
-              onClick={ifFieldsAreReadable(() => read(reading))}
-            >
-              {say("year.try")}
-            </Button>
-            {preview.isPending && <Loader size="xs" aria-hidden />}
-          </Group>
-          <ProblemNotice error={preview.error} />
+          <Form action={preview} isReady={isReady} onSubmit={() => read(reading)}>
+            <ChoiceFields choices={choices} updateChoices={updateChoices} />
+            <Group>
+              {/* A trial changes nothing, so it does not end the draft as a submission would. */}
+              <Button
+                disabled={!isReady}
+                loading={preview.isPending}
+                onClick={ifNoMistakes(() => read(reading))}
+              >
+                {say("year.try")}
+              </Button>
+              {preview.isPending && <Loader size="xs" aria-hidden />}
+            </Group>
+            <ProblemNotice error={preview.error} />
+          </Form>
         </Section>
         {list && shown && (
           <ChangesPreview

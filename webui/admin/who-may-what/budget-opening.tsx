@@ -1,11 +1,12 @@
 // The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
 // department or an activity.
 
-import { Group, Stack, Text } from "@mantine/core";
+import { Group, Text } from "@mantine/core";
 import { useState } from "react";
 import type { BudgetView, ConvertibleQuotaView } from "#features/who-may-what/routes/budgets.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
-import { ActionButton, ActionRow } from "#shared/buttons.tsx";
+import { ActionButton } from "#shared/buttons.tsx";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { toSearch } from "#shared/limits.ts";
@@ -74,7 +75,7 @@ export function OpenDepartmentBudgets({ only, done = () => undefined }: Departme
   const open = useAction(() => budgets.open(share), done);
   const label = labelOpening(words, budgets);
   return (
-    <Stack>
+    <Form action={open} isReady={label !== undefined && budgets.isReady && isValidShare(share)}>
       <MultiSelectField
         label={say("budget.new.for")}
         description={say("budget.new.for.hint")}
@@ -90,19 +91,13 @@ export function OpenDepartmentBudgets({ only, done = () => undefined }: Departme
         <>
           <NewBudgetsTable budgets={budgets} title={say("budget.new.title")} />
           <ShareFields value={share} change={setEdited} />
-          <ActionRow
-            action={open}
-            variant="filled"
-            disabled={!label || !budgets.isReady || !isValidShare(share)}
-          >
-            {label ?? say("budget.open.go")}
-          </ActionRow>
+          <FormFoot label={label ?? say("budget.open.go")} />
         </>
       ) : (
         groups.length > 0 && budgets.isReady && <Hint>{say("budget.new.none")}</Hint>
       )}
       <ProblemNotice error={budgets.error} />
-    </Stack>
+    </Form>
   );
 }
 
