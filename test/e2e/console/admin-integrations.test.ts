@@ -102,10 +102,10 @@ test("an order number that a user types into a custom job field appears in the c
   await moveTo(page, "/admin/api/webhooks");
   await page.getByLabel("Adresse").fill(`${new URL(box.ready.http).origin}/events`);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
-  await page.getByText(/c'est le boîtier lui-même/).waitFor();
+  await page.getByText(/C'est le boîtier lui-même/).waitFor();
   await page.getByLabel("Adresse").fill("http://127.0.0.1:9/events");
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
-  await page.getByText(/donnez l'adresse d'un serveur web/).waitFor();
+  await page.getByText(/Donnez l'adresse d'un serveur web/).waitFor();
   const intranet = await startReceiver(t);
   await page.getByLabel("Adresse").fill(intranet.url);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();

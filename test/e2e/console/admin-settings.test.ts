@@ -28,9 +28,9 @@ test("the settings page searches, validates and saves settings, which apply afte
   await page.getByText("À modifier dans quoin.yaml:4.").waitFor();
   await page.getByLabel("Chercher un réglage").fill("duree garde");
   await page.getByRole("link", { name: "Durée de garde", exact: true }).waitFor();
-  await page.goto(`${box.ready.http}/admin/settings?q=spool.holdHours`);
+  await page.goto(`${box.ready.http}/admin/settings?q=spool.holdHours`, { waitUntil: "networkidle" });
   await page.locator('[data-setting="spool.holdHours"] input:focus').fill("demain");
-  await page.reload();
+  await page.reload({ waitUntil: "networkidle" });
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page
     .getByText(/^Valeur attendue\s: une durée de 1\sh à 365\sj, avec son unité\. Par exemple\s: 24\sh/)

@@ -112,7 +112,7 @@ async function setUpOffice(window: Window, box: BoxProcess, printerUri: string):
   await page.getByLabel(/name or address/i).fill(printerUri);
   await press(page, "Find");
   await press(page, "Add this printer");
-  await page.getByRole("button", { name: "Calibrate" }).waitFor();
+  await page.getByRole("heading", { name: "Added" }).waitFor();
   await press(page, "Continue");
   await heading(page, "Your first terminal");
   await press(page, "Continue");
