@@ -97,6 +97,7 @@ export const limits = {
   "quota.next": "Back to {limit} on {day}",
   "quota.aside.cut-off": "{amount} set aside for {box}, which is cut off",
   "quota.pages": "Pages",
+  "quota.empty": "Type a limit in at least one field.",
   "quota.color": "Colour pages",
   "quota.amount": "Amount",
   "quota.span": "Per",

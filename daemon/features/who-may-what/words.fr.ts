@@ -99,6 +99,7 @@ export const limits: Translation<typeof english> = {
   "quota.next": "Revient à {limit} le {day}",
   "quota.aside.cut-off": "{amount} réservés pour {box}, isolé",
   "quota.pages": "Pages",
+  "quota.empty": "Tapez une limite dans au moins un champ.",
   "quota.color": "Pages couleur",
   "quota.amount": "Montant",
   "quota.span": "Par",

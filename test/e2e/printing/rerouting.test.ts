@@ -32,7 +32,7 @@ test("a jammed printer's console page moves two jobs to another printer, and lis
   const tabs = page.getByRole("navigation", { name: "hall" });
   const drawer = page.getByRole("dialog");
   await tabs.getByRole("link", { name: /^En attente ?3$/ }).waitFor();
-  const row = page.getByRole("link", { name: "Thesis" }).nth(2);
+  const row = page.getByRole("link", { name: "titre masqué" });
   assert.equal(await row.getAttribute("href"), `?tab=waiting&open=${jobs[2]}`);
 
   await page.getByRole("button", { name: "Demander un dépannage" }).click();

@@ -53,7 +53,8 @@ async function hurry(
   let left = followsLinks ? Number.POSITIVE_INFINITY : starts.length;
   for await (const address of walkPages(page, starts, hand.settle)) {
     await page.locator("main").waitFor();
-    await page.waitForFunction(isSettled);
+    // A page may go on waiting for something that the hand refuses, such as a search of the network.
+    await page.waitForFunction(isSettled, undefined, { timeout: 10_000 }).catch(() => undefined);
     await hand.settle();
     await hand.restOnLists(address);
     await hand.pressButtons(address);

@@ -3,6 +3,7 @@ import { Alert, Fieldset, Group, Text } from "@mantine/core";
 import type { EstablishmentChange, EstablishmentView } from "#features/settings/routes/establishment.ts";
 import { callApi } from "#shared/api.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { bindParts } from "#shared/forms/fields.ts";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
@@ -145,20 +146,13 @@ function ClosureFields({ value, change }: Bound<Period>) {
   const yearly = { from: value.from.slice(-5) || "01-01", to: value.to.slice(-5) || "01-01" };
   return (
     <>
-      {(["from", "to"] as const).map((end) =>
-        isYearly(value) ? (
-          <YearlyDayField key={end} label={say(`calendar.closure.${end}`)} {...bind(end)} />
-        ) : (
-          <TextField
-            key={end}
-            type="date"
-            required
-            withAsterisk={false}
-            label={say(`calendar.closure.${end}`)}
-            {...bind(end)}
-          />
-        ),
-      )}
+      {(["from", "to"] as const).map((end) => {
+        const field = { label: say(`calendar.closure.${end}`), ...bind(end) };
+        if (isYearly(value)) return <YearlyDayField key={end} {...field} />;
+        // A closure may have begun already.
+        const DayField = end === "to" ? ComingDateField : TextField;
+        return <DayField key={end} type="date" required withAsterisk={false} {...field} />;
+      })}
       <CheckboxField
         w="100%"
         label={say("calendar.closure.yearly")}

@@ -4,6 +4,7 @@ import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
+import { mistakeOf } from "#shared/forms/mistakes.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { spans } from "#words/choices.ts";
@@ -51,6 +52,7 @@ export function QuotaForm({ owner, offers, isDeferred }: FormProps) {
           <CountInput
             key={unit}
             label={say(`quota.${unit}`)}
+            {...mistakeOf(isEmpty && unit === "pages" && say("quota.empty"))}
             value={limits[unit]}
             change={(n) => form.setFieldValue(`limits.${unit}`, n)}
           />

@@ -13,7 +13,8 @@ const currentPage = (): string => `${location.pathname} ${new URLSearchParams(lo
 const openDrafts = new Set<Draft>();
 
 interface FieldState {
-  readonly name: string;
+  /** The label may change, also while the page loads. */
+  name: string;
   /** The value before the person changed it. Until then it follows the page. */
   was: string;
   last: string;
@@ -80,13 +81,9 @@ class Draft {
       const label = labelOf(field);
       counts.set(label, (counts.get(label) ?? 0) + 1);
       const last = readField(field);
-      const state = this.#fields.get(field) ?? {
-        name: `${label} ${counts.get(label)}`,
-        was: last,
-        last,
-        isEdited: false,
-      };
-      this.#fields.set(field, Object.assign(state, { last }, !state.isEdited && { was: last }));
+      const name = `${label} ${counts.get(label)}`;
+      const state = this.#fields.get(field) ?? { name, was: last, last, isEdited: false };
+      this.#fields.set(field, Object.assign(state, { name, last }, !state.isEdited && { was: last }));
       return [field, state];
     });
   }

@@ -26,6 +26,11 @@ export function FormGuard({ form, record, action, onMistakes, guards }: Props) {
   const draft = useDraft(form, record, action);
   // Until now the browser has checked the form, in its own words.
   useLayoutEffect(() => form.setAttribute("novalidate", ""), [form]);
+  // The marks of the previous refusal have gone only now, so the next one needs a new watch.
+  const isPending = action?.isPending;
+  useLayoutEffect(() => {
+    if (isPending) revealRefusal(form);
+  }, [form, isPending]);
   const words = useWords();
   const [, recheck] = useReducer((count: number) => count + 1, 0);
   const [checked, setChecked] = useState<readonly FieldElement[]>([]);

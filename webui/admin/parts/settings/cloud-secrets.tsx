@@ -1,8 +1,9 @@
 // Fields for the box's secret at Microsoft and its key at Google, for mail and for directories.
 import { Anchor, FileButton, Group, SimpleGrid } from "@mantine/core";
 import { useState } from "react";
+import { ComingDateField } from "#shared/forms/coming-date-field.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
-import { type Bound, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { type Bound, PasswordField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { UploadButton } from "../inputs/file-inputs.tsx";
@@ -32,8 +33,7 @@ export function MicrosoftSecret({
           value={value}
           change={setSecret}
         />
-        <TextField
-          type="date"
+        <ComingDateField
           {...labelled("source.cloud.secret-ends")}
           inputWrapperOrder={["label", "input", "description"]}
           {...endsOn}

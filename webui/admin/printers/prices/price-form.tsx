@@ -220,6 +220,7 @@ function BasePriceFields({
           key={name}
           label={say(`admin.price.${name}`)}
           description={say(name === "duplex" ? "admin.price.duplex.hint" : "admin.price.times.hint")}
+          isDiscount={name === "duplex"}
           first={first[name]}
           change={(times) => put({ [name]: times })}
         />
